@@ -19,9 +19,9 @@ import kv.store.range.KeyReads;
 import kv.store.range.RangeAnswer;
 import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
-import kv.store.range.ReadBudget;
 import kv.store.range.RangeResult;
 import kv.store.range.RangeSize;
+import kv.store.range.ReadBudget;
 import kv.store.rows.TableRows;
 
 /// A published state, from which all requests read. Immutable; any thread. A request takes one view
@@ -120,7 +120,7 @@ public final class ReadView {
     /// @param wholeBytes maximum size of rows that are read at once
     public RangeAnswer answer(RangeRequest request, long wholeBytes) {
         return read(request.getRevision(), (reads, at) ->
-                reads.answer(request, at, () -> newest.get().reads, wholeBytes));
+                reads.answer(request, at, newestReads(newest), wholeBytes));
     }
 
     /// Reads the rows of a range in parts, at a revision that [kv.store.range.Pins#keep] protects.
@@ -128,14 +128,18 @@ public final class ReadView {
     ///
     /// @throws KvException if its history is already removed
     public RangeParts parts(RangeRequest request, long at) {
-        if (!reads.pins().pin(at)) {
-            throw new KvException(ErrorCode.COMPACTED);
-        }
+        Supplier<KeyReads> states = newestReads(newest);
+        KeyReads pinned = KeyReads.pinned(states, at);
         try {
-            return reads.parts(request, at, () -> newest.get().reads);
+            return pinned.parts(request, at, states);
         } finally {
-            reads.pins().unpin(at);
+            pinned.pins().unpin(at);
         }
+    }
+
+    /// Static, so that a response that waits for its client does not keep this view in memory.
+    private static Supplier<KeyReads> newestReads(Supplier<ReadView> newest) {
+        return () -> newest.get().reads;
     }
 
     /// Whether the pairs of a range are larger than `maxBytes`. Does not read them.
@@ -194,7 +198,7 @@ public final class ReadView {
     /// @param maxRequestBytes request size limit, from which the chunk size follows
     /// @throws KvException if the requested revision was compacted or does not exist yet
     public RangeChunks rangeStream(RangeRequest request, int maxRequestBytes) {
-        return new RangeChunks(reads, () -> newest.get().reads, request, maxRequestBytes);
+        return new RangeChunks(reads, newestReads(newest), request, maxRequestBytes);
     }
 
     /// Runs a transaction that changes nothing, see [RequestChecks#readOnly]. Runs on kvd-read.

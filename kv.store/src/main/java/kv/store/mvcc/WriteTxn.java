@@ -136,7 +136,8 @@ public final class WriteTxn {
     /// @return a [DeleteRangeResponse] or a [LargeDeletion]
     public Object delete(DeleteRangeRequest request) {
         long before = changes.revision();
-        if (!request.getPrevKv() || !rows.needed() || !changes.reads().exceeds(
+        boolean pairs = request.getPrevKv() && !request.getRangeEnd().isEmpty() && rows.needed();
+        if (!pairs || !changes.reads().exceeds(
                 Interval.of(request.getKey(), request.getRangeEnd()), before, LARGE_BYTES)) {
             return deleteRange(request);
         }

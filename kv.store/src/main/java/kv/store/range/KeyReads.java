@@ -122,13 +122,27 @@ public record KeyReads(
         throw InconsistentStore.missingRow(main, sub);
     }
 
-    /// Whether the stored pairs of a range are larger than `maxBytes`. Reads only the index.
+    /// Returns the newest state, with a revision pinned in it. The caller must unpin it.
+    ///
+    /// @throws KvException if the history of the revision is removed
+    public static KeyReads pinned(Supplier<KeyReads> newest, long at) {
+        KeyReads reads = newest.get();
+        while (!reads.pins.pin(at)) {
+            if (!reads.pins.retired()) {
+                throw new KvException(ErrorCode.COMPACTED);
+            }
+            reads = newest.get(); // a snapshot has just replaced the state
+        }
+        return reads;
+    }
+
+    /// Whether the pairs of a range take more than `maxBytes` in a response. Reads only the index.
     public boolean exceeds(Interval range, long at, long maxBytes) {
         long bytes = 0;
         IndexCursor cursor = index.cursor(range.from(), range.end());
         while (bytes <= maxBytes && !range.empty() && cursor.next()) {
             Hit hit = cursor.at(at);
-            bytes += hit == null ? 0 : hit.rowBytes();
+            bytes += hit == null ? 0 : EncodedRange.fieldBytes(hit.rowBytes());
         }
         return bytes > maxBytes;
     }
@@ -158,7 +172,19 @@ public record KeyReads(
         if (request.getCountOnly()) {
             return new RangeResult(List.of(), count(range, at), false, revision);
         }
+        if (range.single() && !request.getKeysOnly() && !RangeFilter.asked(request)) {
+            return one(find(range.from(), at), budget);
+        }
         return RangeSelection.of(this, request, at, budget).whole(this, budget);
+    }
+
+    /// Reads a single key, the most frequent request, without a cursor.
+    private RangeResult one(Hit hit, ReadBudget budget) {
+        if (hit == null) {
+            return new RangeResult(List.of(), 0, false, revision);
+        }
+        budget.take(hit.rowBytes() + ReadBudget.OBJECT_BYTES);
+        return new RangeResult(List.of(row(hit)), 1, false, revision);
     }
 
     /// Like [#range], but a large response is read later, in parts.
@@ -167,7 +193,7 @@ public record KeyReads(
     /// @param wholeBytes maximum size of rows that are read at once
     public RangeAnswer answer(
             RangeRequest request, long at, Supplier<KeyReads> newest, long wholeBytes) {
-        if (request.getCountOnly()) {
+        if (request.getCountOnly() || request.getRangeEnd().isEmpty()) {
             return range(request, at, ReadBudget.UNLIMITED);
         }
         RangeParts parts = parts(request, at, newest);

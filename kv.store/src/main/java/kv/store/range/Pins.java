@@ -142,9 +142,15 @@ public final class Pins {
         return held.isEmpty();
     }
 
-    /// Whether a response that waits for its client contains a revision below `revision`.
+    /// Whether a response needs history below `revision`. A response whose history is already
+    /// removed does not count, or a client that never reads would delay every later compaction.
     public boolean keptBelow(long revision) {
-        return anyBelow(kept, revision);
+        // Pins first: a reader keeps its revision before it releases the pin.
+        if (anyBelow(held, revision)) {
+            return true;
+        }
+        Long lowest = kept.ceilingKey(floor);
+        return lowest != null && lowest < revision;
     }
 
     /// Raises the floor to `revision`, unless a lower revision is pinned. Called on kvd-apply.

@@ -67,11 +67,11 @@ public final class RangeChunks {
     /// @param roomBytes size at which the chunk should end, because there is no room for more
     /// @throws KvException if the revision was compacted
     public RangeResult next(long roomBytes) {
-        KeyReads reads = newest.get();
-        if (reads.compactRevision() > at || !reads.pins().pin(at)) {
-            throw new KvException(ErrorCode.COMPACTED);
-        }
+        KeyReads reads = KeyReads.pinned(newest, at);
         try {
+            if (reads.compactRevision() > at) {
+                throw new KvException(ErrorCode.COMPACTED);
+            }
             return piece(reads, roomBytes);
         } finally {
             reads.pins().unpin(at);
@@ -112,8 +112,8 @@ public final class RangeChunks {
         try (ReadBudget budget = ReadBudget.ofHeap()) {
             SelectedRows rows = SelectedRows.of(request, reads, at, budget);
             hits.forEach(rows::add);
-            budget.take(rows.end());
-            return rows.next(reads, Long.MAX_VALUE).subList(0, size);
+            budget.take(rows.end(reads));
+            return rows.first(size, reads);
         }
     }
 

@@ -2,6 +2,7 @@ package kv.store.range;
 
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.store.index.Hit;
+import kv.store.index.IndexCursor;
 
 /// The filters of a range request by create and mod revision. The bounds are inclusive; 0 means
 /// that there is no bound.
@@ -19,6 +20,19 @@ record RangeFilter(long minMod, long maxMod, long minCreate, long maxCreate) {
 
     boolean keeps(Hit hit) {
         return within(hit.main(), minMod, maxMod) && within(hit.create(), minCreate, maxCreate);
+    }
+
+    /// Returns the next key that the filter keeps. An earlier pass must have found that there is
+    /// one.
+    Hit findAgain(IndexCursor cursor, long at) {
+        while (cursor.next()) {
+            Hit hit = cursor.at(at);
+            if (hit != null && keeps(hit)) {
+                return hit;
+            }
+        }
+        throw new InconsistentStore("The index has fewer keys at revision " + at
+                + " than before. Next: report it.");
     }
 
     private static boolean within(long revision, long min, long max) {

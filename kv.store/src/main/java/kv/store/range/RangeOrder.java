@@ -1,6 +1,5 @@
 package kv.store.range;
 
-import java.util.Comparator;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
@@ -24,10 +23,5 @@ final class RangeOrder {
     static boolean inKeyOrder(RangeRequest request) {
         return request.getSortTarget() == SortTarget.KEY
                 && request.getSortOrder() != SortOrder.DESCEND;
-    }
-
-    /// Reverses an ascending order if the request demands it.
-    static <T> Comparator<T> directed(Comparator<T> order, RangeRequest request) {
-        return request.getSortOrder() == SortOrder.DESCEND ? order.reversed() : order;
     }
 }

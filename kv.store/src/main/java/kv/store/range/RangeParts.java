@@ -2,7 +2,6 @@ package kv.store.range;
 
 import java.util.List;
 import java.util.function.Supplier;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
@@ -75,16 +74,31 @@ public final class RangeParts implements RangeAnswer {
                 + part(List.of(), true).encode(header).sizeBytes();
     }
 
-    /// Reads all rows at once.
+    /// Reads all rows at once, instead of in parts.
     ///
-    /// @param reads the state from which the rows were selected
+    /// @throws KvException if they exceed the [ReadBudget], or if the revision was compacted
+    public RangeResult whole() {
+        KeyReads reads = KeyReads.pinned(newest, at);
+        try {
+            return whole(reads);
+        } finally {
+            reads.pins().unpin(at);
+        }
+    }
+
+    /// Reads all rows from a state in which the revision is pinned.
     RangeResult whole(KeyReads reads) {
-        return selection.whole(reads, budget);
+        return part(selection.whole(reads, budget).kvs(), true);
     }
 
     /// Whether all parts were read.
     public boolean done() {
         return left == 0;
+    }
+
+    /// How long it will take to read the next part.
+    public RangeSize nextSize() {
+        return selection.rows().nextTakesLong() ? RangeSize.of(count()) : RangeSize.SMALL;
     }
 
     /// Reads the next part. May read from disk.
@@ -104,13 +118,10 @@ public final class RangeParts implements RangeAnswer {
     /// @throws KvException if the revision was compacted
     public List<Slice> rows(int maxBytes) {
         begun = true;
-        KeyReads reads = newest.get();
+        KeyReads reads = KeyReads.pinned(newest, at);
         if (!kept.in(reads.pins())) {
             kept.close();
             kept = reads.pins().keep(at);
-        }
-        if (!reads.pins().pin(at)) {
-            throw new KvException(ErrorCode.COMPACTED);
         }
         try {
             List<Slice> kvs = selection.rows().next(reads, Math.min(usualBytes, maxBytes));

@@ -1,8 +1,6 @@
 package kv.store.range;
 
-import java.util.List;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 
@@ -38,7 +36,7 @@ record RangeSelection(
         }
         boolean more = kept > limit;
         long count = early && more ? reads.count(range, at) : found;
-        return new RangeSelection(rows, Math.min(kept, limit), rows.end(), count, more);
+        return new RangeSelection(rows, Math.min(kept, limit), rows.end(reads), count, more);
     }
 
     /// Reads all rows.
@@ -46,7 +44,6 @@ record RangeSelection(
     /// @throws kv.api.KvException if they exceed the budget; then none was read
     RangeResult whole(KeyReads reads, ReadBudget budget) {
         budget.take(rowBytes + rowCount * ReadBudget.OBJECT_BYTES);
-        List<Slice> kvs = rows.next(reads, Long.MAX_VALUE);
-        return new RangeResult(kvs, count, more, reads.revision());
+        return new RangeResult(rows.first(rowCount, reads), count, more, reads.revision());
     }
 }

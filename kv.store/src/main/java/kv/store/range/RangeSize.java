@@ -14,7 +14,7 @@ public enum RangeSize {
     private static final int LARGE_KEYS = 10_000;
 
     /// The size of a read of this many keys.
-    static RangeSize of(long keys) {
+    public static RangeSize of(long keys) {
         if (keys <= SMALL_KEYS) {
             return SMALL;
         }

@@ -1,7 +1,6 @@
 package kv.store.range;
 
 import com.google.protobuf.ByteString;
-import java.util.Arrays;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
 import kv.store.schema.KeyValueCodec;
@@ -16,17 +15,6 @@ public record ReadHit(Hit hit, Slice row, KeyValueCodec.Fields fields) {
     static ReadHit of(Hit hit, Slice row) {
         return new ReadHit(hit, row,
                 KeyValueCodec.read(row.array(), row.offset(), row.length()));
-    }
-
-    int compareValues(ReadHit other) {
-        return Arrays.compareUnsigned(
-                row.array(), fields.valueOffset(), fields.valueOffset() + fields.valueSize(),
-                other.row.array(), other.fields.valueOffset(),
-                other.fields.valueOffset() + other.fields.valueSize());
-    }
-
-    Slice encodedWithoutValue() {
-        return Slice.of(hit.encodeWithoutValue(fields.stamp().lease()));
     }
 
     /// Returns a copy of the value.

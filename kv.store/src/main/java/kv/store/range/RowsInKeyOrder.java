@@ -11,21 +11,23 @@ import kv.store.index.IndexCursor;
 /// the memory does not depend on the number of rows.
 final class RowsInKeyOrder implements SelectedRows {
 
-    private static final int AHEAD = 512;
+    /// Memory for the keys that are kept.
+    private static final int AHEAD_BYTES = 96 << 10;
 
-    private final Interval range;
     private final RangeFilter filter;
+    private final boolean filtered;
     private final boolean keysOnly;
     private final long limit;
     private final long at;
     private final List<Hit> ahead = new ArrayList<>();
+    private int aheadBytes;
     private int place;
     private long left;
     private long sizeBytes;
 
     RowsInKeyOrder(RangeRequest request, long at) {
-        range = Interval.of(request.getKey(), request.getRangeEnd());
         filter = RangeFilter.of(request);
+        filtered = RangeFilter.asked(request);
         keysOnly = request.getKeysOnly();
         limit = SelectedRows.limit(request);
         this.at = at;
@@ -38,14 +40,24 @@ final class RowsInKeyOrder implements SelectedRows {
         }
         left++;
         sizeBytes += EncodedRange.fieldBytes(rowBytes(hit));
-        if (ahead.size() < AHEAD) {
-            ahead.add(hit);
+        if (aheadBytes < AHEAD_BYTES) {
+            keep(hit);
         }
     }
 
+    private void keep(Hit hit) {
+        ahead.add(hit);
+        aheadBytes += hit.key().length + ReadBudget.OBJECT_BYTES;
+    }
+
     @Override
-    public long end() {
+    public long end(KeyReads reads) {
         return sizeBytes;
+    }
+
+    @Override
+    public boolean nextTakesLong() {
+        return filtered && left > ahead.size() - place;
     }
 
     private int rowBytes(Hit hit) {
@@ -58,7 +70,7 @@ final class RowsInKeyOrder implements SelectedRows {
         long bytes = 0;
         while (left > 0) {
             Hit hit = peek(reads);
-            bytes += rowBytes(hit);
+            bytes += Math.max(rowBytes(hit), MIN_ROW_BYTES);
             if (!rows.isEmpty() && bytes > maxBytes) {
                 break;
             }
@@ -71,25 +83,17 @@ final class RowsInKeyOrder implements SelectedRows {
 
     private Hit peek(KeyReads reads) {
         if (place == ahead.size()) {
-            byte[] last = ahead.getLast().key();
-            ahead.clear();
-            place = 0;
-            findMore(reads.index().cursor(Interval.after(last), range.end()));
+            findMore(reads.index().cursor(Interval.after(ahead.getLast().key()), null));
         }
         return ahead.get(place);
     }
 
     private void findMore(IndexCursor cursor) {
-        long wanted = Math.min(left, AHEAD);
-        while (ahead.size() < wanted && cursor.next()) {
-            Hit hit = cursor.at(at);
-            if (hit != null && filter.keeps(hit)) {
-                ahead.add(hit);
-            }
-        }
-        if (ahead.isEmpty()) {
-            throw new InconsistentStore("The index has fewer keys at revision " + at
-                    + " than before. Next: report it.");
+        ahead.clear();
+        aheadBytes = 0;
+        place = 0;
+        while (ahead.size() < left && aheadBytes < AHEAD_BYTES) {
+            keep(filter.findAgain(cursor, at));
         }
     }
 }

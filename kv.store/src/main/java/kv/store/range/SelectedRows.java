@@ -3,7 +3,6 @@ package kv.store.range;
 import java.util.List;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
 
@@ -12,6 +11,9 @@ import kv.store.index.Hit;
 /// thread at a time.
 interface SelectedRows {
 
+    /// A smaller row counts as this size for the limit of a part, because reading it takes as long.
+    int MIN_ROW_BYTES = 256;
+
     /// Selects the next key, in key order.
     ///
     /// @throws KvException if the references to the rows exceed the budget
@@ -19,8 +21,12 @@ interface SelectedRows {
 
     /// Called after the last key.
     ///
+    /// @param reads the state from which the keys were selected
     /// @return total size of the response's fields that contain the rows, in bytes
-    long end();
+    long end(KeyReads reads);
+
+    /// Whether [#next] will have to examine many more keys than it returns.
+    boolean nextTakesLong();
 
     /// Reads the next rows.
     ///
@@ -29,17 +35,22 @@ interface SelectedRows {
     /// @return an empty list after the last row
     List<Slice> next(KeyReads reads, long maxBytes);
 
+    /// Reads the first rows at once.
+    default List<Slice> first(long count, KeyReads reads) {
+        List<Slice> rows = next(reads, Long.MAX_VALUE);
+        while (rows.size() < count) {
+            rows.addAll(next(reads, Long.MAX_VALUE));
+        }
+        return rows.subList(0, (int) count);
+    }
+
     /// Creates an empty selection.
     ///
     /// @param reads the state from which the keys are selected
     /// @param at the revision of the request
     static SelectedRows of(RangeRequest request, KeyReads reads, long at, ReadBudget budget) {
-        if (RangeOrder.inKeyOrder(request)) {
-            return new RowsInKeyOrder(request, at);
-        }
-        return request.getSortTarget() == SortTarget.VALUE
-                ? new ValueSorter(request, at, reads, budget)
-                : new FieldSorter(request, at, budget);
+        return RangeOrder.inKeyOrder(request) ? new RowsInKeyOrder(request, at)
+                : new SortedRows(request, reads, at, budget, SortedRows.WINDOW);
     }
 
     /// The maximum number of rows in the response.

@@ -6,59 +6,120 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
+import kv.store.index.IndexCursor;
+import kv.store.range.sort.Place;
+import kv.store.range.sort.Sorter;
+import kv.store.schema.KeyValueCodec;
 
-/// Rows in an order other than that of their keys. Rows that are equal in the sorted field stay in
-/// key order, in both directions. Only a small reference to each row is kept.
-abstract class SortedRows implements SelectedRows {
+/// Rows in an order other than that of their keys. Only the references of one window of rows are
+/// kept, so the memory does not depend on the number of rows. Each further window costs another
+/// pass over the selected keys.
+final class SortedRows implements SelectedRows {
+
+    /// Number of rows in a window. A larger heap holds more keys, so the window grows with the
+    /// heap, to limit the number of passes.
+    static final int WINDOW = Math.clamp(Runtime.getRuntime().maxMemory() >> 12, 1, 1 << 22);
 
     private final RangeRequest request;
     private final long at;
-    private List<Place> places = List.of();
+    private final ReadBudget budget;
+    private final int windowSize;
+    /// Sorts the first window; null afterwards, because it holds a state of the store.
+    private Sorter sorter;
+    private byte[] firstKey;
+    private long selected;
+    private long selectedBytes;
+    private long valueBytes;
+    private List<Place> window;
     private int next;
+    private long left;
 
     /// @param at the revision of the request
-    SortedRows(RangeRequest request, long at) {
+    /// @param maxWindow maximum number of rows in a window
+    SortedRows(RangeRequest request, KeyReads reads, long at, ReadBudget budget, int maxWindow) {
         this.request = request;
         this.at = at;
+        this.budget = budget;
+        windowSize = (int) Math.min(maxWindow, SelectedRows.limit(request));
+        sorter = Sorter.of(request, reads::row, windowSize, null);
     }
-
-    /// A reference to a selected row.
-    ///
-    /// @param rank the number by which the rows are sorted
-    /// @param main main revision of the row
-    /// @param sub sub revision of the row
-    /// @param sizeBytes size of the row in the response
-    record Place(long rank, long main, long sub, int sizeBytes) {
-
-        /// Heap memory of a reference in bytes, including the element of a list.
-        static final int HEAP_BYTES = 56;
-    }
-
-    /// Returns the sorted rows of the response. Called once, after the last [#add].
-    abstract List<Place> sorted();
 
     @Override
-    public final long end() {
-        places = sorted();
-        long sizeBytes = 0;
-        for (Place place : places) {
-            sizeBytes += EncodedRange.fieldBytes(place.sizeBytes());
+    public void add(Hit hit) {
+        if (selected++ == 0) {
+            firstKey = hit.key();
         }
-        return sizeBytes;
+        if (selected <= 2L * windowSize) {
+            budget.take(Place.HEAP_BYTES);
+        }
+        if (byValue() && valueBytes < Sorter.VALUE_BYTES) {
+            valueBytes += hit.rowBytes();
+            budget.take(hit.rowBytes());
+        }
+        selectedBytes += EncodedRange.fieldBytes(sorter.add(hit));
+    }
+
+    private boolean byValue() {
+        return request.getSortTarget() == SortTarget.VALUE;
     }
 
     @Override
-    public final List<Slice> next(KeyReads reads, long maxBytes) {
+    public long end(KeyReads reads) {
+        window = sorter.sorted();
+        sorter = null;
+        left = Math.min(selected, SelectedRows.limit(request));
+        return left == selected ? selectedBytes : bytesUpToLimit(reads);
+    }
+
+    private long bytesUpToLimit(KeyReads reads) {
+        List<Place> places = window;
+        long bytes = 0;
+        for (long row = 0; row < left; row++) {
+            int inWindow = (int) (row % windowSize);
+            if (row > 0 && inWindow == 0) {
+                places = windowAfter(places.getLast(), reads);
+            }
+            bytes += EncodedRange.fieldBytes(places.get(inWindow).sizeBytes());
+        }
+        return bytes;
+    }
+
+    /// Finds the selected keys again, and sorts the rows that follow `last`.
+    private List<Place> windowAfter(Place last, KeyReads reads) {
+        Sorter following = Sorter.of(request, reads::row, windowSize, last);
+        RangeFilter filter = RangeFilter.of(request);
+        IndexCursor cursor = reads.index().cursor(firstKey, null);
+        for (long i = 0; i < selected; i++) {
+            reads.pins().requireRunning();
+            following.add(filter.findAgain(cursor, at));
+        }
+        return following.sorted();
+    }
+
+    @Override
+    public boolean nextTakesLong() {
+        return next == window.size();
+    }
+
+    @Override
+    public List<Slice> next(KeyReads reads, long maxBytes) {
+        if (left > 0 && next == window.size()) {
+            Place last = window.getLast();
+            window = List.of(); // frees the memory for the next one
+            window = windowAfter(last, reads);
+            next = 0;
+        }
         List<Slice> rows = new ArrayList<>();
         long bytes = 0;
-        while (next < places.size()) {
-            Place place = places.get(next);
-            bytes += place.sizeBytes();
+        while (left > 0 && next < window.size()) {
+            Place place = window.get(next);
+            bytes += Math.max(place.sizeBytes(), MIN_ROW_BYTES);
             if (!rows.isEmpty() && bytes > maxBytes) {
                 break;
             }
             rows.add(read(reads, place));
             next++;
+            left--;
         }
         return rows;
     }
@@ -70,9 +131,8 @@ abstract class SortedRows implements SelectedRows {
         if (!request.getKeysOnly()) {
             return row;
         }
-        ReadHit read = ReadHit.of(null, row);
-        Hit hit = reads.find(read.fields().key(), at);
-        return Slice.of(hit.encodeWithoutValue(request.getSortTarget() == SortTarget.VALUE
-                ? read.fields().stamp().lease() : 0));
+        KeyValueCodec.Fields fields = KeyValueCodec.read(row.array(), row.offset(), row.length());
+        return Slice.of(reads.find(fields.key(), at)
+                .encodeWithoutValue(byValue() ? fields.stamp().lease() : 0));
     }
 }

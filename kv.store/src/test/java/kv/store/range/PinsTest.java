@@ -36,8 +36,6 @@ class PinsTest {
         pins.keep(3).close();
         assertFalse(pins.keptBelow(3));
         assertTrue(pins.keptBelow(4));
-        assertTrue(pins.raise(4));
-        assertFalse(pins.pin(3));
         kept.close();
         assertFalse(pins.keptBelow(4));
     }
@@ -47,5 +45,13 @@ class PinsTest {
         pins.raise(10);
         assertFalse(pins.pin(9));
         assertTrue(pins.raise(20));
+    }
+
+    @Test
+    void aClientThatNeverReadsDelaysOnlyOneCompaction() {
+        pins.keep(3);
+        assertTrue(pins.raise(4));
+        assertFalse(pins.pin(3));
+        assertFalse(pins.keptBelow(9));
     }
 }
