@@ -21,7 +21,7 @@ public interface Reply<M extends MessageLite> {
 
     /// Completes the call with a message that is too large to be in memory at once. The caller
     /// sends messages to the returned stream whose encodings, one after the other, are the encoding
-    /// of the whole message.
+    /// of the whole message. It must complete or fail the stream, also if the call is cancelled.
     ///
     /// @param sizeBytes exact length of the encoded message
     /// @param keyCount the number of keys that the response reports, for the log

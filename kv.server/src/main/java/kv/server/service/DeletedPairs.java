@@ -1,15 +1,16 @@
 package kv.server.service;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.service.EncodedMessage;
 import kv.api.spi.storage.Slice;
 import kv.store.range.RangeParts;
+import kv.store.range.RangeResult;
 
 /// The response to a deletion with many previous pairs, in parts. One thread at a time.
 final class DeletedPairs implements Pieces<DeleteRangeResponse> {
@@ -27,6 +28,22 @@ final class DeletedPairs implements Pieces<DeleteRangeResponse> {
     /// Length of the whole response in bytes.
     long sizeBytes() {
         return begin.getSerializedSize() + parts.rowBytes();
+    }
+
+    /// Reads the whole response at once.
+    EncodedMessage<DeleteRangeResponse> whole() {
+        return new Part(begin, parts.whole().kvs());
+    }
+
+    /// The error after a deletion. The cause alone would tell the client that nothing was deleted.
+    static KvException unsent(KvException cause) {
+        return new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: the keys were deleted, but"
+                + " their previous pairs cannot be sent (" + cause.getMessage() + ")");
+    }
+
+    @Override
+    public KvException explain(KvException cause) {
+        return unsent(cause);
     }
 
     @Override
@@ -79,15 +96,8 @@ final class DeletedPairs implements Pieces<DeleteRangeResponse> {
 
         @Override
         public DeleteRangeResponse decode() {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream(sizeBytes());
-            try {
-                writeTo(bytes);
-                return DeleteRangeResponse.parseFrom(bytes.toByteArray());
-            } catch (InvalidProtocolBufferException e) {
-                throw new IllegalStateException("a stored row is not a KeyValue", e);
-            } catch (IOException e) {
-                throw new IllegalStateException("cannot write to memory", e);
-            }
+            return begin.toBuilder()
+                    .addAllPrevKvs(pairs.stream().map(RangeResult::message).toList()).build();
         }
     }
 }

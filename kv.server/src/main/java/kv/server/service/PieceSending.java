@@ -1,10 +1,14 @@
 package kv.server.service;
 
 import com.google.protobuf.MessageLite;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
+import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 
 /// Sends a response in pieces. Reads them on kvd-read while the stream is ready, and continues when
@@ -18,7 +22,7 @@ final class PieceSending<M extends MessageLite> {
     private final ReplyStream<M> reply;
     private final ReadPool pool;
     private final Pieces<M> pieces;
-    private final AtomicBoolean producing = new AtomicBoolean(true);
+    private final AtomicBoolean producing = new AtomicBoolean();
     private boolean ended;
 
     /// @param pieces closed at the end
@@ -29,29 +33,37 @@ final class PieceSending<M extends MessageLite> {
         this.pieces = pieces;
     }
 
-    /// Sends the first piece. Runs on kvd-read.
+    /// Sends the response to a unary call in pieces, or at once if the caller needs it whole.
+    ///
+    /// @param open completes the call for a response in parts, see [Reply#inParts]
+    /// @param whole completes the call if `open` did not
+    /// @param pieces closed in any case
+    static <M extends MessageLite> void unary(CallContext call, ReadPool pool, Pieces<M> pieces,
+            Supplier<Optional<ReplyStream<M>>> open, Runnable whole) {
+        Optional<ReplyStream<M>> stream = Optional.empty();
+        try {
+            stream = open.get();
+            stream.ifPresentOrElse(
+                    reply -> new PieceSending<>(call, reply, pool, pieces).start(), whole);
+        } finally {
+            if (stream.isEmpty()) {
+                pieces.close();
+            }
+        }
+    }
+
+    /// Begins to send. Any thread.
     void start() {
         call.onCancel(this::resume);
         reply.onReady(this::resume);
-        guarded();
+        resume();
     }
 
     /// Continues if the stream is ready. Called when it becomes ready again, when the call is
     /// cancelled, and after each piece.
     private void resume() {
         if ((call.cancelled() || reply.ready()) && producing.compareAndSet(false, true)) {
-            pool.run(this::guarded, this::fail);
-        }
-    }
-
-    private void guarded() {
-        try {
-            produce();
-        } catch (KvException refusal) {
-            fail(refusal);
-        } catch (RuntimeException | Error fault) {
-            end();
-            throw fault;
+            pool.run(pieces.lane(), this::produce, this::fail);
         }
     }
 
@@ -59,7 +71,7 @@ final class PieceSending<M extends MessageLite> {
     /// that reads fast would occupy the thread until the end of the range.
     private void produce() {
         if (call.cancelled()) {
-            end();
+            fail(new KvException(ErrorCode.CANCELED));
         } else if (reply.ready()) {
             send();
         }
@@ -84,7 +96,7 @@ final class PieceSending<M extends MessageLite> {
 
     private void fail(KvException refusal) {
         end();
-        reply.fail(refusal);
+        reply.fail(pieces.explain(refusal));
     }
 
     /// Closes the pieces. The caller never releases the `producing` flag, so no other thread can

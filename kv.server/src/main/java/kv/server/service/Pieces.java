@@ -1,6 +1,7 @@
 package kv.server.service;
 
 import com.google.protobuf.MessageLite;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RangeStreamResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
@@ -19,6 +20,16 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
     /// @param roomBytes size that the piece should not exceed
     EncodedMessage<M> next(int roomBytes);
 
+    /// The threads that read the next piece.
+    default ReadLane lane() {
+        return ReadLane.SHORT;
+    }
+
+    /// Returns the error for the client if the response cannot be completed.
+    default KvException explain(KvException cause) {
+        return cause;
+    }
+
     /// Whether the last piece was read.
     boolean done();
 
@@ -34,6 +45,11 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
         @Override
         public EncodedMessage<RangeResponse> next(int roomBytes) {
             return parts.next(header, roomBytes);
+        }
+
+        @Override
+        public ReadLane lane() {
+            return ReadLane.of(parts.nextSize());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package kv.server.service;
 
 import java.util.Optional;
-import java.util.function.Function;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.CompactionResponse;
@@ -92,44 +91,24 @@ public final class ReplicatedKv implements KvService {
 
     private void serveLarge(CallContext call, RangeRequest request, Reply<RangeResponse> reply,
             long startNs) {
-        switch (read(call, request, view -> view.answer(request, WHOLE_BYTES))) {
+        switch (read(call, request)) {
             case RangeResult whole -> answer(request, whole, reply, startNs);
             case RangeParts parts -> {
-                if (!sendParts(call, parts, reply)) {
-                    answer(request, read(call, request, view -> view.range(request)), reply,
-                            startNs);
-                } else {
-                    limits.meters().range(request, parts.rowCount(), startNs);
-                }
+                ResponseHeader header = context.headers().at(parts.revision());
+                PieceSending.unary(call, context.pool(), new Pieces.OfRange(parts, header),
+                        () -> reply.inParts(parts.sizeBytes(header), parts.count()),
+                        () -> reply.completeEncoded(parts.whole().encode(header)));
+                limits.meters().range(request, parts.rowCount(), startNs);
             }
         }
     }
 
-    /// Begins to send a response in parts.
-    ///
-    /// @return false if the caller needs the whole message
-    private boolean sendParts(CallContext call, RangeParts parts, Reply<RangeResponse> reply) {
-        Optional<ReplyStream<RangeResponse>> stream = Optional.empty();
-        ResponseHeader header = context.headers().at(parts.revision());
-        try {
-            stream = reply.inParts(parts.sizeBytes(header), parts.count());
-        } finally {
-            if (stream.isEmpty()) {
-                parts.close();
-            }
-        }
-        stream.ifPresent(open -> new PieceSending<>(
-                call, open, context.pool(), new Pieces.OfRange(parts, header)).start());
-        return stream.isPresent();
-    }
-
-    private <T extends RangeAnswer> T read(
-            CallContext call, RangeRequest request, Function<ReadView, T> action) {
+    private RangeAnswer read(CallContext call, RangeRequest request) {
         long readNs = limits.meters().start();
         boolean success = false;
-        T result = null;
+        RangeAnswer result = null;
         try {
-            result = action.apply(viewFor(call, request));
+            result = viewFor(call, request).answer(request, WHOLE_BYTES);
             // Check the permission again: after a compaction, the read may have switched to a newer
             // view.
             viewFor(call, request);

@@ -56,6 +56,7 @@ class PieceSendingTest {
         new PieceSending<>(ClientCall.unlimited(), client, context.pool(), new Pieces.OfStream(
                 context.view().get().rangeStream(all, 1 << 20), context.headers(),
                 () -> { })).start();
+        threads.remove().run();
         assertEquals(1, client.received.size());
         threads.remove().run();
         assertEquals(2, client.received.size());

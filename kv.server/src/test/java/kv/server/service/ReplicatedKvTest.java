@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
 import kv.server.command.Callers;
@@ -66,5 +69,29 @@ class ReplicatedKvTest {
         kv.deleteRange(ClientCall.unlimited(), all(true), reply);
         kv.deleteRange(ClientCall.unlimited(), all(false), reply);
         assertEquals(2, proposed.size());
+    }
+
+    /// Plugins of earlier versions and callers in the same process cannot take parts.
+    @Test
+    void sendsManyPreviousPairsAtOnceToACallerThatNeedsThemWhole() {
+        assertEquals(KEYS, deleteLargeValues(Runnable::run).await().getPrevKvsCount());
+    }
+
+    @Test
+    void tellsThatTheKeysWereDeletedIfTheResponseFails() {
+        AwaitedReply<DeleteRangeResponse> overloaded = deleteLargeValues(_ -> {
+            throw new RejectedExecutionException();
+        });
+        assertEquals("kvd: the keys were deleted, but their previous pairs cannot be sent"
+                + " (etcdserver: too many requests)",
+                assertThrows(KvException.class, overloaded::await).getMessage());
+    }
+
+    private static AwaitedReply<DeleteRangeResponse> deleteLargeValues(Executor threads) {
+        var keys = new StoredKeys(KEYS, 200_000);
+        var response = new AwaitedReply<DeleteRangeResponse>();
+        new RangeDeletion(keys.context(null, threads), ClientCall.unlimited(), all(true), response)
+                .applied(keys.delete(all(true)));
+        return response;
     }
 }

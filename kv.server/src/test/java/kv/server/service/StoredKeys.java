@@ -2,6 +2,7 @@ package kv.server.service;
 
 import com.google.protobuf.ByteString;
 import java.util.concurrent.Executor;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.plugin.storage.heap.HeapEngine;
@@ -30,6 +31,15 @@ final class StoredKeys {
             store.committer().doWork(() -> count);
         }
         store.publish();
+    }
+
+    /// Applies a deletion, and returns its result.
+    Object delete(DeleteRangeRequest request) {
+        WriteTxn txn = store.begin(store.appliedIndex() + 1, 1);
+        Object result = txn.delete(request);
+        txn.end();
+        store.publish();
+        return result;
     }
 
     /// Creates the context for services that read these keys.

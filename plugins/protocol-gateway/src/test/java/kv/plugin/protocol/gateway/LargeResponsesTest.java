@@ -5,11 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kv.api.ErrorCode;
+import kv.api.KvException;
 import kv.api.method.Dispatcher;
+import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
 import kv.api.service.Services;
 import kv.plugin.protocol.gateway.call.LargeResponses;
 import org.junit.jupiter.api.Test;
@@ -19,18 +26,24 @@ class LargeResponsesTest {
 
     private static final int VALUE_BYTES = 3_000_000;
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final RangeResponse RESPONSE = RangeResponse.newBuilder().addKvs(
+            KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))).build();
 
+    private final List<Reply<RangeResponse>> open = new ArrayList<>();
     private final Gateway gateway = new Gateway(
             new Dispatcher(Services.none().with(KvService.class, service())),
             new LargeResponses(8 * VALUE_BYTES + 1_000_000));
 
     @SuppressWarnings("unchecked")
-    private static KvService service() {
-        RangeResponse response = RangeResponse.newBuilder().addKvs(KeyValue.newBuilder()
-                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))).build();
+    private KvService service() {
         return (KvService) Proxy.newProxyInstance(KvService.class.getClassLoader(),
                 new Class<?>[] {KvService.class}, (_, _, arguments) -> {
-                    ((Reply<RangeResponse>) arguments[2]).complete(response);
+                    var reply = (Reply<RangeResponse>) arguments[2];
+                    if (((RangeRequest) arguments[1]).getKey().isEmpty()) {
+                        open.add(reply);
+                    } else {
+                        reply.complete(RESPONSE);
+                    }
                     return null;
                 });
     }
@@ -61,5 +74,36 @@ class LargeResponsesTest {
         gone.leave();
 
         assertEquals(0, request().status());
+    }
+
+    /// Sends a request that the service leaves open.
+    private SlowClient unanswered() {
+        var client = new SlowClient("/v3/kv/range", "{}");
+        gateway.handle(client);
+        return client;
+    }
+
+    @Test
+    void aLargePartCountsUntilItsResponseEnds() {
+        unanswered();
+        ReplyStream<RangeResponse> parts = open.getLast().inParts(1L << 30, 1).orElseThrow();
+        parts.next(RESPONSE);
+        assertEquals(TOO_MANY_REQUESTS, request().status());
+        parts.complete();
+        assertEquals(0, request().status());
+    }
+
+    @Test
+    void anErrorBeforeTheFirstPartReachesTheClient() {
+        SlowClient client = unanswered();
+        open.getLast().inParts(1L << 30, 1).orElseThrow()
+                .fail(new KvException(ErrorCode.COMPACTED));
+        assertEquals(400, client.status());
+    }
+
+    @Test
+    void aClientThatClosedItsSendingHalfGetsTheWholeResponse() {
+        unanswered().leave();
+        assertEquals(Optional.empty(), open.getLast().inParts(VALUE_BYTES, 1));
     }
 }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.api.KvException;
-import kv.api.StatusCode;
 import kv.api.method.Route;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
@@ -18,9 +17,6 @@ import kv.plugin.protocol.gateway.json.ResponseWriter;
 ///
 /// @param <R> the response message
 public final class UnaryCall<R extends MessageLite> extends GatewayCall implements Reply<R> {
-
-    /// Memory for the parts of a response that are converted or wait for the client.
-    private static final long PARTS_BYTES = 64 << 10;
 
     private final LargeResponses memory;
     private final AtomicLong counted = new AtomicLong();
@@ -53,13 +49,11 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
 
     @Override
     public Optional<ReplyStream<R>> inParts(long sizeBytes, long keyCount) {
-        counted.set(memory.take(PARTS_BYTES));
-        if (!end()) {
-            release();
-            throw new KvException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
+        if (cancelled()) {
+            // No parts are read for a cancelled call, but its client may still wait for a response.
+            return Optional.empty();
         }
-        return Optional.of(new PartedBody<>(
-                this, exchange.stream(200, Responses.SERVED), this::release));
+        return Optional.of(new PartedBody<>(this, memory));
     }
 
     private void answer(long sizeBytes, Supplier<R> message) {

@@ -1,7 +1,6 @@
 package kv.plugin.protocol.http2.grpc;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import kv.transport.netty.Readiness;
 
 /// The response bytes of one call that are not sent yet, in the stream and in tasks for the event
@@ -14,7 +13,10 @@ final class Backlog {
 
     private final Readiness readiness;
     private final UnsentResponses all;
-    private final AtomicLong bytes = new AtomicLong();
+    /// The bytes that are counted in `all`. This object's lock guards this field and the next.
+    private long bytes;
+    private boolean closed;
+    private volatile boolean admitted;
 
     Backlog(Executor loop, UnsentResponses all) {
         readiness = new Readiness(loop, AHEAD_BYTES);
@@ -32,27 +34,36 @@ final class Backlog {
 
     /// Size that the next message should not exceed; 0 if there is no room for any.
     int roomBytes() {
-        return all.roomBytes();
+        int room = all.roomBytes(admitted);
+        admitted = true;
+        return room;
     }
 
     void add(int more) {
         if (more > 0) {
-            bytes.addAndGet(more);
-            all.queued(more);
+            count(more);
             readiness.add(more);
         }
     }
 
     void remove(int sent) {
         if (sent > 0) {
-            bytes.addAndGet(-sent);
-            all.queued(-sent);
+            count(-sent);
             readiness.remove(sent);
         }
     }
 
-    /// Called when the stream has ended and its queue was discarded.
-    void clear() {
-        all.queued(-bytes.getAndSet(0));
+    private synchronized void count(long change) {
+        if (!closed) {
+            bytes += change;
+            all.queued(change);
+        }
+    }
+
+    /// Called when the stream has ended and its queue was discarded. Messages that are still on
+    /// their way to the event loop no longer count.
+    synchronized void close() {
+        count(-bytes);
+        closed = true;
     }
 }

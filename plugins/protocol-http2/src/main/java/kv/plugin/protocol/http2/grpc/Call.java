@@ -12,8 +12,8 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.plugin.protocol.http2.connection.Connection;
-import kv.plugin.protocol.http2.header.RequestHead;
 import kv.plugin.protocol.http2.connection.Stream;
+import kv.plugin.protocol.http2.header.RequestHead;
 
 /// One gRPC call: the HTTP/2 stream, and the call context for the service. Frames and timeouts
 /// arrive on the connection's event loop. The service may respond from any thread, one at a time;
@@ -238,6 +238,9 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         }
         count(status.code());
         if (begun && midResponse()) {
+            // A reset carries no text, so only the log can tell the reason.
+            LOG.log(System.Logger.Level.WARNING,
+                    "a large response to " + peer() + " was broken off: " + status.message());
             reset(status.code() == StatusCode.DEADLINE_EXCEEDED
                     ? Http2Error.CANCEL : Http2Error.INTERNAL_ERROR);
         } else if (begun) {

@@ -8,7 +8,8 @@ import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
 
 /// The response to a unary call, as one gRPC message that is sent in parts. If the call fails
-/// before the last part, the stream is reset, because the client already has the beginning.
+/// before the last part, the stream is reset, because the client already has the beginning. The
+/// message is never compressed, because its length must be known before its first byte.
 ///
 /// @param <R> the response message
 final class PartedResponse<R extends MessageLite> implements ReplyStream<R> {

@@ -46,7 +46,7 @@ abstract sealed class StreamingCall<Q extends MessageLite, R extends MessageLite
 
     @Override
     final void discarded() {
-        backlog.clear();
+        backlog.close();
     }
 
     private void tellReady(Runnable action) {

@@ -115,12 +115,15 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     /// @param partBytes size of the part without the prefix of the message
     void sendPart(ByteBuf part, int partBytes) {
         if (isClosed()) {
-            backlog.clear();
+            backlog.close();
             return;
         }
         beginResponse();
-        counts().sent(partBytes);
+        counts().sentBytes().add(partBytes);
         missingBytes -= partBytes;
+        if (missingBytes == 0) {
+            counts().messagesSent().increment();
+        }
         sendData(part);
     }
 
@@ -139,7 +142,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     @Override
     void discarded() {
         if (backlog != null) {
-            backlog.clear();
+            backlog.close();
         }
     }
 

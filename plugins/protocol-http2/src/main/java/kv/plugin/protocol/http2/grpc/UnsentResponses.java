@@ -44,9 +44,13 @@ final class UnsentResponses {
 
     /// Size that the next message of a streamed response should not exceed; 0 if there is no memory
     /// for any.
-    int roomBytes() {
+    ///
+    /// @param begun whether a part was already sent. Such responses may exceed the limit by half,
+    ///     so that new requests are refused before running responses are broken off.
+    int roomBytes(boolean begun) {
         long free = maxBytes - bytes.get();
-        return free <= 0 ? 0 : Math.clamp(free / SHARE, SMALL_BYTES, Integer.MAX_VALUE);
+        long reserve = begun ? maxBytes / 2 : 0;
+        return free <= -reserve ? 0 : Math.clamp(free / SHARE, SMALL_BYTES, Integer.MAX_VALUE);
     }
 
     /// Called when a counted response was sent or discarded.

@@ -2,7 +2,6 @@ package kv.plugin.protocol.http2.header;
 
 import io.netty.util.AsciiString;
 import java.io.PrintStream;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Writes the header fields of all requests to standard error if the environment variable `GODEBUG`
@@ -10,7 +9,8 @@ import java.util.regex.Pattern;
 final class HeaderLog {
 
     private static final Pattern SWITCH = Pattern.compile("(^|,)http2debug=2(,|$)");
-    private static final Set<String> SECRETS = Set.of("authorization", "token", "cookie");
+    /// Parts of names, because the JSON gateway also takes tokens from `grpc-metadata-token`.
+    private static final Pattern SECRET = Pattern.compile("(?i)authorization|token|cookie");
 
     private final PrintStream out;
 
@@ -26,7 +26,7 @@ final class HeaderLog {
     }
 
     void print(AsciiString name, AsciiString value) {
-        String text = SECRETS.contains(name.toString()) ? "(hidden)" : value.toString();
+        String text = SECRET.matcher(name).find() ? "(hidden)" : value.toString();
         out.println("http2: decoded hpack field header field " + quoted(name.toString()) + " = "
                 + quoted(text));
     }

@@ -1,6 +1,7 @@
 package kv.plugin.protocol.http2.header;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -29,6 +30,8 @@ class HeaderLogTest {
     void hidesSecretsAndEscapesControlCharacters() {
         assertEquals("http2: decoded hpack field header field \"token\" = \"(hidden)\"",
                 printed("token", "abc.1"));
+        assertFalse(printed("grpc-metadata-token", "abc.1").contains("abc"));
+        assertFalse(printed("grpc-metadata-authorization", "abc.1").contains("abc"));
         assertEquals("http2: decoded hpack field header field \"a\" = \"x\\x0a\\\"\"",
                 printed("a", "x\n\""));
     }
