@@ -1,5 +1,6 @@
 /// The JSON gateway: etcd's services as POST requests with JSON bodies, under `/v3` on the client
-/// port. It calls the member's services directly, without gRPC in between.
+/// port. It calls the member's services directly, without gRPC in between. Each path also accepts
+/// a WebSocket, with one JSON object in each message.
 ///
 /// Not here: the HTTP protocols, which the transport implements, and the services.
 module kv.plugin.protocol.gateway {

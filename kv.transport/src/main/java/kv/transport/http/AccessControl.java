@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kv.transport.http.websocket.Handshake;
 
 /// Access control for HTTP requests on the client port: `--cors`, `--host-whitelist`, and etcd's
 /// path alias `/v3beta`. Does not apply to gRPC, the peer port and the metrics port. Immutable.
@@ -50,7 +51,8 @@ public record AccessControl(boolean enforced, Set<String> origins, Set<String> h
     }
 
     /// Returns a response if the request must not reach a handler: status 421 if the host is not
-    /// allowed, which prevents DNS rebinding, or the response to OPTIONS.
+    /// allowed, which prevents DNS rebinding, status 403 for a WebSocket from a foreign origin, or
+    /// the response to OPTIONS.
     Optional<Answer> intercept(HttpRequest request) {
         if (!enforced) {
             return Optional.empty();
@@ -59,8 +61,19 @@ public record AccessControl(boolean enforced, Set<String> origins, Set<String> h
         if (!allows(hosts, host)) {
             return Optional.of(Answer.misdirected(host));
         }
+        if (Handshake.requested(request) && foreign(request.headers())) {
+            return Optional.of(Answer.foreignOrigin());
+        }
         return HttpMethod.OPTIONS.equals(request.method())
                 ? Optional.of(Answer.empty()) : Optional.empty();
+    }
+
+    /// Whether a page of an origin that is not allowed has sent the request. Browsers do not apply
+    /// CORS to WebSockets, so the server must.
+    private boolean foreign(HttpHeaders request) {
+        String origin = request.get(HttpHeaderNames.ORIGIN);
+        return origin != null && !allows(origins, origin)
+                && !origin.endsWith("://" + request.get(HttpHeaderNames.HOST));
     }
 
     /// Returns the CORS headers of the response. If all origins are allowed, every response has

@@ -33,6 +33,11 @@ record Answer(HttpResponseStatus status, Map<String, String> headers, byte[] bod
         return error(HttpResponseStatus.MISDIRECTED_REQUEST, UNKNOWN_HOST.formatted(host));
     }
 
+    static Answer foreignOrigin() {
+        return error(HttpResponseStatus.FORBIDDEN,
+                "Pages of this origin may not open a WebSocket. Add the origin to --cors.");
+    }
+
     static Answer failed() {
         return error(HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal Server Error");
     }

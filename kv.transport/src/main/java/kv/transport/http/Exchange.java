@@ -28,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import kv.api.spi.http.WebSocket;
 import kv.transport.netty.ReadGate;
 import kv.transport.netty.Readiness;
 
@@ -186,6 +187,16 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
         claimAnswer();
         beginStream(status, headers);
         return ctx.channel();
+    }
+
+    @Override
+    public Optional<WebSocket> webSocket(String subprotocol) {
+        Optional<WebSocket> socket = connection.webSocket(head, subprotocol);
+        if (socket.isPresent()) {
+            claimAnswer();
+            progress = Progress.STREAMING;
+        }
+        return socket;
     }
 
     @Override

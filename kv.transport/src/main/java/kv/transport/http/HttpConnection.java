@@ -11,14 +11,19 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import kv.api.spi.http.WebSocket;
+import kv.transport.http.websocket.Handshake;
+import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.LingeringClose;
 import kv.transport.netty.ReadGate;
 
@@ -133,24 +138,47 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
+    private void change(Upgrade upgrade, FullHttpRequest request) {
+        clock.stop();
+        change(Map.of("upgrade", upgrade.upgradeName()), () -> {
+            upgrade.upgrade(ctx.channel(), request);
+            ctx.pipeline().remove(clock);
+        });
+    }
+
+    /// Changes the connection to a WebSocket. Each message has the limits of a request.
+    ///
+    /// @return empty if the request is not a valid handshake, or if other requests follow it
+    Optional<WebSocket> webSocket(HttpRequest request, String subprotocol) {
+        if (!waiting.isEmpty() || inputClosed || draining()) {
+            return Optional.empty();
+        }
+        return Handshake.accept(request, subprotocol).map(headers -> {
+            var socket = new SocketConnection(ctx.channel(), clock::awaitMessage);
+            clock.awaitMessage();
+            change(headers, () -> socket.install(site.maxBodyBytes()));
+            return socket;
+        });
+    }
+
     /// Passes the channel to another protocol. When the HTTP/1.1 codec is removed from the
     /// pipeline, it passes on the bytes that have arrived after the request.
-    private void change(Upgrade upgrade, FullHttpRequest request) {
+    ///
+    /// @param install adds the handlers of that protocol
+    private void change(Map<String, String> headers, Runnable install) {
         ending = true;
         var switching = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
-        switching.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
-                .set(HttpHeaderNames.UPGRADE, upgrade.upgradeName());
+        switching.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE);
+        headers.forEach(switching.headers()::set);
         ctx.writeAndFlush(switching);
-        clock.stop();
         ChannelPipeline pipeline = ctx.pipeline();
         pipeline.remove(BodyStream.class);
         pipeline.remove(BodyLimit.class);
         pipeline.remove(this);
         // Only HTTP/1.1 handles half-closed connections. Others must end with their client.
         pipeline.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
-        upgrade.upgrade(pipeline.channel(), request);
-        pipeline.remove(RequestClock.class);
+        install.run();
         pipeline.remove(HttpServerCodec.class);
         // If the request was queued behind an earlier one, reading from the connection is still
         // paused.

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.Claim;
+import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.ReadGate;
 
@@ -135,6 +136,8 @@ public final class HttpProtocol implements NettyProtocol {
             HttpConnection connection = channel.pipeline().get(HttpConnection.class);
             if (connection != null) {
                 connection.drain();
+            } else if (channel.pipeline().last() instanceof SocketConnection socket) {
+                socket.drain();
             }
         }));
         connections.newCloseFuture().awaitUninterruptibly(config.drainMs());

@@ -55,6 +55,12 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
         disarm();
     }
 
+    /// Called between the messages of a WebSocket, which may be idle for any time.
+    void awaitMessage() {
+        phase = Phase.IDLE;
+        disarm();
+    }
+
     /// Called when every request of the connection has been answered. Starts the idle time.
     void answered() {
         phase = Phase.IDLE;

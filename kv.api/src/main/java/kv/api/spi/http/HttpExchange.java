@@ -38,6 +38,15 @@ public interface HttpExchange {
     /// Starts a response of unknown length (chunked).
     HttpBody stream(int status, Map<String, String> headers);
 
+    /// Accepts the request as the handshake of a WebSocket, which completes this exchange. Must be
+    /// called before the handler returns.
+    ///
+    /// @param subprotocol the selected one of those that the client has offered; empty for none
+    /// @return empty, without having responded, if the request is not a valid handshake
+    default Optional<WebSocket> webSocket(String subprotocol) {
+        return Optional.empty();
+    }
+
     /// Runs `action` if the client disconnects before the response is complete.
     void onClose(Runnable action);
 

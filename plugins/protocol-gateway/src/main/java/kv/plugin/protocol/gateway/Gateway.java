@@ -12,6 +12,7 @@ import kv.plugin.protocol.gateway.call.BidirectionalCall;
 import kv.plugin.protocol.gateway.call.LargeResponses;
 import kv.plugin.protocol.gateway.call.Responses;
 import kv.plugin.protocol.gateway.call.ServerStreamingCall;
+import kv.plugin.protocol.gateway.call.SocketExchange;
 import kv.plugin.protocol.gateway.call.UnaryCall;
 
 /// Handles all requests under `/v3`. The transport maps the older prefix `/v3beta` to it.
@@ -44,10 +45,10 @@ final class Gateway implements HttpHandler {
             exchange.respond(307, Map.of("Location", PREFIX + "/"), new byte[0]);
         } else if (method == null) {
             Responses.refuse(exchange, UNKNOWN_PATH);
-        } else if (!exchange.method().equals("POST")) {
-            Responses.refuse(exchange, WRONG_METHOD);
-        } else {
+        } else if (exchange.method().equals("POST")) {
             call(exchange, method);
+        } else if (!SocketExchange.open(exchange, socket -> call(socket, method))) {
+            Responses.refuse(exchange, WRONG_METHOD);
         }
     }
 

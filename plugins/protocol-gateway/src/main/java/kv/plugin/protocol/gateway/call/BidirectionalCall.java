@@ -11,7 +11,7 @@ import kv.plugin.protocol.gateway.json.RequestReader;
 
 /// A call with many requests and many responses. As in etcd, a malformed JSON object ends the
 /// requests in the same way as the end of the body, without an error: a watch stays open, a lease
-/// keep-alive stream ends.
+/// keep-alive stream ends. On a WebSocket, each message continues the body.
 ///
 /// @param <Q> the request message
 /// @param <R> the response message
@@ -19,7 +19,8 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
         extends StreamingCall<R> {
 
     private final Parser<Q> type;
-    private final RequestReader requests;
+    /// Null while the call waits for the next message of its WebSocket.
+    private RequestReader requests;
     private RequestSink<Q> sink;
     private boolean reading;
     private volatile boolean readAll;
@@ -50,19 +51,38 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
             return;
         }
         reading = true;
-        while (!readAll && !ended() && sink.takesMore()) {
-            Optional<Q> request = nextRequest();
-            readAll = request.isEmpty();
-            request.ifPresentOrElse(sink::next, sink::halfClosed);
+        while (!readAll && requests != null && !ended() && sink.takesMore()) {
+            readRequest();
         }
         reading = false;
     }
 
-    private Optional<Q> nextRequest() {
+    private void readRequest() {
+        Optional<Q> request;
         try {
-            return requests.next(type);
+            request = requests.next(type);
         } catch (KvException unreadable) {
-            return Optional.empty();
+            endRequests();
+            return;
+        }
+        if (request.isPresent()) {
+            sink.next(request.get());
+        } else if (exchange instanceof SocketExchange messages) {
+            requests = null;
+            messages.socket().read(message -> {
+                requests = new RequestReader(message);
+                guarded(this::readOn);
+            });
+        } else {
+            endRequests();
+        }
+    }
+
+    private void endRequests() {
+        readAll = true;
+        sink.halfClosed();
+        if (exchange instanceof SocketExchange messages) {
+            messages.ignoreMessages();
         }
     }
 

@@ -1,0 +1,161 @@
+package kv.transport.http.websocket;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.CodecException;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+import kv.api.spi.http.WebSocket;
+import kv.transport.netty.LingeringClose;
+import kv.transport.netty.ReadGate;
+import kv.transport.netty.Readiness;
+
+/// A connection after its handshake. Its state is confined to the channel's event loop. Every write
+/// is queued on that loop, so that the order is kept even if the sender changes threads.
+public final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
+        implements WebSocket {
+
+    /// Number of queued bytes above which the sender must pause.
+    private static final int AHEAD_BYTES = 256 * 1024;
+
+    private final Channel channel;
+    private final Runnable arrived;
+    private final Readiness readiness;
+    private final Queue<byte[]> unread = new ArrayDeque<>();
+    private Consumer<byte[]> receiver;
+    private boolean midMessage;
+    private boolean closing;
+
+    /// @param arrived called for each complete message and each control frame
+    public SocketConnection(Channel channel, Runnable arrived) {
+        this.channel = channel;
+        this.arrived = arrived;
+        readiness = new Readiness(channel.eventLoop(), AHEAD_BYTES);
+    }
+
+    /// Adds the handlers to the end of the pipeline.
+    public void install(int maxMessageBytes) {
+        channel.pipeline().addLast(new WebSocket13FrameEncoder(false),
+                new WebSocket13FrameDecoder(WebSocketDecoderConfig.newBuilder()
+                        .maxFramePayloadLength(maxMessageBytes)
+                        .closeOnProtocolViolation(false).build()),
+                new WebSocketFrameAggregator(maxMessageBytes), this);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, WebSocketFrame frame) {
+        if (closing) {
+            return;
+        }
+        arrived.run();
+        switch (frame) {
+            case CloseWebSocketFrame _ -> closeNow(WebSocketCloseStatus.NORMAL_CLOSURE);
+            case PingWebSocketFrame _ ->
+                    ctx.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+            case PongWebSocketFrame _ -> { }
+            default -> {
+                unread.add(ByteBufUtil.getBytes(frame.content()));
+                deliver();
+            }
+        }
+    }
+
+    @Override
+    public void read(Consumer<byte[]> next) {
+        receiver = next;
+        channel.eventLoop().execute(this::deliver);
+    }
+
+    private void deliver() {
+        if (receiver != null && !unread.isEmpty()) {
+            Consumer<byte[]> once = receiver;
+            receiver = null;
+            once.accept(unread.remove());
+        }
+        if (channel.isActive()) {
+            ReadGate.of(channel).hold(channel, !unread.isEmpty());
+        }
+    }
+
+    @Override
+    public boolean ready() {
+        return readiness.ready();
+    }
+
+    @Override
+    public void onReady(Runnable action) {
+        readiness.onReady(action);
+    }
+
+    @Override
+    public void send(byte[] text, boolean last) {
+        readiness.add(text.length);
+        channel.eventLoop().execute(() -> {
+            if (!closing) {
+                channel.writeAndFlush(frame(Unpooled.wrappedBuffer(text), last))
+                        .addListener(_ -> readiness.remove(text.length));
+            }
+        });
+    }
+
+    private WebSocketFrame frame(ByteBuf text, boolean last) {
+        boolean continues = midMessage;
+        midMessage = !last;
+        return continues ? new ContinuationWebSocketFrame(last, 0, text)
+                : new TextWebSocketFrame(last, 0, text);
+    }
+
+    @Override
+    public void close(boolean normal) {
+        channel.eventLoop().execute(() -> closeNow(normal ? WebSocketCloseStatus.NORMAL_CLOSURE
+                : WebSocketCloseStatus.INTERNAL_SERVER_ERROR));
+    }
+
+    /// Closes the connection because the server stops. Called on the event loop.
+    public void drain() {
+        closeNow(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE);
+    }
+
+    private void closeNow(WebSocketCloseStatus status) {
+        if (!closing) {
+            closing = true;
+            unread.clear();
+            channel.writeAndFlush(new CloseWebSocketFrame(status))
+                    .addListener(_ -> LingeringClose.of(channel));
+        }
+    }
+
+    @Override
+    public void onClose(Runnable action) {
+        channel.closeFuture().addListener(_ -> action.run());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        switch (cause) {
+            case CorruptedWebSocketFrameException invalid -> closeNow(invalid.closeStatus());
+            case TooLongFrameException _ -> closeNow(WebSocketCloseStatus.MESSAGE_TOO_BIG);
+            case IOException _, CodecException _ -> ctx.close();
+            default -> ctx.fireExceptionCaught(cause).close();
+        }
+    }
+}
