@@ -220,7 +220,7 @@ public final class KvServer implements RunningMember {
 
     @Override
     public CompletableFuture<List<MemberRow>> promote(long id) {
-        return services.promotion().promote(id);
+        return services.promotion().promote(id, Optional.empty());
     }
 
     @Override

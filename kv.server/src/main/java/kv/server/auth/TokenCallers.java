@@ -17,9 +17,6 @@ import kv.store.mvcc.ReadView;
 /// `--client-cert-auth` is set. Any thread.
 public final class TokenCallers implements Callers {
 
-    private static final String TOKEN = "token";
-    private static final String AUTHORIZATION = "authorization";
-    private static final String SCHEME = "Bearer ";
     /// Name of the metadata entry that a JSON gateway in front of this member adds. The certificate
     /// of such a call belongs to the gateway and does not identify the gateway's client.
     private static final String GATEWAY = "grpcgateway-accept";
@@ -46,7 +43,7 @@ public final class TokenCallers implements Callers {
         if (call.internal()) {
             return itself();
         }
-        Optional<String> token = token(call);
+        Optional<String> token = Callers.token(call);
         if (token.isPresent()) {
             return tokens.find(token.get(), users.revision())
                     .orElseThrow(() -> new KvException(ErrorCode.INVALID_AUTH_TOKEN));
@@ -60,7 +57,7 @@ public final class TokenCallers implements Callers {
     @Override
     public boolean knowsLogin(CallContext call) {
         ReadView now = view.get();
-        return !now.users().enabled() || token(call)
+        return !now.users().enabled() || Callers.token(call)
                 .filter(token -> tokens.madeBy(token) > now.appliedIndex()).isEmpty();
     }
 
@@ -70,10 +67,5 @@ public final class TokenCallers implements Callers {
     public Identity itself() {
         AuthState users = view.get().users();
         return users.enabled() ? new Identity(Account.ROOT, users.revision()) : Identity.NONE;
-    }
-
-    private static Optional<String> token(CallContext call) {
-        return call.metadata(TOKEN).or(() -> call.metadata(AUTHORIZATION))
-                .map(text -> text.startsWith(SCHEME) ? text.substring(SCHEME.length()) : text);
     }
 }

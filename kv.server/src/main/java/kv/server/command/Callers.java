@@ -1,5 +1,6 @@
 package kv.server.command;
 
+import java.util.Optional;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 
@@ -35,4 +36,11 @@ public interface Callers {
 
     /// The identity under which the member proposes its own commands.
     Identity itself();
+
+    /// The token in a call's metadata.
+    static Optional<String> token(CallContext call) {
+        String scheme = "Bearer ";
+        return call.metadata("token").or(() -> call.metadata("authorization"))
+                .map(text -> text.startsWith(scheme) ? text.substring(scheme.length()) : text);
+    }
 }

@@ -87,9 +87,14 @@ public final class RemoteCluster {
     }
 
     /// Forwards a request to promote a learner to the leader.
-    public CompletableFuture<PromotionAnswer> promote(List<URI> leader, long id) {
+    ///
+    /// @param token the caller's token, which an etcd leader checks
+    public CompletableFuture<PromotionAnswer> promote(
+            List<URI> leader, long id, Optional<String> token) {
+        Map<String, String> headers =
+                token.map(text -> Map.of("Authorization", text)).orElse(Map.of());
         return network.askAny(leader, url -> new PeerRequest("POST", url,
-                        "/members/promote/" + Long.toUnsignedString(id), Map.of(), new byte[0],
+                        "/members/promote/" + Long.toUnsignedString(id), headers, new byte[0],
                         timeoutMs))
                 .handle((answer, failure) -> failure == null
                         ? promotion(answer) : new Refused(0, String.valueOf(failure)));

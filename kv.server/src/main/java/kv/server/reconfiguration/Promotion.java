@@ -2,6 +2,7 @@ package kv.server.reconfiguration;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,14 +44,15 @@ public final class Promotion {
 
     /// Promotes a learner, at this member or at the leader.
     ///
+    /// @param token the caller's token, for the leader
     /// @return a future with all members after the change; fails with a [KvException] if the
     ///     promotion is refused
-    public CompletableFuture<List<MemberRow>> promote(long id) {
+    public CompletableFuture<List<MemberRow>> promote(long id, Optional<String> token) {
         return promoteHere(id).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             boolean elsewhere = cause instanceof KvException refusal
                     && refusal.code().filter(ErrorCode.NOT_LEADER::equals).isPresent();
-            return elsewhere ? promoteAtLeader(id) : CompletableFuture.failedFuture(cause);
+            return elsewhere ? promoteAtLeader(id, token) : CompletableFuture.failedFuture(cause);
         });
     }
 
@@ -93,14 +95,14 @@ public final class Promotion {
         return status.peers().stream().filter(peer -> peer.id() == id).findFirst().orElse(null);
     }
 
-    private CompletableFuture<List<MemberRow>> promoteAtLeader(long id) {
+    private CompletableFuture<List<MemberRow>> promoteAtLeader(long id, Optional<String> token) {
         List<URI> urls = membership.get().find(raft.view().leader())
                 .map(leader -> leader.peerUrls().stream().map(URI::create).toList())
                 .orElse(List.of());
         if (urls.isEmpty()) {
             return CompletableFuture.failedFuture(new KvException(ErrorCode.NO_LEADER));
         }
-        return remote.promote(urls, id).thenCompose(answer -> switch (answer) {
+        return remote.promote(urls, id, token).thenCompose(answer -> switch (answer) {
             case RemoteCluster.Promoted promoted ->
                     CompletableFuture.completedFuture(promoted.members());
             case RemoteCluster.Refused refused -> CompletableFuture.failedFuture(

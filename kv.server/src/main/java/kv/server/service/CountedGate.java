@@ -1,10 +1,13 @@
 package kv.server.service;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
@@ -43,6 +46,10 @@ public final class CountedGate implements CallGate {
         String version = call.metadata(VERSION).orElse(UNKNOWN);
         MetricRegistry.Counter counter = known.get(version);
         if (counter == null) {
+            // Each character of a header's value stands for one byte.
+            if (!ByteString.copyFrom(version, StandardCharsets.ISO_8859_1).isValidUtf8()) {
+                throw new KvException(ErrorCode.INVALID_CLIENT_API_VERSION);
+            }
             counter = known.size() < MAX_VERSIONS
                     ? known.computeIfAbsent(version, named -> counter(type, named))
                     : known.get(UNKNOWN);

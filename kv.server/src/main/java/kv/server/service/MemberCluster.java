@@ -2,6 +2,7 @@ package kv.server.service;
 
 import com.google.protobuf.MessageLite;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kv.api.ErrorCode;
@@ -26,6 +27,7 @@ import kv.raft.model.ConfChange.Kind;
 import kv.server.cluster.LearnerLimit;
 import kv.server.cluster.MemberIds;
 import kv.server.cluster.PeerUrls;
+import kv.server.command.Callers;
 import kv.server.loop.Clock;
 import kv.server.reconfiguration.Promotion;
 import kv.server.reconfiguration.Reconfiguration;
@@ -144,7 +146,8 @@ public final class MemberCluster implements ClusterService {
     @Override
     public void memberPromote(
             CallContext call, MemberPromoteRequest request, Reply<MemberPromoteResponse> reply) {
-        promotion.promote(request.getID()).whenCompleteAsync((members, failure) -> {
+        Optional<String> token = Callers.token(call);
+        promotion.promote(request.getID(), token).whenCompleteAsync((members, failure) -> {
             if (failure == null) {
                 reply.complete(MemberPromoteResponse.newBuilder().setHeader(header())
                         .addAllMembers(messages(members)).build());

@@ -150,13 +150,18 @@ public final class SignedTokens implements Tokens {
     private Verified read(JsonObject claims) {
         String user = text(claims, "username");
         Double revision = number(claims, "revision");
-        Double expires = claims.has("exp") ? number(claims, "exp") : Double.POSITIVE_INFINITY;
-        Double begins = claims.has("nbf") ? number(claims, "nbf") : Double.NEGATIVE_INFINITY;
+        Double expires = time(claims, "exp", Double.POSITIVE_INFINITY);
+        Double begins = time(claims, "nbf", Double.NEGATIVE_INFINITY);
         if (user == null || revision == null || expires == null || begins == null
                 || clock.unixMs() < begins * MS_PER_SECOND) {
             return null;
         }
         return new Verified(new Identity(user, revision.longValue()), expires * MS_PER_SECOND);
+    }
+
+    /// Reads an optional claim; null if it is not a number.
+    private static Double time(JsonObject claims, String name, Double ifMissing) {
+        return claims.has(name) ? number(claims, name) : ifMissing;
     }
 
     private static JsonObject decode(String part) {

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import kv.transport.peer.PeerEvents;
@@ -26,6 +28,7 @@ class NetworkTest {
             url -> PeerRequest.get(url, "/leases", 1_000);
 
     private final List<URI> asked = new ArrayList<>();
+    private final Map<String, String> headers = new HashMap<>();
     private final Network network = new Network() {
         @Override
         public PeerLinks links(PeerIdentity self, PeerEvents events) {
@@ -35,6 +38,7 @@ class NetworkTest {
         @Override
         public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
             asked.add(request.url());
+            headers.putAll(request.headers());
             return request.url().equals(ALIVE)
                     ? CompletableFuture.completedFuture(
                             PeerAnswer.of(500, Map.of(), "busy".getBytes()))
@@ -64,6 +68,12 @@ class NetworkTest {
     void aPromotionFindsTheLeaderAtItsSecondUrl() {
         RemoteCluster remote = new RemoteCluster(network, 1_000);
         assertEquals(new RemoteCluster.Refused(500, "busy"),
-                remote.promote(List.of(DEAD, ALIVE), 7).join());
+                remote.promote(List.of(DEAD, ALIVE), 7, Optional.empty()).join());
+    }
+
+    @Test
+    void aPromotionCarriesTheTokenThatAnEtcdLeaderChecks() {
+        new RemoteCluster(network, 1_000).promote(List.of(ALIVE), 7, Optional.of("abc.1")).join();
+        assertEquals(Map.of("Authorization", "abc.1"), headers);
     }
 }

@@ -14,6 +14,7 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.ClientCall;
+import kv.api.spi.metrics.MetricRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -102,5 +103,14 @@ class MemberGateTest {
         elections(9, 1);
 
         assertEquals(List.of(), ended);
+    }
+
+    @Test
+    void anApiVersionMustBeText() {
+        var counted = new CountedGate(gate, MetricRegistry.none());
+        PutRequest put = PutRequest.getDefaultInstance();
+        counted.admit(ANY.with(Map.of("client-api-version", "3.7")), put);
+        refused(ErrorCode.INVALID_CLIENT_API_VERSION,
+                () -> counted.admit(ANY.with(Map.of("client-api-version", "3.\u00ff")), put));
     }
 }

@@ -13,8 +13,11 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import kv.api.KvException;
 import kv.api.spi.authentication.Identity;
 import kv.server.config.AuthConfig;
@@ -144,6 +147,42 @@ class SignedTokensTest {
     void ofAnotherFormAreNotValid(String token) throws IOException {
         assertEquals(Optional.empty(),
                 tokens("sign-method=EdDSA,priv-key=" + file("ed", ED_KEY)).find(token, 1));
+    }
+
+    /// Another program with the key may sign any claims.
+    @Test
+    void withClaimsOfOtherTypesAreNotValid() throws Exception {
+        Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
+        String valid = "{'username':'ann','revision':9";
+        assertEquals(Optional.of(ANN), tokens.find(signed(valid + "}"), 1));
+        for (String claim : List.of("username", "revision", "exp", "nbf")) {
+            for (String value : List.of("null", "true", "[]", "{}", "[".repeat(50_000))) {
+                assertEquals(Optional.empty(),
+                        tokens.find(signed(valid + ",'" + claim + "':" + value + "}"), 1), claim);
+            }
+        }
+    }
+
+    @Test
+    void withRandomDamageAreNotValid() throws IOException {
+        Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
+        String valid = tokens.text("", 1, ANN);
+        var random = new Random(1);
+        for (int round = 0; round < 5_000; round++) {
+            char[] token = valid.toCharArray();
+            // Not the last character, because two of its bits are padding.
+            token[random.nextInt(token.length - 1)] ^= (char) random.nextInt(1, 256);
+            assertEquals(Optional.empty(), tokens.find(new String(token), 1));
+        }
+    }
+
+    private static String signed(String claims) throws GeneralSecurityException {
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        String content = base64.encodeToString("{\"alg\":\"HS256\"}".getBytes()) + "."
+                + base64.encodeToString(claims.replace('\'', '"').getBytes());
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec("a secret".getBytes(), "HmacSHA256"));
+        return content + "." + base64.encodeToString(mac.doFinal(content.getBytes()));
     }
 
     @Test
