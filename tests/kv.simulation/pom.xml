@@ -25,6 +25,7 @@
       --add-exports kv.store/kv.store.wal=kv.simulation
       --add-exports kv.plugin.storage.heap/kv.plugin.storage.heap=kv.simulation
       --add-exports kv.store/kv.store.mvcc=kv.simulation
+      --add-exports kv.store/kv.store.auth=kv.simulation
       --add-exports kv.store/kv.store.range=kv.simulation
       --add-exports kv.server/kv.server=kv.simulation
       --add-exports kv.server/kv.server.apply=kv.simulation
@@ -100,6 +101,8 @@
             <arg>kv.plugin.storage.heap/kv.plugin.storage.heap=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.mvcc=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.store/kv.store.auth=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.range=kv.simulation</arg>
             <arg>--add-exports</arg>

@@ -41,7 +41,9 @@ public final class CommittedLog {
     /// @param knownTerm current term of the member that applied it first; it was committed in this
     ///        term or before
     /// @param revision revision of the store after the entry
-    record Row(long term, int kind, byte[] content, long knownTerm, long revision) {
+    /// @param users state of authentication after the entry
+    record Row(long term, int kind, byte[] content, long knownTerm, long revision,
+            Rights.State users) {
     }
 
     /// @param revoked called with the id of each lease that was revoked
@@ -60,7 +62,7 @@ public final class CommittedLog {
         }
         for (MemberRow member : members) {
             rows.add(new Row(1, EntryKind.CONF_CHANGE.ordinal(), ConfChanges.founding(member), 1,
-                    model.revision()));
+                    model.revision(), model.rights().state()));
         }
     }
 
@@ -136,7 +138,8 @@ public final class CommittedLog {
             }
         }
         world.trace().mix(entry.index() * 31 + entry.term());
-        rows.add(new Row(entry.term(), entry.kind().ordinal(), content, term, model.revision()));
+        rows.add(new Row(entry.term(), entry.kind().ordinal(), content, term, model.revision(),
+                model.rights().state()));
     }
 
     /// Checks the revision of a published view.
@@ -146,6 +149,9 @@ public final class CommittedLog {
             require(view.revision() == row(index).revision(), () -> member + " is at revision "
                     + view.revision() + " after entry " + index + ", not at "
                     + row(index).revision());
+            var users = new Rights.State(view.users().enabled(), view.users().revision());
+            require(users.equals(row(index).users()), () -> member + " has users in " + users
+                    + " after entry " + index + ", not in " + row(index).users());
         }
     }
 

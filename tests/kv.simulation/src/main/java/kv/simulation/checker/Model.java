@@ -2,6 +2,7 @@ package kv.simulation.checker;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class Model {
     private final List<Version> changes = new ArrayList<>();
     private final Map<Long, Set<ByteString>> leases = new HashMap<>();
     private final Set<ByteString> values = new HashSet<>();
+    private final Rights rights = new Rights();
     private final LongConsumer revoked;
     private long revision = 1;
     private long compacted = -1;
@@ -55,6 +57,11 @@ public final class Model {
     /// The compacted revision; -1 if there was no compaction.
     public long compacted() {
         return compacted;
+    }
+
+    /// The users and their permissions.
+    public Rights rights() {
+        return rights;
     }
 
     /// All changes in order.
@@ -99,6 +106,10 @@ public final class Model {
     /// @return false if the command sets a value that was set before. This is an error, because
     ///     clients never repeat a value
     boolean apply(InternalRaftRequest command) {
+        rights.apply(command);
+        if (!rights.allows(command.getHeader(), protectedKeys(command))) {
+            return true;
+        }
         int before = changes.size();
         if (command.hasPut()) {
             put(command.getPut());
@@ -119,6 +130,22 @@ public final class Model {
             fresh &= change.deleted() || values.add(change.value());
         }
         return fresh;
+    }
+
+    /// The keys for which the caller of a command needs a permission. Transactions read only keys
+    /// that they also write.
+    private Collection<ByteString> protectedKeys(InternalRaftRequest command) {
+        if (command.hasPut()) {
+            return List.of(command.getPut().getKey());
+        }
+        if (command.hasDeleteRange()) {
+            return List.of(command.getDeleteRange().getKey());
+        }
+        if (command.hasLeaseRevoke() && !rights.unlimited(command.getHeader())) {
+            return leases.getOrDefault(command.getLeaseRevoke().getID(), Set.of());
+        }
+        return command.getTxn().getSuccessList().stream()
+                .map(op -> op.getRequestPut().getKey()).toList();
     }
 
     private void put(PutRequest request) {

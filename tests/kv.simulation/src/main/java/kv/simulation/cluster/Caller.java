@@ -8,6 +8,7 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.Services;
+import kv.simulation.checker.Rights;
 import kv.simulation.world.SimulatedCall;
 
 /// Delivers a client's calls to a machine and the responses back, with a random latency each way.
@@ -18,8 +19,14 @@ final class Caller {
 
     private final Cluster cluster;
     private final SplittableRandom random;
+    private final String user;
 
     Caller(Cluster cluster) {
+        this(cluster, Rights.ROOT);
+    }
+
+    Caller(Cluster cluster, String user) {
+        this.user = user;
         this.cluster = cluster;
         this.random = cluster.world().random().split();
     }
@@ -41,7 +48,7 @@ final class Caller {
             Answer<M> answer = new Answer<>(outcome);
             try {
                 call.ask(cluster.services(machine),
-                        new SimulatedCall(machine.running().loop()), answer);
+                        new SimulatedCall(machine.running().loop(), user), answer);
             } catch (KvException refusal) {
                 answer.fail(refusal);
             }

@@ -127,7 +127,7 @@ final class Cluster {
         List<String> flags = new ArrayList<>(List.of("--name", "m" + number,
                 "--data-dir", "/data", "--initial-cluster", initial,
                 "--initial-advertise-peer-urls", SimulatedNetwork.url(number),
-                "--initial-cluster-state", state,
+                "--initial-cluster-state", state, "--client-cert-auth",
                 "--snapshot-count", Integer.toString(snapshotCount),
                 "--snapshot-catchup-entries", Integer.toString(catchUpEntries)));
         flags.addAll(List.of(more));

@@ -39,11 +39,12 @@ final class KeyClient {
     private long requests;
     private boolean stopped;
 
+    /// @param name the client's user; unique in a run
     KeyClient(Cluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
         this.random = cluster.world().random().split();
-        this.caller = new Caller(cluster);
+        this.caller = new Caller(cluster, name);
         this.checker = cluster.checkers().clients();
         next();
     }

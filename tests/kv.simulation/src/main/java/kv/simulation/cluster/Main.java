@@ -2,6 +2,7 @@ package kv.simulation.cluster;
 
 import java.util.Locale;
 import kv.server.loop.Clock;
+import kv.simulation.checker.Report;
 import kv.simulation.plant.Bug;
 
 /// Runs the simulation from the command line: `FIRST-SEED [SEEDS [MEMBERS [SECONDS]]]`. If a run

@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.MaintenanceService;
 import kv.server.Member;
 import kv.server.consensus.RaftEvent;
+import kv.simulation.checker.Report;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.World;
 import kv.store.schema.MemberRow;
@@ -26,7 +27,7 @@ public final class Simulation {
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final int CLIENTS = 4;
+    private static final List<String> CLIENTS = List.of("c0", "c1", "c2", "c3");
 
     private final World world;
     private final Settings settings;
@@ -36,6 +37,7 @@ public final class Simulation {
     private final FaultInjector faults;
     private final Administrator administrator;
     private final LeaseClient leases;
+    private final RightsClient rights;
     private final List<Integer> hashes = new ArrayList<>();
 
     public Simulation(long seed, Settings settings) {
@@ -48,9 +50,8 @@ public final class Simulation {
                         world.random().nextLong(TimeUnit.SECONDS.toNanos(1)), machine::start);
             }
         }
-        for (int i = 0; i < CLIENTS; i++) {
-            clients.add(new KeyClient(cluster, "c" + i));
-        }
+        CLIENTS.forEach(name -> clients.add(new KeyClient(cluster, name)));
+        rights = settings.users() ? new RightsClient(cluster, CLIENTS) : null;
         watchers.add(new WatchClient(cluster, "w0", ByteString.EMPTY));
         watchers.add(new WatchClient(cluster, "w1", ByteString.copyFromUtf8("k1")));
         watchers.add(new WatchClient(cluster, "w2", ByteString.copyFromUtf8("t0")));
@@ -88,6 +89,9 @@ public final class Simulation {
         runFor(CALM_NS);
         clients.forEach(KeyClient::stop);
         leases.stop();
+        if (rights != null) {
+            rights.stop();
+        }
         watchers.forEach(WatchClient::settle);
         if (administrator != null) {
             administrator.end();
@@ -113,7 +117,8 @@ public final class Simulation {
                 cluster.checkers().clients().answers(),
                 watchers.stream().mapToLong(watcher -> watcher.checker().events()).sum(),
                 cluster.checkers().raft().terms(), cluster.checkers().leases().expired(),
-                cluster.corruption().corrupted());
+                cluster.corruption().corrupted(),
+                cluster.checkers().committedLog().model().rights().counts());
     }
 
     private void runFor(long ns) {

@@ -7,7 +7,18 @@ import kv.api.service.CallContext;
 /// The context of a simulated client's call. It has no deadline and is never cancelled.
 ///
 /// @param loop the executor that runs the callbacks for the response
-public record SimulatedCall(Executor loop) implements CallContext {
+/// @param user the name in the client's certificate
+public record SimulatedCall(Executor loop, String user) implements CallContext {
+
+    /// Creates a call of root.
+    public SimulatedCall(Executor loop) {
+        this(loop, "root");
+    }
+
+    @Override
+    public Optional<String> commonName() {
+        return Optional.of(user);
+    }
 
     @Override
     public long deadlineNs() {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import kv.simulation.checker.Report;
+import kv.simulation.checker.Rights;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,5 +46,12 @@ class ClusterSimulationTest {
         Settings settings = Settings.of(9).withFaults(List.of(FaultInjector.Kind.LOG_CORRUPTION));
 
         assertTrue(Simulation.run(9, settings).corrupted() > 0);
+    }
+
+    @Test
+    void aRunWithUsersSwitchesThemOnAndOffAndRefusesWrites() {
+        Rights.Counts counts = Simulation.run(15, Settings.of(15).withSeconds(20)).rights();
+        assertTrue(counts.switches() > 1 && counts.allowed() > 0 && counts.refused() > 0,
+                counts::toString);
     }
 }

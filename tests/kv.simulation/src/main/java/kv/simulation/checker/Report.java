@@ -1,4 +1,4 @@
-package kv.simulation.cluster;
+package kv.simulation.checker;
 
 /// Statistics of a run.
 ///
@@ -11,6 +11,7 @@ package kv.simulation.cluster;
 /// @param terms terms with a leader
 /// @param expired expired leases
 /// @param corrupted members lost to log corruption
+/// @param rights what has happened with users
 public record Report(long hash, long simulatedNs, long events, long entries, long answers,
-        long watched, long terms, long expired, int corrupted) {
+        long watched, long terms, long expired, int corrupted, Rights.Counts rights) {
 }
