@@ -17,14 +17,22 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import kv.transport.ConnectionLimits;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
 import kv.transport.tls.file.OwnCertificate;
@@ -58,8 +66,12 @@ class TlsPortTest {
     }
 
     private static TestPort port(TlsPort tls) throws IOException {
+        return unopened(tls).open();
+    }
+
+    private static TestPort unopened(TlsPort tls) {
         return new TestPort().at("https://127.0.0.1:0").with(tls)
-                .with("/hi", TestPort.says("hello")).open();
+                .with("/hi", TestPort.says("hello"));
     }
 
     private static SSLSocket socket(TestPort port, TlsSettings client, String... protocols)
@@ -154,10 +166,10 @@ class TlsPortTest {
             TestAuthority next = new TestAuthority(Files.createDirectory(directory.resolve("b")));
             next.issue("server", "server", "127.0.0.1");
             Files.copy(next.file("server.pem"), authority.file("server.pem"),
-                    java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+                    StandardCopyOption.REPLACE_EXISTING);
             assertServes(port, authority.strangerSettings());
             Files.copy(next.file("server.key"), authority.file("server.key"),
-                    java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+                    StandardCopyOption.REPLACE_EXISTING);
             assertServes(port, next.strangerSettings());
             assertRefuses(port, authority.strangerSettings());
         }
@@ -301,6 +313,72 @@ class TlsPortTest {
                 assertTrue(answer.length() < 20, answer);
             }
             assertServes(port, authority.strangerSettings());
+        }
+    }
+
+    /// Clients that send nothing, or half a ClientHello, and keep the connection open.
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\u0016\u0003\u0001\u0002\u0000\u0001"})
+    void closesConnectionsWithoutAHandshakeAtTheDeadline(String said) throws IOException {
+        try (TestPort port = unopened().with(new ConnectionLimits(9, 100, 1 << 20)).open();
+                RawClient client = port.client()) {
+            assertTrue(client.say(said).hearAll().length() < 20);
+        }
+    }
+
+    @Test
+    void takesNoMoreRequestsFromAClientThatNeverReads() throws Exception {
+        var served = new Semaphore(0);
+        byte[] large = new byte[1 << 20];
+        try (TestPort port = unopened().with("/large", exchange -> {
+            exchange.respond(200, Map.of(), large);
+            // Counted by a later task, when the loop has taken all requests that it will take.
+            exchange.loop().execute(served::release);
+        }).open(); SSLSocket deaf = socket(port, authority.strangerSettings())) {
+            deaf.getOutputStream().write("GET /large HTTP/1.1\r\nHost: h\r\n\r\n".repeat(100)
+                    .getBytes(StandardCharsets.US_ASCII));
+            served.acquire();
+            assertServes(port, authority.strangerSettings());
+            assertTrue(served.availablePermits() < 50, served::toString);
+        }
+    }
+
+    private TestPort unopened() throws IOException {
+        return unopened(new TlsPort(
+                TlsContext.forServer(authority.settings("server")), false, false, false));
+    }
+
+    /// Moves the server to another authority, file by file, while a client connects again and
+    /// again.
+    @Test
+    void servesEveryHandshakeWhileAllFilesAreReplaced() throws Exception {
+        TestAuthority next = new TestAuthority(Files.createDirectory(directory.resolve("next")));
+        next.issue("server", "server", "127.0.0.1");
+        next.issue("carol", "carol");
+        authority.issue("alice", "alice");
+        X509Certificate bob = authority.issue("bob", "bob");
+        Files.write(next.file("ca.pem"), Files.readAllBytes(authority.file("ca.pem")),
+                StandardOpenOption.APPEND);
+        try (TestPort port = port(authority.settings("server"), true);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertRefuses(port, next.settings("carol"));
+            assertServes(port, authority.settings("bob"));
+            next.revoke(bob);
+            Callable<Void> calls = () -> {
+                assertServes(port, authority.settings("alice"));
+                assertServes(port, authority.settings("alice"));
+                return null;
+            };
+            for (String file : List.of("ca.pem", "server.pem", "server.key", "crl.pem")) {
+                Future<Void> load = threads.submit(calls);
+                assertServes(port, authority.settings("alice"));
+                Files.move(Files.copy(next.file(file), authority.file("new")),
+                        authority.file(file), StandardCopyOption.ATOMIC_MOVE);
+                calls.call();
+                load.get();
+            }
+            assertServes(port, next.settings("carol"));
+            assertRefuses(port, authority.settings("bob"));
         }
     }
 

@@ -2,13 +2,22 @@ package kv.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Cluster;
+import io.etcd.jetcd.Election;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.Lease;
+import io.etcd.jetcd.Lock;
+import io.etcd.jetcd.Maintenance;
 import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.auth.Permission;
+import io.etcd.jetcd.election.LeaderKey;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.etcd.jetcd.op.Cmp;
@@ -23,10 +32,14 @@ import io.etcd.jetcd.support.CloseableClient;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import kv.integration.program.RunningServer;
@@ -37,26 +50,57 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the image with jetcd, a Java client for etcd: KV, Watch and Lease.
+/// Tests the image with jetcd, a Java client for etcd: each of its clients, over TLS and with
+/// authentication on. The user `ann` may use the keys from `a` to before `x`.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @SuppressWarnings("try") // watchers are open for as long as the block runs
 class JetcdIT {
 
     private RunningServer server;
+    private Path certificate;
+    private Client root;
     private Client client;
     private KV kv;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        server = RunningServer.start(directory.resolve("data"));
-        client = Client.builder().endpoints(server.clientUrl().toString()).build();
+        server = RunningServer.start(directory, "--auto-tls", "--bcrypt-cost=4",
+                "--listen-client-urls=https://127.0.0.1:0,http://127.0.0.2:0");
+        certificate = directory.resolve("fixtures/client/cert.pem");
+        try (Client plain = Client.builder().endpoints(url("http")).build()) {
+            Auth auth = plain.getAuthClient();
+            addUser(auth, "root");
+            addUser(auth, "ann");
+            auth.authEnable().join();
+        }
+        root = logIn("root");
+        client = logIn("ann");
         kv = client.getKVClient();
+    }
+
+    private URI url(String scheme) throws IOException {
+        return server.clientUrls().stream()
+                .filter(url -> url.getScheme().equals(scheme)).findFirst().orElseThrow();
+    }
+
+    private static void addUser(Auth auth, String name) {
+        auth.userAdd(bytes(name), bytes("secret")).join();
+        auth.roleAdd(bytes(name)).join();
+        auth.roleGrantPermission(bytes(name), bytes("a"), bytes("x"), Permission.Type.READWRITE)
+                .join();
+        auth.userGrantRole(bytes(name), bytes(name)).join();
+    }
+
+    private Client logIn(String user) throws IOException {
+        return Client.builder().endpoints(url("https")).user(bytes(user)).password(bytes("secret"))
+                .sslContext(tls -> tls.trustManager(certificate.toFile())).build();
     }
 
     @AfterAll
     void stop() {
         client.close();
+        root.close();
         server.close();
     }
 
@@ -148,6 +192,84 @@ class JetcdIT {
             WatchEvent last = events.poll(20, TimeUnit.SECONDS);
             assertEquals(WatchEvent.EventType.DELETE, last.getEventType());
         }
+    }
+
+    @Test
+    void locksOneAfterTheOther() {
+        Lock locks = client.getLockClient();
+        ByteSequence held = locks.lock(bytes("lock"), lease()).join().getKey();
+        var waiting = locks.lock(bytes("lock"), lease());
+        assertEquals(1, kv.get(held).join().getCount());
+        assertFalse(waiting.isDone());
+        locks.unlock(held).join();
+        assertNotEquals(held, waiting.join().getKey());
+    }
+
+    @Test
+    void electsTheNextCandidateWhenTheLeaderResigns() {
+        Election election = client.getElectionClient();
+        ByteSequence name = bytes("election");
+        LeaderKey leader = election.campaign(name, lease(), bytes("1")).join().getLeader();
+        var next = election.campaign(name, lease(), bytes("next"));
+        election.proclaim(leader, bytes("2")).join();
+        assertEquals("2", text(election.leader(name).join().getKv().getValue()));
+        election.resign(leader).join();
+        next.join();
+        assertEquals("next", text(election.leader(name).join().getKv().getValue()));
+    }
+
+    private long lease() {
+        return client.getLeaseClient().grant(600).join().getID();
+    }
+
+    @Test
+    void managesUsers() throws IOException {
+        Auth auth = root.getAuthClient();
+        addUser(auth, "bob");
+        assertEquals(List.of("bob"), auth.userGet(bytes("bob")).join().getRoles());
+        assertEquals(1, auth.roleGet(bytes("bob")).join().getPermissions().size());
+        try (Client bob = logIn("bob")) {
+            bob.getKVClient().put(bytes("a"), bytes("1")).join();
+            assertDenied(bob.getKVClient().put(bytes("x"), bytes("1")));
+            assertDenied(bob.getAuthClient().userList());
+            auth.roleRevokePermission(bytes("bob"), bytes("a"), bytes("x")).join();
+            assertDenied(bob.getKVClient().get(bytes("a")));
+        }
+        auth.userChangePassword(bytes("bob"), bytes("other")).join();
+        auth.userRevokeRole(bytes("bob"), bytes("bob")).join();
+        auth.userDelete(bytes("bob")).join();
+        auth.roleDelete(bytes("bob")).join();
+        assertEquals(List.of("ann", "root"), auth.userList().join().getUsers());
+        assertEquals(List.of("ann", "root"), auth.roleList().join().getRoles());
+    }
+
+    @Test
+    void managesMembers() {
+        Cluster cluster = root.getClusterClient();
+        long id = cluster.addMember(List.of(URI.create("unix://absent:1")), true).join()
+                .getMember().getId();
+        cluster.updateMember(id, List.of(URI.create("unix://absent:2"))).join();
+        assertEquals(2, client.getClusterClient().listMember().join().getMembers().size());
+        assertDenied(client.getClusterClient().removeMember(id));
+        assertEquals(1, cluster.removeMember(id).join().getMembers().size());
+    }
+
+    @Test
+    void maintainsTheMember() throws IOException {
+        Maintenance maintenance = root.getMaintenanceClient();
+        String member = url("https").toString();
+        var status = maintenance.statusMember(member).join();
+        assertEquals(status.getHeader().getMemberId(), status.getLeader());
+        assertEquals(List.of(), maintenance.listAlarms().join().getAlarms());
+        assertNotEquals(0, maintenance.hashKV(member, 0).join().getHash());
+        maintenance.defragmentMember(member).join();
+        assertTrue(maintenance.snapshot(OutputStream.nullOutputStream()).join() > 0);
+        assertDenied(client.getMaintenanceClient().defragmentMember(member));
+    }
+
+    private static void assertDenied(CompletableFuture<?> call) {
+        String refusal = assertThrows(CompletionException.class, call::join).getMessage();
+        assertTrue(refusal.contains("permission denied"), refusal);
     }
 
     private static StreamObserver<LeaseKeepAliveResponse> observer(

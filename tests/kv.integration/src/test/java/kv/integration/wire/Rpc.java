@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 public final class Rpc implements AutoCloseable {
 
     private static final long DEADLINE_S = 30;
-    private static final int MAX_MESSAGE_BYTES = 64 << 20;
+    private static final int MAX_MESSAGE_BYTES = 256 << 20;
 
     private final ManagedChannel channel;
     private final long deadlineS;

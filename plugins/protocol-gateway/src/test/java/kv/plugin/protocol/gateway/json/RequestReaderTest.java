@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AlarmRequest;
@@ -178,5 +179,28 @@ class RequestReaderTest {
         assertEquals(8, requests.next(LeaseKeepAliveRequest.parser()).orElseThrow().getID());
         assertEquals(0, requests.next(LeaseKeepAliveRequest.parser()).orElseThrow().getID());
         assertThrows(KvException.class, () -> requests.next(LeaseKeepAliveRequest.parser()));
+    }
+
+    @Test
+    void readsOrRefusesDamagedRequests() {
+        String valid = """
+                {"compare":[{"target":"MOD","result":1,"key":"YQ==","mod_revision":"12e1"}],
+                 "success":[{"requestTxn":{"failure":[{"request_put":{"lease":7,"prevKv":true}}]}},
+                            {"request_range":{"key":"\\u0059Q","limit":1.0,"other":[null]}}]}""";
+        assertEquals(2, read(TxnRequest.parser(), valid).getSuccessCount());
+        var random = new Random(1);
+        for (int round = 0; round < 20_000; round++) {
+            int at = random.nextInt(valid.length());
+            int from = random.nextInt(valid.length() - 9);
+            String inserted = random.nextBoolean() ? Character.toString(random.nextInt(256))
+                    : valid.substring(from, from + random.nextInt(9)).repeat(random.nextInt(20));
+            String damaged = new StringBuilder(valid)
+                    .replace(at, at + random.nextInt(6), inserted).toString();
+            try {
+                read(TxnRequest.parser(), damaged);
+            } catch (KvException refusal) {
+                assertEquals(StatusCode.INVALID_ARGUMENT, refusal.status(), damaged);
+            }
+        }
     }
 }
