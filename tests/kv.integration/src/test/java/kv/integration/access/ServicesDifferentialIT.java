@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// fewer permissions, so this needs `-Dkvd.etcd=PATH` with an etcd 3.7.
 ///
 /// `-Dkvd.members=3` sends each call to another of three members, `-Dkvd.episodes=N` selects the
-/// number of runs of 1,000 calls, and `-Dkvd.seed=N` repeats a run.
+/// number of runs, `-Dkvd.calls=N` the calls in each, and `-Dkvd.seed=N` repeats a run.
 @Tag("long")
 class ServicesDifferentialIT {
 
     private static final int EPISODES = Integer.getInteger("kvd.episodes", 2);
     private static final int MEMBERS = Integer.getInteger("kvd.members", 1);
-    private static final int CALLS = 1000;
+    private static final int CALLS = Integer.getInteger("kvd.calls", 1000);
     /// Fields that are not compared: ids, and the size and the log positions of a member.
     private static final JsonObject MASKS = JsonParser.parseString("""
             {"volatile": ["header.cluster_id", "header.member_id", "header.raft_term", "TTL~5",
