@@ -3,10 +3,11 @@ package kv.bench.compare;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import kv.bench.contest.Contest;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 

@@ -5,6 +5,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadRun;
@@ -79,7 +83,7 @@ final class BudgetTrial {
             }
             server.stop();
         }
-        Trial.wipe(turn.directory());
+        Contest.wipe(turn.directory());
     }
 
     private void requests(ServerProcess server) {
@@ -135,6 +139,6 @@ final class BudgetTrial {
             turn.read(Measure.CLUSTER_PUT_CPU, micros(clients, Operation.PUT, KEYS,
                     settings.requests(), cluster::cpuSeconds));
         }
-        Trial.wipe(turn.directory());
+        Contest.wipe(turn.directory());
     }
 }

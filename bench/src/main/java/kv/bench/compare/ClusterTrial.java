@@ -1,13 +1,12 @@
 package kv.bench.compare;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadPlan;
@@ -49,7 +48,7 @@ final class ClusterTrial {
             }
             killLeaders(cluster);
         }
-        wipe();
+        Contest.wipe(turn.directory());
     }
 
     private void write(ServerCluster cluster) throws InterruptedException {
@@ -111,15 +110,6 @@ final class ClusterTrial {
                     result.failures(), result.failure().getMessage()));
             if (result.failures() > result.answered() / BEARABLE) {
                 throw result.failure();
-            }
-        }
-    }
-
-    private void wipe() throws IOException {
-        Path directory = turn.directory();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
             }
         }
     }

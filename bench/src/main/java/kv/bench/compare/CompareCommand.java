@@ -3,6 +3,8 @@ package kv.bench.compare;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,6 +2,7 @@ package kv.bench.compare;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import kv.bench.contest.Contest;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -12,6 +12,8 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 

@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerProcess;
 import kv.bench.lease.LeaseRun;
 import kv.bench.lease.Revocations;
 import kv.bench.load.Clients;
@@ -65,7 +68,7 @@ final class LeaseTrial {
             }
             server.kill();
         }
-        Trial.wipe(turn.directory());
+        Contest.wipe(turn.directory());
     }
 
     private void spread(ServerProcess server, Clients clients, Revocations revocations)

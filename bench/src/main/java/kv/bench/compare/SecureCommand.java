@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.service.AuthService;
 import kv.api.spi.client.ClientTls;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadRun;
@@ -107,7 +110,7 @@ public final class SecureCommand implements Callable<Integer> {
                     handshakes / 2, () -> Handshakes.run(server.endpoint(), handshakes / 2)));
             server.stop();
         }
-        Trial.wipe(turn.directory());
+        Contest.wipe(turn.directory());
     }
 
     /// Sends the requests of one measurement.
@@ -151,6 +154,6 @@ public final class SecureCommand implements Callable<Integer> {
             }
             server.stop();
         }
-        Trial.wipe(turn.directory());
+        Contest.wipe(turn.directory());
     }
 }

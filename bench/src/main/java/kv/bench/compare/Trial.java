@@ -3,12 +3,14 @@ package kv.bench.compare;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.Readings;
+import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadPlan;
@@ -55,13 +57,13 @@ final class Trial {
             writes(server);
             server.stop();
         }
-        wipe(directory);
+        Contest.wipe(directory);
         Files.createDirectory(directory);
         try (ServerProcess server = new ServerProcess(binary, directory)) {
             new WatchTrial(settings, this::read).run(server);
             server.stop();
         }
-        wipe(directory);
+        Contest.wipe(directory);
         if (settings.keys() > 0) {
             Files.createDirectory(directory);
             try (ServerProcess server = new ServerProcess(binary, directory)) {
@@ -69,7 +71,7 @@ final class Trial {
                 restarts(server);
                 server.stop();
             }
-            wipe(directory);
+            Contest.wipe(directory);
         }
     }
 
@@ -170,15 +172,6 @@ final class Trial {
         readings.add(measure, value);
         progress.accept(String.format(
                 Locale.ROOT, "  %-48s %,12.2f %s", measure.title(), value, measure.unit()));
-    }
-
-    /// Deletes the data directory of a server.
-    static void wipe(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     /// The number of clients and connections of a load, and its rate.

@@ -2,6 +2,8 @@ package kv.bench.compare;
 
 import java.io.IOException;
 import java.util.function.ObjDoubleConsumer;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerProcess;
 import kv.bench.load.KeySpace;
 import kv.bench.process.ProcessCosts;
 import kv.bench.watch.WatchPlan;

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
+import kv.client.call.Caller;
 
 /// Connections to a server or cluster, each with its own session. Thread-safe.
 public final class Clients implements AutoCloseable {
@@ -72,6 +74,12 @@ public final class Clients implements AutoCloseable {
     /// Returns a service of the first connection.
     public <S> S first(Class<S> type) {
         return sessions.getFirst().services().find(type).orElseThrow();
+    }
+
+    /// Returns a caller for a connection. The connection is selected by `number` modulo the number
+    /// of connections.
+    public Caller caller(int number) {
+        return new Caller(sessions.get(number % sessions.size()).services(), ClientCall::unlimited);
     }
 
     /// Returns the lease service of a connection. The connection is selected by `number` modulo the

@@ -4,10 +4,13 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntUnaryOperator;
 import kv.api.KvException;
 import org.HdrHistogram.Recorder;
 
@@ -34,13 +37,25 @@ public final class LoadRun {
 
     /// Runs a plan to its end. Calls `onCounting` after the warm-up.
     public static LoadResult of(Clients clients, LoadPlan plan, Runnable onCounting) {
+        return run(clients, plan, onCounting, () -> true);
+    }
+
+    /// Runs a plan, and extends it by its duration again and again until `done` is true.
+    public static LoadResult until(Clients clients, LoadPlan plan, BooleanSupplier done) {
+        return run(clients, plan, () -> { }, done);
+    }
+
+    private static LoadResult run(
+            Clients clients, LoadPlan plan, Runnable onCounting, BooleanSupplier done) {
         LoadRun run = new LoadRun(clients, plan);
         Pace pace = plan.rate() > 0 ? run.new OpenLoop() : run.new ClosedLoop();
         pace.until(plan.warmup());
         onCounting.run();
         run.counting = true;
         long from = System.nanoTime();
-        pace.until(plan.duration());
+        do {
+            pace.until(plan.duration());
+        } while (!done.getAsBoolean());
         run.counting = false;
         double seconds = (System.nanoTime() - from) / 1e9;
         run.ended = true;
@@ -57,13 +72,25 @@ public final class LoadRun {
     /// turn.
     public static void repeat(
             Clients clients, Operation operation, KeySpace space, int inFlight, int count) {
+        send(clients, operation, space, inFlight, count, request -> request % space.keys());
+    }
+
+    /// Like [#repeat], but each request uses a random key.
+    public static void scatter(
+            Clients clients, Operation operation, KeySpace space, int inFlight, int count) {
+        send(clients, operation, space, inFlight, count,
+                request -> ThreadLocalRandom.current().nextInt(space.keys()));
+    }
+
+    private static void send(Clients clients, Operation operation, KeySpace space, int inFlight,
+            int count, IntUnaryOperator keyOfRequest) {
         AtomicInteger left = new AtomicInteger(count);
         LoadPlan plan = new LoadPlan(
                 operation, space, inFlight, 0, Duration.ZERO, Duration.ZERO);
         LoadRun run = new LoadRun(clients, plan);
         for (int i = 0; i < inFlight; i++) {
             run.free.acquireUninterruptibly();
-            run.new Counted(i, left).send();
+            run.new Counted(i, left, keyOfRequest).send();
         }
         run.free.acquireUninterruptibly(inFlight);
         RuntimeException refused = run.failure.get();
@@ -147,11 +174,13 @@ public final class LoadRun {
 
         private final int number;
         private final AtomicInteger left;
+        private final IntUnaryOperator keyOfRequest;
         private final SplittableRandom random;
 
-        Counted(int number, AtomicInteger left) {
+        Counted(int number, AtomicInteger left, IntUnaryOperator keyOfRequest) {
             this.number = number;
             this.left = left;
+            this.keyOfRequest = keyOfRequest;
             this.random = new SplittableRandom(number);
         }
 
@@ -161,7 +190,7 @@ public final class LoadRun {
                 free.release();
                 return;
             }
-            ByteString key = plan.space().key(request % plan.space().keys());
+            ByteString key = plan.space().key(keyOfRequest.applyAsInt(request));
             plan.operation().start(clients.kv(number), plan.space(), key, random, refusal -> {
                 count(0, refusal);
                 if (refusal != null) {

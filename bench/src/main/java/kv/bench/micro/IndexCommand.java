@@ -2,6 +2,7 @@ package kv.bench.micro;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import kv.bench.load.KeySpace;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,7 +30,7 @@ public final class IndexCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
-        new IndexRun(new IndexKeys(keys, random), out).run();
+        new IndexRun(new KeySpace(keys, 64, 0, random), out).run();
         return 0;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
+import kv.bench.load.KeySpace;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexRoot;
@@ -24,20 +25,20 @@ final class IndexRun {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final Pauses pauses = new Pauses();
     private final SplittableRandom random = new SplittableRandom(1);
-    private final IndexKeys keys;
+    private final KeySpace keys;
     private final PrintWriter out;
     private final KeyIndex index = new KeyIndex();
     private IndexRoot root = index.publish();
     private long revision = 1;
 
-    IndexRun(IndexKeys keys, PrintWriter out) {
+    IndexRun(KeySpace keys, PrintWriter out) {
         this.keys = keys;
         this.out = out;
     }
 
     void run() {
         out.printf("%-20s %10s %10s %14s%n", "operation", "CPU", "allocated", "longest pause");
-        measure("create", keys.count(), number -> put(keys.key(number)));
+        measure("create", keys.keys(), number -> put(keys.bytes(number)));
         root = index.publish();
         System.gc();
         long used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
@@ -48,7 +49,7 @@ final class IndexRun {
                 root.count(any(), null, revision) > 0));
         measure("put", OPERATIONS, number -> put(any()));
         compact();
-        out.printf(Locale.ROOT, "heap: %.0f bytes a key%n", (double) used / keys.count());
+        out.printf(Locale.ROOT, "heap: %.0f bytes a key%n", (double) used / keys.keys());
         out.flush();
     }
 
@@ -59,8 +60,8 @@ final class IndexRun {
             next = index.compact(next, revision);
         }
         Cost end = Cost.now(threads);
-        print("compaction, a key", (double) (end.cpuNs - start.cpuNs) / keys.count(),
-                (end.allocated - start.allocated) / keys.count());
+        print("compaction, a key", (double) (end.cpuNs - start.cpuNs) / keys.keys(),
+                (end.allocated - start.allocated) / keys.keys());
     }
 
     private void measure(String name, int operations, IntConsumer operation) {
@@ -94,7 +95,7 @@ final class IndexRun {
     }
 
     private byte[] any() {
-        return keys.key(random.nextInt(keys.count() / PARTS * PARTS));
+        return keys.bytes(random.nextInt(keys.keys() / PARTS * PARTS));
     }
 
     private void put(byte[] key) {

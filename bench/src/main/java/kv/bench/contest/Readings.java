@@ -1,4 +1,4 @@
-package kv.bench.compare;
+package kv.bench.contest;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -7,21 +7,21 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /// The measurements of one server over all runs. Used by one thread.
-final class Readings {
+public final class Readings {
 
     private final Map<Measure, List<Double>> values = new EnumMap<>(Measure.class);
 
-    void add(Measure measure, double value) {
+    public void add(Measure measure, double value) {
         values.computeIfAbsent(measure, unused -> new ArrayList<>()).add(value);
     }
 
     /// All values of a measurement, in order.
-    List<Double> of(Measure measure) {
+    public List<Double> of(Measure measure) {
         return values.getOrDefault(measure, List.of());
     }
 
     /// The median of a measurement; empty if there is no value.
-    OptionalDouble median(Measure measure) {
+    public OptionalDouble median(Measure measure) {
         List<Double> sorted = of(measure).stream().sorted().toList();
         if (sorted.isEmpty()) {
             return OptionalDouble.empty();

@@ -1,16 +1,18 @@
-package kv.bench.compare;
+package kv.bench.contest;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /// Runs two servers alternately and prints the table of ratios. Contains the options that the
 /// comparison commands share. Used by one thread.
-final class Contest {
+public final class Contest {
 
     @Option(
             names = "--kvd",
@@ -36,6 +38,9 @@ final class Contest {
             defaultValue = "1")
     private int rounds;
 
+    @Option(names = "--alone", description = "Runs only kvd.")
+    private boolean alone;
+
     /// One run of a server.
     ///
     /// @param binary the program that starts the server
@@ -44,11 +49,11 @@ final class Contest {
     /// @param readings receives the measurements
     /// @param theirs all measurements of the other server so far
     /// @param progress receives lines for the user
-    record Turn(String binary, Path directory, Readings readings, Readings theirs,
+    public record Turn(String binary, Path directory, Readings readings, Readings theirs,
             Consumer<String> progress) {
 
         /// Records a measurement and prints it.
-        void read(Measure measure, double value) {
+        public void read(Measure measure, double value) {
             readings.add(measure, value);
             progress.accept(String.format(
                     Locale.ROOT, "  %-48s %,12.2f %s", measure.title(), value, measure.unit()));
@@ -56,7 +61,7 @@ final class Contest {
     }
 
     /// Measures one server.
-    interface Trial {
+    public interface Trial {
 
         void run(Turn turn) throws IOException, InterruptedException;
     }
@@ -64,7 +69,7 @@ final class Contest {
     /// Runs all trials. Prints each measurement immediately, and the medians at the end.
     ///
     /// @return the exit code of the program
-    int run(PrintWriter out, PrintWriter err, Trial trial)
+    public int run(PrintWriter out, PrintWriter err, Trial trial)
             throws IOException, InterruptedException {
         Path own = Files.createTempDirectory(directory, "kvd-bench");
         try {
@@ -98,6 +103,16 @@ final class Contest {
     }
 
     private String order() {
-        return rounds == 0 ? "pk" : "pkkp".repeat(rounds);
+        String order = rounds == 0 ? "pk" : "pkkp".repeat(rounds);
+        return alone ? order.replace("p", "") : order;
+    }
+
+    /// Deletes the directory of a run with all its files.
+    public static void wipe(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
     }
 }

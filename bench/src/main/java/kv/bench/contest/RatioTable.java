@@ -1,4 +1,4 @@
-package kv.bench.compare;
+package kv.bench.contest;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

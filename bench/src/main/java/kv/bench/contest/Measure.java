@@ -1,8 +1,8 @@
-package kv.bench.compare;
+package kv.bench.contest;
 
 /// All measurements, in the order of the table. The target is the intended ratio to etcd 3.7; `-`
 /// if there is none.
-enum Measure {
+public enum Measure {
     START("start until healthy, empty directory", "s", "1 s"),
     RSS_EMPTY("RSS after start, empty", "MB", "130 MB"),
     PUT_FIRST_CPU("put, the first 100,000 after a start: CPU", "µs", "1"),
@@ -23,11 +23,8 @@ enum Measure {
     WATCH_10000_RSS("  RSS per watcher", "KB", "-"),
     IDLE_RSS("idle connection with one watch: RSS", "KB", "0.5"),
     FILL_RATE("loading new keys: puts per second", "", "1.5"),
-    FILL_CPU("loading new keys: CPU per put", "µs", "-"),
     RSS_LOADED("RSS, all keys loaded, idle", "MB", "0.8"),
     DISK_LOADED("disk, all keys loaded, idle", "MB", "0.7"),
-    LOADED_PUT_P99("put at a fixed rate, all keys loaded: p99", "ms", "-"),
-    LOADED_PUT_LONGEST("  slowest", "ms", "-"),
     GET_ONE_CPU("get, one key, 100 clients: CPU", "µs", "0.22"),
     GET_ONE_RATE("  gets per second", "", "1.5"),
     GET_ONE_P99("  p99", "ms", "-"),
@@ -69,6 +66,26 @@ enum Measure {
     LEASE_PUT_P99("  put at a fixed rate before: p99", "ms", "-"),
     LEASE_BURST_PUT_P99("  put at a fixed rate in these 10 s: p99", "ms", "-"),
     LEASE_BURST_PUT_RATIO("  ratio of these two", "times", "3 times"),
+    KEYS_LOAD_CPU("many keys: CPU per loaded key", "µs", "-"),
+    KEYS_RSS("  RSS, idle", "MB", "0.35"),
+    KEYS_RESTART("  restart until healthy", "s", "0.2"),
+    KEYS_RESTARTED_RSS("  RSS after the restart", "MB", "-"),
+    DOUBLED_PAUSE("twice as many keys: longest pause", "ms", "50 ms"),
+    DOUBLED_PUT_P99("  put at a fixed rate: p99", "ms", "-"),
+    DOUBLED_PUT_LONGEST("  slowest put", "ms", "-"),
+    LOADED_LEADER_CHANGES("loading them into 3 members: leader changes", "", "0"),
+    LOADED_CLUSTER_PAUSE("  longest pause of a member", "ms", "-"),
+    MILLION_PUT_CPU("a million keys, put: CPU", "µs", "-"),
+    MILLION_GET_CPU("  get of any key: CPU", "µs", "0.5"),
+    LEASES_RSS("many leases with a key each: leader's RSS", "MB", "0.5"),
+    LEASES_LEAD("  leader transfer until first renewal", "s", "0.5"),
+    LEASES_RESTART("  restart of a member until healthy", "s", "0.5"),
+    DATA_DISK("large values, half of them history: disk", "MB", "-"),
+    DATA_RSS("  RSS, idle", "MB", "-"),
+    DATA_RESTART("  restart until healthy", "s", "-"),
+    DATA_PUT_P99("  put at a fixed rate: p99", "ms", "-"),
+    DATA_COMPACTION("  compaction of the history", "s", "-"),
+    DATA_COMPACTION_PUT_P99("  put during the compaction: p99", "ms", "-"),
     SECURE_PUT_CPU("put with TLS and a user: CPU", "µs", "0.4"),
     SECURE_GET_CPU("get with TLS and a user: CPU", "µs", "0.4"),
     HANDSHAKE_RATE("new TLS connections per second", "", "1"),
@@ -88,15 +105,15 @@ enum Measure {
         this.target = target;
     }
 
-    String title() {
+    public String title() {
         return title;
     }
 
-    String unit() {
+    public String unit() {
         return unit;
     }
 
-    String target() {
+    public String target() {
         return target;
     }
 }

@@ -1,4 +1,4 @@
-package kv.bench.compare;
+package kv.bench.contest;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import kv.bench.process.ProcessCosts;
 
 /// A server process: etcd, or a program with the same flags. Used by one thread.
@@ -23,10 +24,12 @@ import kv.bench.process.ProcessCosts;
 /// It listens on free ports of 127.0.0.1 and logs to a file next to the data directory. Its CPU
 /// time and memory come from `/proc`, so a launcher script must replace itself with the server
 /// (`exec`).
-final class ServerProcess implements AutoCloseable {
+public final class ServerProcess implements AutoCloseable {
 
     private static final long POLL_MS = 5;
-    private static final long DEADLINE_S = 180;
+    private static final long DEADLINE_S = 600;
+    private static final long QUOTA_BYTES = 64L << 30;
+    private static final Pattern SAFEPOINT_NS = Pattern.compile("Total: (\\d+) ns");
 
     private final String binary;
     private final Path directory;
@@ -42,12 +45,12 @@ final class ServerProcess implements AutoCloseable {
 
     /// @param binary the program that starts the server
     /// @param directory an existing directory for data and log
-    ServerProcess(String binary, Path directory) {
+    public ServerProcess(String binary, Path directory) {
         this(binary, directory, "default");
     }
 
     /// @param name the member's name in a cluster with several members
-    ServerProcess(String binary, Path directory, String name) {
+    public ServerProcess(String binary, Path directory, String name) {
         this.binary = binary;
         this.directory = directory;
         this.name = name;
@@ -58,7 +61,7 @@ final class ServerProcess implements AutoCloseable {
     ///
     /// @param certificate PEM file of the certificate
     /// @param key PEM file of its key
-    void secure(Path certificate, Path key) {
+    public void secure(Path certificate, Path key) {
         endpoint = "https://127.0.0.1:" + clientPort;
         status = "http://127.0.0.1:" + freePort();
         flags.addAll(List.of("--cert-file", certificate.toString(), "--key-file", key.toString(),
@@ -68,7 +71,7 @@ final class ServerProcess implements AutoCloseable {
     /// Starts the server and waits until `/health` reports that it is healthy.
     ///
     /// @return seconds since the start of the process
-    double start() throws IOException, InterruptedException {
+    public double start() throws IOException, InterruptedException {
         long from = System.nanoTime();
         launch(initialCluster());
         awaitHealth();
@@ -94,9 +97,12 @@ final class ServerProcess implements AutoCloseable {
                 "--listen-peer-urls", peer,
                 "--initial-advertise-peer-urls", peer,
                 "--initial-cluster", initialCluster,
-                "--quota-backend-bytes", Long.toString(8L << 30)));
+                "--quota-backend-bytes", Long.toString(QUOTA_BYTES)));
         command.addAll(flags);
-        process = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().merge("KVD_JVM_OPTS",
+                " -Xlog:async -Xlog:safepoint:file=" + safepoints(), String::concat);
+        process = builder
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();
@@ -113,12 +119,12 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    String endpoint() {
+    public String endpoint() {
         return endpoint;
     }
 
     /// Waits for some time. Fails if the server exits meanwhile.
-    void pause(long ms) throws InterruptedException {
+    public void pause(long ms) throws InterruptedException {
         if (process.waitFor(ms, TimeUnit.MILLISECONDS)) {
             throw new IllegalStateException(
                     binary + " ended with code " + process.exitValue() + ": " + log());
@@ -126,7 +132,7 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /// Stops the server with SIGTERM.
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(DEADLINE_S, TimeUnit.SECONDS)) {
             throw new IllegalStateException(binary + " does not stop: " + log());
@@ -134,18 +140,29 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /// Kills the server with SIGKILL.
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly();
         process.waitFor(DEADLINE_S, TimeUnit.SECONDS);
     }
 
     /// CPU time and memory of the process.
-    ProcessCosts costs() {
+    public ProcessCosts costs() {
         return new ProcessCosts(process.pid());
     }
 
+    /// The longest time for which the runtime has stopped all threads, in milliseconds. For Java,
+    /// this covers all safepoints since the start, with the time to reach them. Go reports its last
+    /// 256 collections.
+    public double longestPauseMs() throws IOException, InterruptedException {
+        if (!Files.exists(safepoints())) {
+            return metric("go_gc_duration_seconds{quantile=\"1\"}").orElseThrow() * 1e3;
+        }
+        return SAFEPOINT_NS.matcher(Files.readString(safepoints())).results()
+                .mapToLong(pause -> Long.parseLong(pause.group(1))).max().orElse(0) / 1e6;
+    }
+
     /// Disk usage of the data directory, as reported by `du`.
-    double diskMegabytes() throws IOException, InterruptedException {
+    public double diskMegabytes() throws IOException, InterruptedException {
         Process du = new ProcessBuilder("du", "-sk", directory.resolve("data").toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -154,8 +171,8 @@ final class ServerProcess implements AutoCloseable {
         return Long.parseLong(answer.split("\\s")[0]) / 1024.0;
     }
 
-    /// Returns the value of a metric without labels; empty if the metric does not exist.
-    OptionalDouble metric(String name) throws InterruptedException {
+    /// Returns the value of a metric, whose name includes its labels; empty if it does not exist.
+    public OptionalDouble metric(String name) throws InterruptedException {
         return body("/metrics").lines()
                 .filter(line -> line.startsWith(name + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
@@ -164,8 +181,12 @@ final class ServerProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().join();
         http.close();
+    }
+
+    private Path safepoints() {
+        return directory.resolve("safepoints");
     }
 
     private Path log() {

@@ -1,4 +1,4 @@
-package kv.bench.compare;
+package kv.bench.contest;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Three members of one program on this machine. Used by one thread.
-final class ServerCluster implements AutoCloseable {
+public final class ServerCluster implements AutoCloseable {
 
     private static final int MEMBERS = 3;
     private static final long POLL_MS = 5;
@@ -19,7 +19,7 @@ final class ServerCluster implements AutoCloseable {
     }
 
     /// Starts all members and waits until each is healthy.
-    static ServerCluster start(String binary, Path directory)
+    public static ServerCluster start(String binary, Path directory)
             throws IOException, InterruptedException {
         ServerCluster cluster = new ServerCluster();
         for (int i = 0; i < MEMBERS; i++) {
@@ -47,7 +47,7 @@ final class ServerCluster implements AutoCloseable {
     }
 
     /// Waits for a leader and returns it.
-    ServerProcess leader() throws InterruptedException {
+    public ServerProcess leader() throws InterruptedException {
         while (true) {
             for (ServerProcess member : members) {
                 if (member.metric("etcd_server_is_leader").orElse(0) == 1) {
@@ -58,25 +58,30 @@ final class ServerCluster implements AutoCloseable {
         }
     }
 
+    /// All members.
+    public List<ServerProcess> members() {
+        return List.copyOf(members);
+    }
+
     /// The client addresses of all other members.
-    List<String> endpointsWithout(ServerProcess member) {
+    public List<String> endpointsWithout(ServerProcess member) {
         return members.stream().filter(other -> other != member)
                 .map(ServerProcess::endpoint).toList();
     }
 
     /// The client addresses of all members.
-    List<String> endpoints() {
+    public List<String> endpoints() {
         return members.stream().map(ServerProcess::endpoint).toList();
     }
 
-    /// Restarts a killed member and waits until it is healthy.
-    void revive(ServerProcess member) throws IOException, InterruptedException {
+    /// Restarts a stopped or killed member and waits until it is healthy.
+    public void revive(ServerProcess member) throws IOException, InterruptedException {
         member.launch(initialCluster());
         member.awaitHealth();
     }
 
     /// CPU time of all members together, in seconds.
-    double cpuSeconds() {
+    public double cpuSeconds() {
         return members.stream().mapToDouble(member -> member.costs().cpuSeconds()).sum();
     }
 

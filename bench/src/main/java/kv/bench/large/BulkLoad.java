@@ -1,0 +1,88 @@
+package kv.bench.large;
+
+import java.util.ArrayDeque;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.service.AwaitedReply;
+import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.bench.load.Clients;
+import kv.bench.load.KeySpace;
+
+/// Fills a server as fast as it allows. Keys are put in transactions of a hundred, so that millions
+/// take minutes instead of hours. Used by one thread.
+///
+/// @param progress receives a line for the user from time to time
+record BulkLoad(Clients clients, Consumer<String> progress) {
+
+    private static final int PUTS_PER_TXN = 100;
+    private static final int TXNS_IN_FLIGHT = 10;
+    private static final long LEASE_TTL_S = TimeUnit.DAYS.toSeconds(1);
+    private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int ATTEMPTS = 10;
+
+    /// Puts every key once.
+    void keys(KeySpace space) {
+        put(space, number -> 0);
+    }
+
+    /// Grants a lease for every key, with ids from 1 on, and puts the key with it.
+    void leasedKeys(KeySpace space) {
+        send(space.keys(), Sizes.CLIENTS, number -> clients.caller(number).start(
+                LeaseService.class, LeaseService::leaseGrant,
+                LeaseGrantRequest.newBuilder().setID(number + 1).setTTL(LEASE_TTL_S).build()));
+        put(space, number -> number + 1);
+    }
+
+    private void put(KeySpace space, IntUnaryOperator leaseOfKey) {
+        SplittableRandom random = new SplittableRandom();
+        send(Math.ceilDiv(space.keys(), PUTS_PER_TXN), TXNS_IN_FLIGHT, number -> {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            int first = number * PUTS_PER_TXN;
+            for (int key = first; key < Math.min(first + PUTS_PER_TXN, space.keys()); key++) {
+                txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
+                        .setKey(space.key(key)).setValue(space.value(random))
+                        .setLease(leaseOfKey.applyAsInt(key))));
+            }
+            return clients.caller(number).start(KvService.class, KvService::txn, txn.build());
+        });
+    }
+
+    private void send(int count, int inFlight, IntFunction<AwaitedReply<?>> request) {
+        ArrayDeque<AwaitedReply<?>> replies = new ArrayDeque<>();
+        long reportedNs = System.nanoTime();
+        for (int done = 0; done < count; done++) {
+            while (replies.size() < Math.min(inFlight, count - done)) {
+                replies.add(request.apply(done + replies.size()));
+            }
+            await(replies.remove(), done, request);
+            if (System.nanoTime() - reportedNs > PROGRESS_NS) {
+                reportedNs = System.nanoTime();
+                progress.accept("  loading: " + 100L * done / count + " %");
+            }
+        }
+    }
+
+    /// Waits for a response. Repeats a request that was lost, for example with its leader.
+    private void await(AwaitedReply<?> first, int number, IntFunction<AwaitedReply<?>> request) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                (attempt == 1 ? first : request.apply(number)).await();
+                return;
+            } catch (KvException refusal) {
+                if (attempt == ATTEMPTS) {
+                    throw refusal;
+                }
+                progress.accept("  repeating a request: " + refusal.getMessage());
+            }
+        }
+    }
+}
