@@ -1,5 +1,9 @@
 package kv.server.lease;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -7,7 +11,6 @@ import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.server.lease.LeaderGate;
 import kv.server.loop.Clock;
 import kv.server.loop.Loop;
 import kv.server.loop.Mailbox;
@@ -41,9 +44,11 @@ public final class LeaseLoop implements Loop, LeaseListener {
     private final Outbox outbox = new Outbox();
     private final LeaseTimers timers;
     private final LeaseProposals proposals;
+    /// Renewals that arrived after their lease had expired, by its id. They are answered when the
+    /// lease is revoked.
+    private final Map<Long, List<Renewal>> late = new LinkedHashMap<>();
     private long term;
     private long nowNs;
-    private long nextCheckNs;
     private volatile long renewedTotal;
 
     /// The time scale of the loop.
@@ -69,7 +74,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
         this.timing = timing;
         this.grantedSeconds = grantedSeconds;
         this.tasks = new Mailbox<>(wakeup);
-        this.timers = new LeaseTimers(timing.extensionNs());
+        this.timers = new LeaseTimers(lessor, timing.extensionNs());
         this.proposals = new LeaseProposals(gate, timers, tasks::put);
     }
 
@@ -86,9 +91,9 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     /// The remaining time of a lease. Negative if it has expired and is about to be revoked;
     /// [Long#MAX_VALUE] if this member does not count its time. Any thread.
-    public long remainingNs(long id) {
-        long deadlineNs = timers.deadlineNs(id);
-        return deadlineNs == Deadline.NEVER
+    public long remainingNs(Lease lease) {
+        long deadlineNs = timers.deadlineNs(lease);
+        return deadlineNs == DeadlineQueue.NEVER
                 ? Long.MAX_VALUE : deadlineNs - (timing.clock().nowNs() - timing.originNs());
     }
 
@@ -115,7 +120,13 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     @Override
     public void revoked(Lease lease) {
-        tasks.put(() -> timers.ended(lease).forEach(renewal -> answer(renewal, 0)));
+        tasks.put(() -> {
+            timers.ended(lease);
+            List<Renewal> waiting = late.remove(lease.id());
+            if (waiting != null) {
+                waiting.forEach(renewal -> answer(renewal, 0));
+            }
+        });
     }
 
     @Override
@@ -126,7 +137,6 @@ public final class LeaseLoop implements Loop, LeaseListener {
     @Override
     public int doWork(long turnNs) {
         nowNs = turnNs - timing.originNs();
-        nextCheckNs = turnNs + TERM_CHECK_NS;
         int work = followLeadership();
         work += tasks.drain(MAX_TASKS, Runnable::run);
         if (term != 0) {
@@ -138,9 +148,8 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     @Override
     public long nextDeadlineNs() {
-        long dueNs = term == 0 ? Deadline.NEVER : proposals.nextDueNs();
-        return dueNs == Deadline.NEVER
-                ? nextCheckNs : Math.min(nextCheckNs, timing.originNs() + dueNs);
+        long dueNs = term == 0 ? DeadlineQueue.NEVER : proposals.nextDueNs();
+        return timing.originNs() + Math.min(nowNs + TERM_CHECK_NS, dueNs);
     }
 
     /// Called when the member stops. Refuses all pending renewals. The loops that complete
@@ -161,13 +170,16 @@ public final class LeaseLoop implements Loop, LeaseListener {
         stop(notPrimary());
         term = leads;
         if (leads != 0) {
-            timers.begin(lessor.all(), nowNs);
+            readClock();
+            timers.begin(nowNs);
         }
         return 1;
     }
 
     private void stop(KvException reason) {
-        timers.stop().forEach(renewal -> refuse(renewal, reason));
+        timers.stop();
+        late.values().forEach(waiting -> waiting.forEach(renewal -> refuse(renewal, reason)));
+        late.clear();
         proposals.stop(reason);
         term = 0;
     }
@@ -182,26 +194,28 @@ public final class LeaseLoop implements Loop, LeaseListener {
     private void take(Renewal renewal) {
         readClock();
         followLeadership();
-        LeaseTimer timer = timers.find(renewal.leaseId());
         if (term == 0) {
             refuse(renewal, notPrimary());
-        } else if (timer == null) {
-            answer(renewal, 0);
-        } else if (timer.expired(nowNs)) {
-            timer.await(renewal);
         } else {
-            renew(timer, renewal);
+            lessor.find(renewal.leaseId())
+                    .ifPresentOrElse(lease -> renew(lease, renewal), () -> answer(renewal, 0));
         }
     }
 
-    private void renew(LeaseTimer timer, Renewal renewal) {
-        timers.renew(timer, nowNs);
-        if (timer.checkpointed()) {
-            proposals.resetCheckpoint(timer, new RenewalAfterReset(renewal));
+    private void renew(Lease lease, Renewal renewal) {
+        // The notice of the grant may still be in the mailbox.
+        timers.granted(lease, nowNs);
+        if (timers.deadlineNs(lease) <= nowNs) {
+            late.computeIfAbsent(lease.id(), id -> new ArrayList<>(1)).add(renewal);
+            return;
+        }
+        timers.renew(lease, nowNs);
+        if (timers.checkpointed(lease)) {
+            proposals.resetCheckpoint(lease, new RenewalAfterReset(renewal));
             return;
         }
         renewedTotal = renewedTotal + 1;
-        answer(renewal, timer.lease().grantedTtlSeconds());
+        answer(renewal, lease.grantedTtlSeconds());
     }
 
     private static KvException notPrimary() {

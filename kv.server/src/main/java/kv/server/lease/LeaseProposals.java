@@ -11,7 +11,7 @@ import kv.api.pb.etcdserverpb.LeaseCheckpointRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.server.cluster.MemberPrograms;
 import kv.server.command.PendingProposal;
-import kv.server.lease.LeaderGate;
+import kv.store.lease.Lease;
 
 /// Proposes the revocation of expired leases, and checkpoints of the remaining time of others.
 /// Confined to kvd-lease.
@@ -51,7 +51,7 @@ final class LeaseProposals {
         void refused(KvException reason);
     }
 
-    private record Request(LeaseTimer timer, long checkpoints, ResetWaiter waiter) {
+    private record Request(Lease lease, long mark, ResetWaiter waiter) {
     }
 
     /// @param loop the executor that runs the callbacks of proposals
@@ -67,8 +67,8 @@ final class LeaseProposals {
     }
 
     /// Resets the checkpoint of a lease. All resets of one turn are proposed in the same log entry.
-    void resetCheckpoint(LeaseTimer timer, ResetWaiter waiter) {
-        resets.add(new Request(timer, timer.checkpoints(), waiter));
+    void resetCheckpoint(Lease lease, ResetWaiter waiter) {
+        resets.add(new Request(lease, timers.checkpointMark(lease), waiter));
     }
 
     /// Refuses all resets that are not proposed yet.
@@ -89,20 +89,20 @@ final class LeaseProposals {
 
     /// The time at which the next revocation may be due.
     long nextDueNs() {
-        return revoking < MAX_REVOKING ? timers.firstExpiryNs() : Deadline.NEVER;
+        return revoking < MAX_REVOKING ? timers.firstExpiryNs() : DeadlineQueue.NEVER;
     }
 
     private int revokeExpired(long term) {
         int proposed = 0;
         while (revoking < MAX_REVOKING) {
-            LeaseTimer expired = timers.takeExpired(nowNs);
+            Lease expired = timers.takeExpired(nowNs);
             if (expired == null) {
                 break;
             }
             revoking++;
             proposed++;
             propose(term, InternalRaftRequest.newBuilder().setLeaseRevoke(
-                    LeaseRevokeRequest.newBuilder().setID(expired.lease().id())),
+                    LeaseRevokeRequest.newBuilder().setID(expired.id())),
                     new Revocation(expired));
         }
         return proposed;
@@ -120,7 +120,7 @@ final class LeaseProposals {
         if (programs == MemberPrograms.MIXED && !allReset) {
             allReset = true;
             timers.checkpointed().forEach(
-                    timer -> resetCheckpoint(timer, new ResetWithoutRenewal()));
+                    lease -> resetCheckpoint(lease, new ResetWithoutRenewal()));
         }
         if (programs != MemberPrograms.KVD_ALONE) {
             nextCheckpointsNs = nowNs + ROUND_NS;
@@ -151,10 +151,10 @@ final class LeaseProposals {
             List<LeaseCheckpoint> reset = new ArrayList<>(batch.size());
             for (Request request : batch) {
                 reset.add(LeaseCheckpoint.newBuilder()
-                        .setID(request.timer().lease().id()).build());
+                        .setID(request.lease().id()).build());
             }
             proposed++;
-            propose(term, request(reset), new Resets(batch));
+            propose(term, request(reset), new Resets(timers, batch));
         }
         resets.clear();
         return proposed;
@@ -176,10 +176,10 @@ final class LeaseProposals {
 
     private final class Revocation implements PendingProposal.Waiter {
 
-        private final LeaseTimer timer;
+        private final Lease lease;
 
-        Revocation(LeaseTimer timer) {
-            this.timer = timer;
+        Revocation(Lease lease) {
+            this.lease = lease;
         }
 
         @Override
@@ -191,7 +191,7 @@ final class LeaseProposals {
         @Override
         public void refused(KvException refusal) {
             revoking--;
-            timers.tryAgain(timer, nowNs + RETRY_NS);
+            timers.tryAgain(lease, nowNs, RETRY_NS);
         }
     }
 
@@ -224,12 +224,13 @@ final class LeaseProposals {
         }
     }
 
-    private record Resets(List<Request> batch) implements PendingProposal.Waiter {
+    private record Resets(LeaseTimers timers, List<Request> batch)
+            implements PendingProposal.Waiter {
 
         @Override
         public void applied(Object result) {
             for (Request request : batch) {
-                request.timer().noteReset(request.checkpoints());
+                timers.noteReset(request.lease(), request.mark());
                 request.waiter().done();
             }
         }

@@ -13,6 +13,7 @@ import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.server.cluster.MemberPrograms;
 import kv.server.lease.LeaseWorld.Renewed;
+import kv.store.lease.LeaseListener;
 import kv.store.lease.Lessor;
 import org.junit.jupiter.api.Test;
 
@@ -103,7 +104,7 @@ class LeaseLoopTest {
         world.leads = 0;
         world.grant(7, 5);
         assertEquals("not a primary lessor", world.renew(7).refusal().getMessage());
-        assertEquals(Long.MAX_VALUE, world.loop.remainingNs(7));
+        assertEquals(Long.MAX_VALUE, world.remainingNs(7));
         world.after(100);
         assertEquals(List.of(), world.revoking());
     }
@@ -159,6 +160,36 @@ class LeaseLoopTest {
         world.after(3);
         assertEquals(2, world.remaining(7));
         assertEquals(List.of(), world.revoking());
+    }
+
+    @Test
+    void aLeaseDoesNotExpireWithTheTimerOfItsSlotsPreviousLease() {
+        world.grant(7, 5);
+        // The loop is so far behind that it has not heard of these changes.
+        world.lessor.listen(LeaseListener.NONE);
+        world.lessor.remove(world.lessor.require(7));
+        world.grant(8, 60);
+        world.after(6);
+        assertEquals(List.of(), world.revoking());
+        assertEquals(new Renewed(60, null), world.renew(8));
+    }
+
+    @Test
+    void lateNoticesOfAnEarlierLeaseLeaveTheTimerOfItsSlotAlone() {
+        world.lessor.remove(world.lessor.grant(7, 5));
+        world.lessor.grant(8, 60);
+        world.leads = 2;
+        world.turn();
+        assertEquals(60 + LeaseWorld.EXTENSION_S, world.remaining(8));
+        world.after(60 + LeaseWorld.EXTENSION_S);
+        assertEquals(List.of(8L), world.revoking());
+    }
+
+    @Test
+    void aNewLeaderCountsFromTheTimeAtWhichItNoticesItsTerm() {
+        world.grant(7, 5);
+        world.lateTurn(3, () -> world.leads = 2);
+        assertEquals(5 + LeaseWorld.EXTENSION_S, world.remaining(7));
     }
 
     @Test

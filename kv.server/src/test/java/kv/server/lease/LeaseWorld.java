@@ -13,7 +13,6 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.server.cluster.MemberPrograms;
 import kv.server.command.PendingProposal;
-import kv.server.lease.LeaderGate;
 import kv.server.loop.Clock;
 import kv.server.loop.Wakeup;
 import kv.store.lease.Lease;
@@ -156,8 +155,12 @@ final class LeaseWorld implements Clock {
         return answers.get(id);
     }
 
+    long remainingNs(long id) {
+        return lessor.find(id).map(loop::remainingNs).orElse(Long.MAX_VALUE);
+    }
+
     double remaining(long id) {
-        return loop.remainingNs(id) / (double) TimeUnit.SECONDS.toNanos(1);
+        return remainingNs(id) / (double) TimeUnit.SECONDS.toNanos(1);
     }
 
     /// Ids of the leases whose revocation is proposed.

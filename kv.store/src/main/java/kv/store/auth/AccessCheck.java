@@ -153,7 +153,7 @@ public final class AccessCheck {
             return;
         }
         lessor.find(id).ifPresent(lease -> {
-            for (byte[] key : lease.keys()) {
+            for (byte[] key : lessor.keys(id)) {
                 write(ByteString.copyFrom(key), ByteString.EMPTY);
             }
         });
@@ -183,7 +183,7 @@ public final class AccessCheck {
     }
 
     private void keysReadable(Lease lease) {
-        for (byte[] key : lease.keys()) {
+        for (byte[] key : lessor.keys(lease.id())) {
             read(ByteString.copyFrom(key), ByteString.EMPTY);
         }
     }

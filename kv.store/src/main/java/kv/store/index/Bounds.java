@@ -29,8 +29,13 @@ final class Bounds {
     }
 
     static int commonPrefix(byte[] one, byte[] other) {
-        int differs = Arrays.mismatch(one, other);
-        return differs < 0 ? one.length : differs;
+        return commonPrefix(one, 0, one.length, other, 0, other.length);
+    }
+
+    static int commonPrefix(
+            byte[] one, int from, int to, byte[] other, int otherFrom, int otherTo) {
+        int differs = Arrays.mismatch(one, from, to, other, otherFrom, otherTo);
+        return differs < 0 ? to - from : differs;
     }
 
     /// The index of the child whose range contains the key.

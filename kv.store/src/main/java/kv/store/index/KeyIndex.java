@@ -1,5 +1,7 @@
 package kv.store.index;
 
+import java.util.function.Consumer;
+
 /// The key index, for its writer: a persistent B+-tree of all keys that have a version.
 /// Publications share the nodes that did not change between them. Confined to kvd-apply; readers
 /// use an [IndexRoot].
@@ -27,7 +29,7 @@ package kv.store.index;
 /// counts only two.
 public final class KeyIndex {
 
-    private Node root = LeafPacker.empty();
+    private Node root;
     private int live;
     private long edit = 1;
     private long floor = -1;
@@ -37,6 +39,16 @@ public final class KeyIndex {
     private final Path path = new Path();
     private byte[] sought;
     private int slot;
+
+    /// Creates an index without keys. [IndexLoader] creates one with many.
+    public KeyIndex() {
+        this(LeafPacker.empty(), 0);
+    }
+
+    KeyIndex(Node root, int live) {
+        this.root = root;
+        this.live = live;
+    }
 
     /// Returns the current tree for readers. It does not show later changes.
     public IndexRoot publish() {
@@ -55,6 +67,20 @@ public final class KeyIndex {
         seek(key);
         return slot < 0 || !path.leaf.exists(slot)
                 ? null : path.leaf.read(path.leaf.newest(slot), key);
+    }
+
+    /// Passes the newest version of every key that has a lease to `action`.
+    public void forEachLeased(Consumer<Hit> action) {
+        Path all = new Path();
+        all.descend(root, new byte[0]);
+        do {
+            Leaf leaf = all.leaf;
+            for (int each = 0; each < leaf.size(); each++) {
+                if (leaf.leased(each)) {
+                    action.accept(leaf.read(leaf.newest(each), leaf.key(each)));
+                }
+            }
+        } while (all.next());
     }
 
     /// Adds a version to a key. Its revision must be higher than all previous ones. A tombstone of

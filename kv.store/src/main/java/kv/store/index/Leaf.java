@@ -186,6 +186,11 @@ final class Leaf implements Node {
         return at != Versions.NONE && !Versions.tombstone(bytes, at);
     }
 
+    /// Whether a key has a lease at the newest revision. Only for the writer.
+    boolean leased(int slot) {
+        return Versions.leased(bytes, newest(slot));
+    }
+
     /// Whether a key exists at the newest revision. Only for the writer.
     boolean exists(int slot) {
         return !Versions.tombstone(bytes, newest(slot));
@@ -240,12 +245,7 @@ final class Leaf implements Node {
             return false;
         }
         int at = used;
-        int newest = newest(slot);
-        if (Versions.main(bytes, newest) > version.main()) {
-            throw new IllegalStateException("revision " + version.main()
-                    + " of a key comes after revision " + Versions.main(bytes, newest));
-        }
-        used = Versions.write(bytes, at, version, newest);
+        used = Versions.write(bytes, at, version, newest(slot));
         SLOT.setRelease(slots, 2 * room + slot, at);
         return true;
     }

@@ -9,8 +9,8 @@ final class LeafPacker {
 
     /// Size in bytes above which the keys of a leaf are divided among several leaves, so that a
     /// change copies few bytes. A single key with a long history may exceed it.
-    private static final int MAX_BYTES = 32 << 10;
-    private static final int MIN_SPARE_BYTES = 1 << 10;
+    static final int MAX_BYTES = 32 << 10;
+    static final int MIN_SPARE_BYTES = 1 << 10;
     private static final int MAX_SCRATCH_BYTES = 1 << 20;
     private static final int SPARE_SHARE = 8;
     /// Estimated size of a version in bytes, used to divide the keys.
@@ -183,8 +183,6 @@ final class LeafPacker {
     }
 
     private void reserve(int more) {
-        if (bytes.length - used < more) {
-            bytes = Arrays.copyOf(bytes, Math.addExact(used, Math.max(used, more)));
-        }
+        bytes = Buffers.withRoom(bytes, used, more);
     }
 }

@@ -55,6 +55,10 @@ final class Versions {
         int flags = version.tombstone() ? TOMBSTONE : first ? 0 : UPDATED;
         int end = Varints.write(to, at + 1, version.main());
         if (previous != NONE) {
+            if (main(to, previous) > version.main()) {
+                throw new IllegalStateException("revision " + version.main()
+                        + " of a key comes after revision " + main(to, previous));
+            }
             flags |= PREVIOUS;
             end = Varints.write(to, end, at - previous);
             end = Varints.write(to, end, at - jumpFrom(to, previous));
@@ -114,6 +118,18 @@ final class Versions {
     /// Reads the main revision of a version.
     static long main(byte[] from, int at) {
         return Varints.read(from, at + 1);
+    }
+
+    /// Compares the revisions of two versions that have the same offset in their arrays.
+    static int compare(byte[] one, byte[] other, int at) {
+        int order = Long.compare(main(one, at), main(other, at));
+        return order != 0
+                ? order : Long.compare(read(one, at, null).sub(), read(other, at, null).sub());
+    }
+
+    /// Whether a version attaches its key to a lease.
+    static boolean leased(byte[] from, int at) {
+        return (from[at] & LEASE) != 0;
     }
 
     static boolean tombstone(byte[] from, int at) {

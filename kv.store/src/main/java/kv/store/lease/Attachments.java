@@ -5,8 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
+import kv.store.index.IndexLoader;
 import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
+import kv.store.index.VersionSorter;
 import kv.store.schema.BigEndian;
 
 /// The keys of all leases, packed in the same way as the key index. An entry of this index is the
@@ -17,7 +19,7 @@ final class Attachments {
     /// Number of removals after which one leaf of the index is compacted.
     private static final int REMOVALS = 64;
 
-    private final KeyIndex index = new KeyIndex();
+    private final KeyIndex index;
     private long revision;
     private int removals;
     private byte[] compacted = new byte[0];
@@ -26,9 +28,18 @@ final class Attachments {
     private record State(IndexRoot root, long revision) {
     }
 
+    /// Collects the keys of a restored key index that have a lease.
+    Attachments(KeyIndex keys) {
+        IndexLoader loader = new IndexLoader();
+        VersionSorter sorter = loader.sorter();
+        keys.forEachLeased(key -> sorter.add(attached(key.lease(), key.key())));
+        sorter.flush();
+        index = loader.finish();
+    }
+
     synchronized void add(long lease, byte[] key) {
         revision++;
-        index.add(new Hit(entry(lease, key), revision, 0, 1, revision, 0));
+        index.add(attached(lease, key));
     }
 
     synchronized void remove(long lease, byte[] key) {
@@ -63,6 +74,10 @@ final class Attachments {
 
     private synchronized State state() {
         return new State(index.publish(), revision);
+    }
+
+    private Hit attached(long lease, byte[] key) {
+        return new Hit(entry(lease, key), revision, 0, 1, revision, 0);
     }
 
     private static byte[] entry(long lease, byte[] key) {

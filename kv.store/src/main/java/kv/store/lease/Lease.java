@@ -1,58 +1,26 @@
 package kv.store.lease;
 
-import java.util.List;
+import kv.store.schema.LeaseRow;
 
-/// A lease. Changed by kvd-apply only; any thread may read it.
-public final class Lease {
-
-    private final long id;
-    private final long grantedTtlSeconds;
-    private volatile long checkpointSeconds;
-    private final Attachments attachments;
-
-    /// @param grantedTtlSeconds the granted time to live
-    /// @param checkpointSeconds the remaining time at the last checkpoint; 0 if there is none
-    /// @param attachments the keys of all leases
-    Lease(long id, long grantedTtlSeconds, long checkpointSeconds, Attachments attachments) {
-        this.id = id;
-        this.grantedTtlSeconds = grantedTtlSeconds;
-        this.checkpointSeconds = checkpointSeconds;
-        this.attachments = attachments;
-    }
-
-    /// The lease's id. Never 0; may be negative.
-    public long id() {
-        return id;
-    }
-
-    /// The granted time to live, at least the member's minimum.
-    public long grantedTtlSeconds() {
-        return grantedTtlSeconds;
-    }
+/// A copy of a lease's fields at the time when it was read from the [Lessor].
+///
+/// @param id never 0; may be negative
+/// @param grantedTtlSeconds the granted time to live, at least the member's minimum
+/// @param checkpointSeconds the remaining time at the last checkpoint; 0 if there is none
+/// @param slot the lease's position in a [LongColumn]; local to this member
+/// @param serial a positive number that is higher than that of all earlier leases in the same slot;
+///     local to this member
+public record Lease(
+        long id, long grantedTtlSeconds, long checkpointSeconds, int slot, long serial) {
 
     /// The time to live that a new leader starts with: the last checkpoint if there is one,
     /// otherwise the granted time.
     public long remainingTtlSeconds() {
-        long checkpoint = checkpointSeconds;
-        return checkpoint > 0 ? checkpoint : grantedTtlSeconds;
+        return checkpointSeconds > 0 ? checkpointSeconds : grantedTtlSeconds;
     }
 
-    /// The remaining time at the last checkpoint, 0 if there is none.
-    public long checkpointSeconds() {
-        return checkpointSeconds;
-    }
-
-    /// Returns a copy of the keys that are attached to the lease, in byte order.
-    public List<byte[]> keys() {
-        return attachments.keys(id);
-    }
-
-    /// Number of keys that are attached to the lease.
-    public int keyCount() {
-        return attachments.count(id);
-    }
-
-    void checkpoint(long seconds) {
-        checkpointSeconds = seconds;
+    /// Converts the lease to the row that is stored.
+    public LeaseRow row() {
+        return new LeaseRow(id, grantedTtlSeconds, checkpointSeconds);
     }
 }

@@ -1,17 +1,19 @@
 package kv.store.lease;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.store.index.KeyIndex;
 import kv.store.schema.LeaseRow;
 
 /// All leases by id. Changed by kvd-apply only. Any thread may read, and sees changes as soon as
 /// they are applied, before they are published. So a reader that has waited for an applied index
-/// sees at least that state.
+/// sees at least that state. The instance's lock protects the table, and is held for one lease at a
+/// time.
 ///
 /// A lease exists from its grant until its revocation. The leader decides when it has expired, and
 /// then revokes it through the log.
@@ -21,8 +23,10 @@ public final class Lessor {
     public static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
     private final long minTtlSeconds;
-    private final ConcurrentHashMap<Long, Lease> leases = new ConcurrentHashMap<>();
-    private Attachments attachments = new Attachments();
+    private LeaseTable table;
+    private volatile Attachments attachments;
+    /// The highest [Lease#serial()] so far.
+    private long serial;
     private LeaseListener listener = LeaseListener.NONE;
     private volatile long grantedTotal;
     private volatile long revokedTotal;
@@ -30,7 +34,17 @@ public final class Lessor {
     /// @param minTtlSeconds shortest time to live. Shorter requests are raised to it. It depends on
     ///        the election timeout, so members with different timeouts store different values
     public Lessor(long minTtlSeconds) {
+        this(minTtlSeconds, new LeaseTable(), new KeyIndex());
+    }
+
+    /// Continues with stored leases.
+    ///
+    /// @param keys the stored keys; each of their leases is in the table
+    public Lessor(long minTtlSeconds, LeaseTable table, KeyIndex keys) {
         this.minTtlSeconds = minTtlSeconds;
+        this.table = table;
+        serial = table.restoredSerial;
+        attachments = new Attachments(keys);
     }
 
     /// Sets the listener for grants and revocations. Called before the first entry is applied.
@@ -39,20 +53,32 @@ public final class Lessor {
     }
 
     /// Finds a lease by its id.
-    public Optional<Lease> find(long id) {
-        return Optional.ofNullable(leases.get(id));
+    public synchronized Optional<Lease> find(long id) {
+        int slot = table.slots.find(id);
+        return slot == LeaseSlots.NONE ? Optional.empty() : inSlot(slot);
     }
 
-    /// A copy of all leases, by ascending id.
-    public List<Lease> all() {
-        List<Lease> all = new ArrayList<>(leases.values());
-        all.sort(Comparator.comparingLong(Lease::id));
-        return all;
+    /// Finds the lease in a slot.
+    public synchronized Optional<Lease> inSlot(int slot) {
+        return Optional.ofNullable(read(table, slot));
+    }
+
+    /// All leases, in no particular order. Leases that are granted or revoked while the stream is
+    /// read may be missing, and an id that is revoked and granted again may appear twice.
+    public synchronized Stream<Lease> all() {
+        LeaseTable listed = table;
+        return IntStream.range(0, listed.slots.end())
+                .mapToObj(slot -> read(listed, slot)).filter(Objects::nonNull);
     }
 
     /// Number of leases.
-    public int count() {
-        return leases.size();
+    public synchronized int count() {
+        return table.slots.count();
+    }
+
+    /// Returns a copy of the keys that are attached to a lease, in byte order.
+    public List<byte[]> keys(long id) {
+        return attachments.keys(id);
     }
 
     /// Number of grants applied since the start.
@@ -65,18 +91,12 @@ public final class Lessor {
         return revokedTotal;
     }
 
-    /// Adds a lease that was stored before the restart.
-    public void restore(LeaseRow row) {
-        leases.put(row.id(), new Lease(row.id(), Math.max(row.ttlSeconds(), minTtlSeconds),
-                row.remainingTtlSeconds(), attachments));
-    }
-
-    /// Replaces all leases by those of another instance, with their keys. Does not notify the
-    /// listener: only followers receive snapshots, and only the leader counts the remaining time of
-    /// leases.
-    public void replaceBy(Lessor other) {
-        leases.keySet().retainAll(other.leases.keySet());
-        leases.putAll(other.leases);
+    /// Replaces all leases by those of an instance that was just restored, with their keys. Does
+    /// not notify the listener: only followers receive snapshots, and only the leader counts the
+    /// remaining time of leases.
+    public synchronized void replaceBy(Lessor other) {
+        table = other.table;
+        table.restoredSerial = ++serial;
         attachments = other.attachments;
     }
 
@@ -90,11 +110,7 @@ public final class Lessor {
         if (ttlSeconds > MAX_TTL_SECONDS) {
             throw new KvException(ErrorCode.LEASE_TTL_TOO_LARGE);
         }
-        if (leases.containsKey(id)) {
-            throw new KvException(ErrorCode.LEASE_EXISTS);
-        }
-        Lease lease = new Lease(id, Math.max(ttlSeconds, minTtlSeconds), 0, attachments);
-        leases.put(id, lease);
+        Lease lease = add(id, ttlSeconds);
         grantedTotal = grantedTotal + 1;
         listener.granted(lease);
         return lease;
@@ -104,19 +120,17 @@ public final class Lessor {
     ///
     /// @throws KvException if it does not exist
     public Lease require(long id) {
-        Lease lease = leases.get(id);
-        if (lease == null) {
-            throw new KvException(ErrorCode.LEASE_NOT_FOUND);
-        }
-        return lease;
+        return find(id).orElseThrow(() -> new KvException(ErrorCode.LEASE_NOT_FOUND));
     }
 
     /// Removes a lease whose keys have been deleted.
     public void remove(Lease lease) {
-        if (lease.keyCount() != 0) {
+        if (attachments.count(lease.id()) != 0) {
             throw new IllegalStateException("lease " + lease.id() + " still has keys");
         }
-        leases.remove(lease.id());
+        synchronized (this) {
+            table.slots.remove(lease.slot());
+        }
         revokedTotal = revokedTotal + 1;
         listener.revoked(lease);
     }
@@ -124,14 +138,9 @@ public final class Lessor {
     /// Records the remaining time of a lease.
     ///
     /// @return the row to store
-    public LeaseRow checkpoint(Lease lease, long remainingSeconds) {
-        lease.checkpoint(remainingSeconds);
-        return row(lease);
-    }
-
-    /// Converts a lease to the row that is stored.
-    public LeaseRow row(Lease lease) {
-        return new LeaseRow(lease.id(), lease.grantedTtlSeconds(), lease.checkpointSeconds());
+    public synchronized LeaseRow checkpoint(Lease lease, long remainingSeconds) {
+        table.checkpointSeconds.set(lease.slot(), remainingSeconds);
+        return read(table, lease.slot()).row();
     }
 
     /// Moves a key from one lease to another.
@@ -148,5 +157,20 @@ public final class Lessor {
         if (to != 0) {
             attachments.add(to, key);
         }
+    }
+
+    private synchronized Lease add(long id, long ttlSeconds) {
+        if (table.contains(id)) {
+            throw new KvException(ErrorCode.LEASE_EXISTS);
+        }
+        return read(table, table.add(new LeaseRow(id, ttlSeconds, 0), ++serial));
+    }
+
+    /// Copies the fields of a lease; null if the slot is free.
+    private synchronized Lease read(LeaseTable from, int slot) {
+        long id = from.slots.id(slot);
+        return id == 0 ? null : new Lease(id, Math.max(from.ttlSeconds.get(slot), minTtlSeconds),
+                from.checkpointSeconds.get(slot), slot,
+                Math.max(from.serials.get(slot), from.restoredSerial));
     }
 }

@@ -2,7 +2,6 @@ package kv.store.lease;
 
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
-import kv.store.lease.RowsWithoutCheckpoints;
 import kv.store.schema.LeaseRow;
 
 /// The rows of a state without lease checkpoints, for snapshots. Each lease has its full time.

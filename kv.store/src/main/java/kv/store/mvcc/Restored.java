@@ -1,8 +1,10 @@
 package kv.store.mvcc;
 
+import java.util.Arrays;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.KeyIndex;
+import kv.store.lease.LeaseTable;
 import kv.store.lease.Lessor;
 import kv.store.rows.TableRows;
 import kv.store.schema.LeaseRow;
@@ -27,17 +29,16 @@ record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
         long finished = mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
         long compacted = Math.max(scheduled, finished);
-        Lessor lessor = new Lessor(options.minLeaseTtlSeconds());
-        engine.scan(Table.LEASE, new byte[0], null, (key, value) -> {
-            lessor.restore(LeaseRow.decode(value));
+        LeaseTable leases = new LeaseTable();
+        engine.scanBriefly(Table.LEASE, new byte[0], null, (key, keySize, value, valueSize) -> {
+            leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
             return true;
         });
-        try (RestoredKeys keys = new RestoredKeys(lessor)) {
-            engine.scanBriefly(Table.KEY, new byte[0], null, keys::row);
-            KeyIndex index = keys.finish();
-            long revision = Math.max(1, Math.max(keys.newest(), compacted));
-            return new Restored(index, lessor, tables, revision, compacted, finished);
-        }
+        RestoredKeys keys = new RestoredKeys(engine, leases::contains);
+        KeyIndex index = keys.read(RestoredKeys.threads());
+        Lessor lessor = new Lessor(options.minLeaseTtlSeconds(), leases, index);
+        long revision = Math.max(1, Math.max(keys.newest(), compacted));
+        return new Restored(index, lessor, tables, revision, compacted, finished);
     }
 
     private static long mark(TableRows tables, String name) {

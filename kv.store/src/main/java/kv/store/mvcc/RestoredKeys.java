@@ -1,170 +1,173 @@
 package kv.store.mvcc;
 
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongPredicate;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
+import kv.store.index.IndexLoader;
 import kv.store.index.KeyIndex;
-import kv.store.lease.Lessor;
+import kv.store.index.VersionSorter;
 import kv.store.range.InconsistentStore;
+import kv.store.schema.BigEndian;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
 
-/// Builds the key index at start from the rows of table `key`, given in order. Used once, by one
-/// thread.
+/// Builds the key index from the rows of table `key`. Used once.
 ///
-/// Reading a row costs about as much as inserting it into the index. With many rows, a helper
-/// thread therefore inserts batches while the next ones are read. Until [#finish()] has joined the
-/// helper, no other thread may use the index or the leases.
-final class RestoredKeys implements AutoCloseable {
+/// The table is read in slices of consecutive revisions. The calling thread begins alone. If there
+/// are many rows, helper threads read other slices in parallel. The instance's lock protects the
+/// fields that change.
+final class RestoredKeys {
 
-    private static final int BATCH_ROWS = 512;
-    private static final int BATCHES_ALONE = 64;
-    private static final int BATCHES_WAITING = 8;
-    private static final Batch END = new Batch(0);
+    /// The number of rows that a slice should have. A revision may have many rows or none, so each
+    /// thread adapts the width of its slices.
+    private static final int SLICE_ROWS = 32 << 10;
+    private static final long FIRST_WIDTH = 1 << 10;
+    private static final long MAX_WIDTH = 1L << 32;
+    private static final int MAX_THREADS = 8;
+    private static final long HEAP_BYTES_PER_THREAD = 64L << 20;
+    private static final long NO_ROW = -1;
 
-    private final KeyIndex index = new KeyIndex();
-    private final Lessor lessor;
-    private final BlockingQueue<Batch> waiting = new ArrayBlockingQueue<>(BATCHES_WAITING);
-    private Batch batch = new Batch(BATCH_ROWS);
-    private int batches;
+    private final StorageReads engine;
+    private final LongPredicate leaseExists;
+    private final IndexLoader loader = new IndexLoader();
+    /// The first revision that no slice contains yet.
+    private long next;
+    private boolean ended;
     private long newest;
-    private Thread helper;
-    private volatile Throwable failure;
 
-    /// Rows that are passed to the helper thread together. Each array has one element for each row.
-    private static final class Batch {
-
-        private final byte[][] keys;
-        private final long[] mains;
-        private final long[] subs;
-        private final long[] versions;
-        private final long[] creates;
-        private final long[] leases;
-        private final int[] rowBytes;
-        private int size;
-
-        Batch(int room) {
-            keys = new byte[room][];
-            mains = new long[room];
-            subs = new long[room];
-            versions = new long[room];
-            creates = new long[room];
-            leases = new long[room];
-            rowBytes = new int[room];
-        }
+    /// @param leaseExists called by several threads
+    RestoredKeys(StorageReads engine, LongPredicate leaseExists) {
+        this.engine = engine;
+        this.leaseExists = leaseExists;
     }
 
-    /// @param lessor contains the leases, to which the keys are attached
-    RestoredKeys(Lessor lessor) {
-        this.lessor = lessor;
+    /// The number of threads that suits this machine.
+    static int threads() {
+        Runtime runtime = Runtime.getRuntime();
+        return Math.clamp(runtime.maxMemory() / HEAP_BYTES_PER_THREAD,
+                1, Math.min(runtime.availableProcessors(), MAX_THREADS));
     }
 
-    /// Adds a row. Has the form of a visitor of `StorageReads.scanBriefly`.
-    boolean row(byte[] key, int keySize, byte[] value, int valueSize) {
-        if (!RevisionKey.valid(key, keySize)) {
-            throw new InconsistentStore("Table key contains a row whose key is not a revision."
-                    + " Next: replace the data directory from a snapshot.");
+    /// Reads all rows. When it returns or fails, no helper uses the engine any more.
+    KeyIndex read(int threads) {
+        Scan own = new Scan();
+        boolean more = true;
+        while (more && own.rows < SLICE_ROWS) {
+            more = own.readSlice();
         }
-        KeyValueCodec.Fields kv = KeyValueCodec.read(value, 0, valueSize);
-        boolean tombstone = keySize == RevisionKey.TOMBSTONE_SIZE;
-        newest = RevisionKey.main(key);
-        int at = batch.size++;
-        batch.keys[at] = kv.key();
-        batch.mains[at] = newest;
-        batch.subs[at] = RevisionKey.sub(key);
-        // The version is 0 in the row without a key that etcdutl writes to raise the revision.
-        batch.versions[at] = tombstone ? 0 : Math.max(1, kv.stamp().version());
-        batch.creates[at] = kv.stamp().createRevision();
-        batch.leases[at] = tombstone ? 0 : kv.stamp().lease();
-        batch.rowBytes[at] = tombstone ? 0 : valueSize;
-        if (batch.size == BATCH_ROWS) {
-            pass();
+        CompletableFuture<?>[] scans = new CompletableFuture<?>[more ? threads : 1];
+        for (int i = 1; i < scans.length; i++) {
+            scans[i] = CompletableFuture.runAsync(
+                    new Scan(), Thread.ofPlatform().name("kvd-restore").daemon()::start);
         }
-        return failure == null;
+        scans[0] = CompletableFuture.runAsync(own, Runnable::run);
+        try {
+            CompletableFuture.allOf(scans).join();
+        } catch (CompletionException failure) {
+            if (failure.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+        }
+        return loader.finish();
     }
 
     /// The newest revision of all rows, 0 if there are none.
-    long newest() {
+    synchronized long newest() {
         return newest;
     }
 
-    /// Returns the index of all rows, after the helper thread has inserted the last batch.
-    KeyIndex finish() {
-        pass();
-        close();
-        return switch (failure) {
-            case null -> index;
-            case Error broken -> throw broken;
-            case RuntimeException broken -> throw broken;
-            case Throwable unexpected -> throw new IllegalStateException(unexpected);
-        };
+    /// Reserves the next `width` revisions.
+    ///
+    /// @return the first of them, or [#NO_ROW] if there is nothing more to read
+    private synchronized long reserve(long width) {
+        if (ended) {
+            return NO_ROW;
+        }
+        long first = next;
+        next += width;
+        ended = next < 0;
+        return first;
     }
 
-    /// Stops the helper thread.
-    @Override
-    public void close() {
-        if (helper == null) {
-            return;
-        }
-        try {
-            waiting.put(END);
-            helper.join();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-        helper = null;
+    /// Records the end of a slice.
+    ///
+    /// @param last revision of the last row that was read
+    /// @param following revision of the first row after the slice; [#NO_ROW] ends all scans
+    private synchronized void finished(long last, long following) {
+        newest = Math.max(newest, last);
+        next = Math.max(next, following);
+        ended |= following == NO_ROW;
     }
 
-    private void pass() {
-        batches++;
-        if (batches <= BATCHES_ALONE) {
-            enter(batch);
-        } else {
-            handOver();
-        }
-        batch = new Batch(BATCH_ROWS);
-    }
+    /// The slices of one thread.
+    private final class Scan implements Runnable {
 
-    private void handOver() {
-        if (helper == null) {
-            helper = Thread.ofPlatform().name("kvd-restore").daemon().start(this::help);
-        }
-        try {
-            waiting.put(batch);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
+        private final VersionSorter sorter = loader.sorter();
+        private long width = FIRST_WIDTH;
+        private long first;
+        private long last;
+        private long following;
+        private long rows;
 
-    private void help() {
-        try {
-            for (Batch next = waiting.take(); next != END; next = waiting.take()) {
-                if (failure == null) {
-                    enterOrFail(next);
-                }
+        @Override
+        public void run() {
+            while (readSlice()) {
+                // until the table ends, or another thread fails
             }
-        } catch (InterruptedException e) {
-            failure = e;
+            sorter.flush();
         }
-    }
 
-    private void enterOrFail(Batch next) {
-        try {
-            enter(next);
-        } catch (RuntimeException | Error e) {
-            failure = e;
+        /// Reads the next slice.
+        ///
+        /// @return whether rows follow it
+        boolean readSlice() {
+            first = reserve(width);
+            if (first == NO_ROW) {
+                return false;
+            }
+            long rowsBefore = rows;
+            following = NO_ROW;
+            try {
+                byte[] from = first == 0 ? new byte[0] : BigEndian.of(first);
+                engine.scanBriefly(Table.KEY, from, null, this::row);
+            } finally {
+                finished(last, following);
+            }
+            width = Math.clamp(rows - rowsBefore < SLICE_ROWS ? width * 2 : width / 2,
+                    1, MAX_WIDTH);
+            return following != NO_ROW;
         }
-    }
 
-    private void enter(Batch next) {
-        for (int i = 0; i < next.size; i++) {
-            byte[] key = next.keys[i];
-            Hit before = index.find(key);
+        private boolean row(byte[] key, int keySize, byte[] value, int valueSize) {
+            if (!RevisionKey.valid(key, keySize) || RevisionKey.main(key) < 0) {
+                throw new InconsistentStore("Table key contains a row whose key is not a revision."
+                        + " Next: replace the data directory from a snapshot.");
+            }
+            long main = RevisionKey.main(key);
+            if (main - first >= width) {
+                following = main;
+                return false;
+            }
+            KeyValueCodec.Fields kv = KeyValueCodec.read(value, 0, valueSize);
+            sorter.add(keySize == RevisionKey.TOMBSTONE_SIZE
+                    ? new Hit(kv.key(), main, RevisionKey.sub(key), 0, 0, 0)
+                    : put(kv, main, RevisionKey.sub(key), valueSize));
+            last = main;
+            rows++;
+            return true;
+        }
+
+        private Hit put(KeyValueCodec.Fields kv, long main, long sub, int rowBytes) {
+            KeyValueCodec.Stamp stamp = kv.stamp();
+            // The version is 0 in the row without a key that etcdutl writes to raise the revision.
+            long version = Math.max(1, stamp.version());
             // Data of older servers may refer to leases that do not exist.
-            long lease = lessor.find(next.leases[i]).isPresent() ? next.leases[i] : 0;
-            index.add(new Hit(key, next.mains[i], next.subs[i], next.versions[i],
-                    next.creates[i], lease, next.rowBytes[i]));
-            lessor.move(key, before == null ? 0 : before.lease(), lease);
+            long lease = stamp.lease() != 0 && leaseExists.test(stamp.lease()) ? stamp.lease() : 0;
+            return new Hit(kv.key(), main, sub, version, stamp.createRevision(), lease, rowBytes);
         }
     }
 }

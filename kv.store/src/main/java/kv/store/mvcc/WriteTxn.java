@@ -206,7 +206,7 @@ public final class WriteTxn {
     /// @throws KvException if the id is in use or the time to live is too long
     public LeaseGrantResponse leaseGrant(long id, long ttlSeconds) {
         Lease lease = state.lessor.grant(id, ttlSeconds);
-        write(state.lessor.row(lease));
+        write(lease.row());
         return LeaseGrantResponse.newBuilder().setHeader(headers.at(changes.revision()))
                 .setID(id).setTTL(lease.grantedTtlSeconds()).build();
     }
@@ -216,7 +216,7 @@ public final class WriteTxn {
     /// @throws KvException if the lease does not exist
     public LeaseRevokeResponse leaseRevoke(long id) {
         Lease lease = state.lessor.require(id);
-        for (byte[] key : lease.keys()) {
+        for (byte[] key : state.lessor.keys(id)) {
             changes.delete(changes.hits(new Interval(key, null, true)));
         }
         state.lessor.remove(lease);

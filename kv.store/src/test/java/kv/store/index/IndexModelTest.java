@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +17,8 @@ import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Compares the index with sorted maps under random changes: published trees, old revisions, counts
-/// and compactions.
+/// Compares the index with sorted maps under random changes: published trees, old revisions,
+/// counts, compactions and restarts.
 class IndexModelTest {
 
     private static final int STEPS = 24_000;
@@ -27,7 +26,7 @@ class IndexModelTest {
 
     private final NavigableMap<byte[], NavigableMap<Long, Hit>> model =
             new TreeMap<>(Arrays::compareUnsigned);
-    private final KeyIndex index = new KeyIndex();
+    private KeyIndex index = new KeyIndex();
     private final ArrayDeque<View> views = new ArrayDeque<>();
     private long main = 1;
     private long compacted = -1;
@@ -76,6 +75,9 @@ class IndexModelTest {
             if (random.nextInt(3_000) == 0) {
                 compact(compacted + random.nextLong(main - compacted));
             }
+            if (step % 5_000 == 4_999) {
+                restart(random);
+            }
             if (random.nextInt(800) == 0) {
                 views.forEach(view -> compare(view, keys, random));
             }
@@ -105,6 +107,25 @@ class IndexModelTest {
                         (int) (main * main % 70_000));
         index.add(next);
         model.computeIfAbsent(key, absent -> new TreeMap<>()).put(main, next);
+    }
+
+    /// Continues with an index that is loaded from the model, in runs of random length that are
+    /// sometimes merged early.
+    private void restart(Random random) {
+        IndexLoader loader = new IndexLoader(random.nextInt(1 << 20));
+        List<VersionSorter> sorters = List.of(loader.sorter(), loader.sorter());
+        TreeMap<Long, Hit> rows = new TreeMap<>();
+        model.values().forEach(rows::putAll);
+        for (Hit row : rows.values()) {
+            VersionSorter sorter = sorters.get(random.nextInt(sorters.size()));
+            sorter.add(row);
+            if (random.nextInt(500) == 0) {
+                sorter.flush();
+            }
+        }
+        sorters.forEach(VersionSorter::flush);
+        index = loader.finish();
+        publish();
     }
 
     private void publish() {

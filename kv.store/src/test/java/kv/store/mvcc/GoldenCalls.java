@@ -160,7 +160,8 @@ final class GoldenCalls {
         answer.setTTL(lease.get().remainingTtlSeconds())
                 .setGrantedTTL(lease.get().grantedTtlSeconds());
         List<ByteString> keys = new ArrayList<>();
-        lease.get().keys().forEach(key -> keys.add(ByteString.copyFrom(key)));
+        live.view().lessor().keys(request.getID())
+                .forEach(key -> keys.add(ByteString.copyFrom(key)));
         return request.getKeys() ? answer.addAllKeys(keys).build() : answer.build();
     }
 

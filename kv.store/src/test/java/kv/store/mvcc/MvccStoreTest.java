@@ -17,8 +17,8 @@ import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
+import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -461,7 +461,7 @@ class MvccStoreTest {
         void keepTheirKeysAcrossARestart() {
             live.settle();
             live.crash();
-            assertEquals(1, live.store().lessor().require(7).keyCount());
+            assertEquals(1, live.store().lessor().keys(7).size());
             assertEquals(60, live.store().lessor().require(7).grantedTtlSeconds());
         }
 

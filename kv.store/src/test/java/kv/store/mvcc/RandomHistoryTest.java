@@ -247,7 +247,7 @@ class RandomHistoryTest {
         }
         assertEquals(naive.leases().size(), live.store().lessor().count(), where);
         for (long lease : naive.leases()) {
-            assertEquals(naive.keysOf(lease), live.store().lessor().require(lease).keys()
+            assertEquals(naive.keysOf(lease), live.store().lessor().keys(lease)
                     .stream().map(ByteString::copyFrom).toList(), where);
         }
     }

@@ -2,131 +2,139 @@ package kv.store.mvcc;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
-import kv.store.index.IndexCursor;
+import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
+import kv.store.lease.LeaseTable;
 import kv.store.lease.Lessor;
 import kv.store.range.InconsistentStore;
+import kv.store.schema.BigEndian;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.RevisionKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Restores so many rows that a second thread inserts them into the index.
+/// Restores so many rows that several threads read them.
 class RestoredKeysTest {
 
-    private static final int ROWS = 50_000;
-    private static final int KEYS = 7_001;
-    private static final int LEASE = 77;
+    private static final int ROWS = 150_000;
+    private static final int KEYS = 20_011;
+    private static final int THREADS = 3;
+    private static final long LEASE = 77;
+    private static final long MISSING_LEASE = 78;
 
-    @Test
-    void areReadInTheOrderOfTheRows() {
-        Lessor lessor = new Lessor(1);
-        lessor.restore(new LeaseRow(LEASE, 100, 0));
-        Map<String, Integer> newest = new TreeMap<>();
-        KeyIndex index;
-        try (RestoredKeys keys = new RestoredKeys(lessor)) {
-            for (int revision = 2; revision < ROWS; revision++) {
-                give(keys, revision, revision);
-                newest.put(key(revision), revision);
-            }
-            index = keys.finish();
-            assertEquals(ROWS - 1, keys.newest());
-        }
-        IndexCursor cursor = index.publish().cursor(new byte[0], null);
-        for (Map.Entry<String, Integer> expected : newest.entrySet()) {
-            assertTrue(cursor.next());
-            assertShows(cursor, expected.getValue());
-        }
-        assertFalse(cursor.next());
-        List<String> leased = newest.entrySet().stream()
-                .filter(key -> !tombstone(key.getValue()) && lease(key.getValue()) != 0)
-                .map(Map.Entry::getKey).toList();
-        assertEquals(leased, lessor.require(LEASE).keys().stream()
-                .map(key -> new String(key, StandardCharsets.UTF_8)).toList());
-    }
+    private final KeyTable table = new KeyTable();
+    /// Gets the same versions one by one.
+    private final KeyIndex expected = new KeyIndex();
 
-    private static void assertShows(IndexCursor cursor, int newest) {
-        for (int revision = newest; revision > KEYS; revision -= KEYS) {
-            Hit version = cursor.newest(revision);
-            assertArrayEquals(bytes(key(newest)), version.key());
-            assertEquals(revision, version.main());
-            assertEquals(tombstone(revision), version.tombstone());
-            assertEquals(tombstone(revision) ? 0 : lease(revision), version.lease());
-        }
+    /// @param rowsPerRevision above [#KEYS], a key changes several times in one revision
+    /// @param gap the revisions that are skipped after every ten thousand rows
+    @ParameterizedTest
+    @CsvSource({"1, 0", "7, 1000000000000", "100000, 0"})
+    void equalThoseThatWereAddedOneByOne(int rowsPerRevision, long gap) {
+        long newest = fill(rowsPerRevision, gap);
+        RestoredKeys keys = new RestoredKeys(table, id -> id == LEASE);
+        IndexRoot restored = keys.read(THREADS).publish();
+        assertEquals(newest, keys.newest());
+        assertEquals(expected.publish().liveKeys(), restored.liveKeys());
+        byte[] middle = key(KEYS / 2);
+        assertEquals(expected.publish().count(middle, null, newest),
+                restored.count(middle, null, newest));
+        table.rows.forEach((row, value) -> {
+            byte[] key = KeyValueCodec.key(value);
+            long main = RevisionKey.main(row);
+            assertEquals(expected.current().newest(key, main), restored.newest(key, main));
+        });
     }
 
     @Test
-    void failIfTheHelperThreadFails() {
-        try (RestoredKeys keys = new RestoredKeys(new Lessor(1))) {
-            for (int revision = 2; revision < ROWS; revision++) {
-                give(keys, revision, revision == ROWS - 99 ? 1 : revision);
-            }
-            assertThrows(IllegalStateException.class, keys::finish);
+    void areAttachedToTheLeasesOfTheirNewestVersions() {
+        fill(1, 0);
+        LeaseTable leases = new LeaseTable();
+        leases.restore(new LeaseRow(LEASE, 100, 0));
+        Lessor lessor =
+                new Lessor(1, leases, new RestoredKeys(table, leases::contains).read(THREADS));
+        byte[][] leased = IntStream.range(0, KEYS).mapToObj(row -> expected.find(key(row)))
+                .filter(hit -> hit != null && hit.lease() == LEASE)
+                .map(Hit::key).sorted(Arrays::compareUnsigned).toArray(byte[][]::new);
+        assertTrue(leased.length > KEYS / 5);
+        assertArrayEquals(leased, lessor.keys(LEASE).toArray());
+        assertEquals(List.of(), lessor.keys(MISSING_LEASE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, ROWS / 2, ROWS - 1, -1})
+    void aDamagedRowEndsAllScans(long main) {
+        fill(1, 0);
+        table.rows.put(BigEndian.of(main), new byte[0]);
+        assertThrows(InconsistentStore.class,
+                () -> new RestoredKeys(table, id -> true).read(THREADS));
+        assertEquals(0, table.scans.get());
+    }
+
+    /// Writes puts and deletions, and returns the last revision.
+    private long fill(int rowsPerRevision, long gap) {
+        long main = 0;
+        for (int row = 0; row < ROWS; row++) {
+            main = 2 + row / rowsPerRevision + row / 10_000 * gap;
+            int sub = row % rowsPerRevision;
+            boolean tombstone = row % 5 == 0;
+            KeyValueCodec.Stamp stamp = tombstone ? KeyValueCodec.Stamp.TOMBSTONE
+                    : new KeyValueCodec.Stamp(2, main, 1 + row / KEYS,
+                            List.of(0L, LEASE, MISSING_LEASE).get(row % 3));
+            byte[] value = KeyValueCodec.encode(key(row), stamp, ByteString.EMPTY);
+            table.rows.put(RevisionKey.of(main, sub, tombstone), value);
+            expected.add(new Hit(key(row), main, sub, stamp.version(), stamp.createRevision(),
+                    stamp.lease() == LEASE ? LEASE : 0, tombstone ? 0 : value.length));
         }
+        return main;
     }
 
-    @Test
-    void stopTheScanOnceTheHelperHasFailed() {
-        try (RestoredKeys keys = new RestoredKeys(new Lessor(1))) {
-            boolean goesOn = true;
-            for (int revision = 2; goesOn; revision++) {
-                assertTrue(revision < 100 * ROWS);
-                goesOn = give(keys, revision, revision == ROWS + 1 ? 1 : revision);
-            }
-            assertThrows(IllegalStateException.class, keys::finish);
+    private static byte[] key(int row) {
+        long number = row * 31L % KEYS;
+        return (number % 7 + "/folder/" + number).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Table `key`, which counts the scans that are running.
+    private static final class KeyTable implements StorageReads {
+
+        private final TreeMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+        private final AtomicInteger scans = new AtomicInteger();
+
+        @Override
+        public byte[] get(Table table, byte[] key) {
+            return rows.get(key);
         }
-    }
 
-    @Test
-    void endTheHelperWhenAScanIsGivenUp() {
-        try (RestoredKeys keys = new RestoredKeys(new Lessor(1))) {
-            for (int revision = 2; revision < ROWS; revision++) {
-                give(keys, revision, revision);
+        @Override
+        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+            scans.incrementAndGet();
+            try {
+                var range = to == null ? rows.tailMap(from) : rows.subMap(from, to);
+                for (Map.Entry<byte[], byte[]> row : range.entrySet()) {
+                    if (!visitor.row(row.getKey(), row.getValue())) {
+                        return;
+                    }
+                }
+            } finally {
+                scans.decrementAndGet();
             }
-            assertThrows(InconsistentStore.class,
-                    () -> keys.row(new byte[17], 17, new byte[0], 0));
         }
-        assertFalse(Thread.getAllStackTraces().keySet().stream()
-                .anyMatch(thread -> thread.getName().equals("kvd-restore")));
-    }
-
-    /// Adds a row.
-    ///
-    /// @param main the main revision in the row; the index rejects a row if it does not ascend
-    private static boolean give(RestoredKeys keys, int revision, int main) {
-        boolean tombstone = tombstone(revision);
-        byte[] row = RevisionKey.of(main, 0, tombstone);
-        byte[] value = KeyValueCodec.encode(bytes(key(revision)),
-                tombstone ? KeyValueCodec.Stamp.TOMBSTONE
-                        : new KeyValueCodec.Stamp(main, main, 1, lease(revision)),
-                ByteString.EMPTY);
-        return keys.row(row, row.length, value, value.length);
-    }
-
-    /// Whether the row at this revision is a deletion. Each key has puts and deletions.
-    private static boolean tombstone(int revision) {
-        return revision > KEYS + 2 && revision % 5 == 0;
-    }
-
-    private static int lease(int revision) {
-        return revision % 3 == 0 ? LEASE : 0;
-    }
-
-    private static String key(int revision) {
-        return "key/" + revision * 31L % KEYS;
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -15,6 +15,7 @@ import kv.server.lease.LeaseLoop;
 import kv.server.service.ReadLane;
 import kv.server.service.ServiceContext;
 import kv.store.lease.Lease;
+import kv.store.lease.Lessor;
 
 /// Creates responses about leases from the replicated leases and the remaining times on the leader.
 /// Any thread.
@@ -52,16 +53,17 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
     /// @throws KvException if this member does not count the lease's time
     private LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request) {
         LeaseTimeToLiveResponse.Builder response = start(request);
-        Optional<Lease> found = context.view().get().lessor().find(request.getID());
+        Lessor lessor = context.view().get().lessor();
+        Optional<Lease> found = lessor.find(request.getID());
         if (found.isPresent()) {
             Lease lease = found.get();
-            long remainingNs = leases.remainingNs(lease.id());
+            long remainingNs = leases.remainingNs(lease);
             if (remainingNs == Long.MAX_VALUE) {
                 throw new KvException(ErrorCode.LEADER_CHANGED);
             }
             response.setTTL(remainingNs / NS_PER_SECOND).setGrantedTTL(lease.grantedTtlSeconds());
             if (request.getKeys()) {
-                lease.keys().forEach(key -> response.addKeys(ByteString.copyFrom(key)));
+                lessor.keys(lease.id()).forEach(key -> response.addKeys(ByteString.copyFrom(key)));
             }
         }
         return response.build();
@@ -71,10 +73,11 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
     LeaseLeasesResponse list() {
         LeaseLeasesResponse.Builder response =
                 LeaseLeasesResponse.newBuilder().setHeader(context.header());
-        context.view().get().lessor().all().stream()
-                .map(lease -> new Listed(lease.id(), leases.remainingNs(lease.id())))
-                .sorted(Comparator.comparingLong(Listed::remainingNs))
-                .forEach(lease -> response.addLeases(LeaseStatus.newBuilder().setID(lease.id())));
+        context.view().get().lessor().all()
+                .map(lease -> new Listed(lease.id(), leases.remainingNs(lease)))
+                .sorted(Comparator.comparingLong(Listed::remainingNs).thenComparingLong(Listed::id))
+                .map(Listed::id).distinct()
+                .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
         return response.build();
     }
 }

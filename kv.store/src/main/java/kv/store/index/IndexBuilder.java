@@ -1,0 +1,130 @@
+package kv.store.index;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Gatherers;
+import kv.store.schema.Varints;
+
+/// Builds a key index from sorted versions: first all leaves, then the branches above them, level
+/// by level. Used once, by one thread.
+final class IndexBuilder implements SortedVersions {
+
+    /// Leaves and branches keep some room, so that the first changes do not divide them.
+    private static final int LEAF_KEYS = Leaf.MAX_KEYS - Leaf.UNSORTED;
+    private static final int LEAF_BYTES = LeafPacker.MAX_BYTES / 4 * 3;
+    private static final int CHILDREN = Branch.MAX_CHILDREN / 8 * 7;
+
+    private final List<Child> leaves = new ArrayList<>();
+    /// The next leaf: each whole key, followed by its versions. Versions refer to each other by
+    /// distances, so they can be copied into the leaf unchanged.
+    private byte[] bytes = new byte[0];
+    private int used;
+    private int count;
+    private final int[] keyStarts = new int[LEAF_KEYS + 1];
+    private final int[] keyEnds = new int[LEAF_KEYS];
+    private final int[] newest = new int[LEAF_KEYS];
+    /// The last key of the previous leaf; null before the first leaf.
+    private byte[] lastKey;
+
+    /// A finished node.
+    ///
+    /// @param low its lower bound; null for the first node of a level
+    /// @param live number of its keys that exist
+    private record Child(Node node, byte[] low, int live) {
+    }
+
+    /// Adds a version. A tombstone of a key without other versions is ignored.
+    @Override
+    public void add(byte[] from, int key, int version, int end) {
+        if (count > 0 && Arrays.equals(
+                bytes, keyStarts[count - 1], keyEnds[count - 1], from, key, version)) {
+            addVersion(Versions.read(from, version, null));
+        } else if (!Versions.tombstone(from, version)) {
+            addKey(from, key, version, end);
+        }
+    }
+
+    KeyIndex finish() {
+        if (count == 0) {
+            return new KeyIndex();
+        }
+        finishLeaf();
+        List<Child> level = leaves;
+        while (level.size() > 1) {
+            level = level.stream()
+                    .gather(Gatherers.windowFixed(CHILDREN)).map(IndexBuilder::branch).toList();
+        }
+        return new KeyIndex(level.getFirst().node(), level.getFirst().live());
+    }
+
+    private void addKey(byte[] from, int key, int version, int end) {
+        if (count == LEAF_KEYS || used > LEAF_BYTES && packedBytes() > LEAF_BYTES) {
+            finishLeaf();
+        }
+        bytes = Buffers.withRoom(bytes, used, end - key);
+        System.arraycopy(from, key, bytes, used, end - key);
+        keyStarts[count] = used;
+        keyEnds[count] = used + version - key;
+        newest[count] = keyEnds[count];
+        used += end - key;
+        count++;
+    }
+
+    private void addVersion(Hit version) {
+        int at = used;
+        bytes = Buffers.withRoom(bytes, at, Versions.MAX_BYTES);
+        used = Versions.write(bytes, at, version, newest[count - 1]);
+        newest[count - 1] = at;
+    }
+
+    /// The size of the prefix that all keys of the next leaf share.
+    private int prefix() {
+        return Bounds.commonPrefix(
+                bytes, 0, keyEnds[0], bytes, keyStarts[count - 1], keyEnds[count - 1]);
+    }
+
+    /// The size of the next leaf with its prefix stored once, without the sizes of its keys.
+    private int packedBytes() {
+        return used - (count - 1) * prefix();
+    }
+
+    private void finishLeaf() {
+        Leaf leaf = leaf();
+        byte[] low = lastKey == null ? null : Bounds.between(lastKey, leaf.key(0));
+        leaves.add(new Child(leaf, low, leaf.live()));
+        lastKey = leaf.key(count - 1);
+        count = 0;
+        used = 0;
+    }
+
+    private Leaf leaf() {
+        int prefix = prefix();
+        int size = packedBytes();
+        for (int i = 0; i < count; i++) {
+            size += Varints.size(keyEnds[i] - keyStarts[i] - prefix);
+        }
+        byte[] packed = new byte[Math.addExact(size, LeafPacker.MIN_SPARE_BYTES)];
+        System.arraycopy(bytes, 0, packed, 0, prefix);
+        int room = count + Leaf.UNSORTED;
+        int[] slots = new int[3 * room];
+        keyStarts[count] = used;
+        for (int i = 0, at = prefix; i < count; i++) {
+            int rest = keyStarts[i] + prefix;
+            slots[i] = Leaf.head(bytes, rest, keyEnds[i]);
+            slots[room + i] = at;
+            at = Varints.write(packed, at, keyEnds[i] - rest);
+            slots[2 * room + i] = at + newest[i] - rest;
+            System.arraycopy(bytes, rest, packed, at, keyStarts[i + 1] - rest);
+            at += keyStarts[i + 1] - rest;
+        }
+        return new Leaf(packed, size, slots, prefix, count, -1);
+    }
+
+    private static Child branch(List<Child> children) {
+        Branch branch = new Branch(0, children.stream().map(Child::node).toArray(Node[]::new),
+                children.stream().mapToInt(Child::live).toArray(),
+                new Bounds(children.stream().skip(1).map(Child::low).toArray(byte[][]::new)));
+        return new Child(branch, children.getFirst().low(), branch.totalLive());
+    }
+}

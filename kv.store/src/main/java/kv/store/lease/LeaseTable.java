@@ -1,0 +1,34 @@
+package kv.store.lease;
+
+import kv.store.schema.LeaseRow;
+
+/// The fields of all leases, in columns instead of an object for each lease. Not thread-safe:
+/// [Lessor] guards it.
+public final class LeaseTable {
+
+    final LeaseSlots slots = new LeaseSlots();
+    final LongColumn ttlSeconds = new LongColumn(0);
+    final LongColumn checkpointSeconds = new LongColumn(0);
+    /// See [Lease#serial()]. Restored leases have 0 here, which stands for [#restoredSerial].
+    final LongColumn serials = new LongColumn(0);
+    long restoredSerial = 1;
+
+    /// Adds a lease that was stored before the restart.
+    public void restore(LeaseRow row) {
+        add(row, 0);
+    }
+
+    /// Whether a lease exists. Several threads may call it while the table does not change.
+    public boolean contains(long id) {
+        return slots.find(id) != LeaseSlots.NONE;
+    }
+
+    /// Adds a lease, and returns its slot.
+    int add(LeaseRow row, long serial) {
+        int slot = slots.add(row.id());
+        ttlSeconds.set(slot, row.ttlSeconds());
+        checkpointSeconds.set(slot, row.remainingTtlSeconds());
+        serials.set(slot, serial);
+        return slot;
+    }
+}
