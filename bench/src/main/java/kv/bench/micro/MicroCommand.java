@@ -36,7 +36,7 @@ public final class MicroCommand implements Callable<Integer> {
                 .warmupTime(TimeValue.seconds(1))
                 .measurementIterations(iterations)
                 .measurementTime(TimeValue.seconds(1))
-                .jvmArgsAppend("--enable-native-access=ALL-UNNAMED");
+                .jvmArgsAppend("-Xmx4g", "--enable-native-access=ALL-UNNAMED");
         names.forEach(options::include);
         if (profiler != null) {
             options.addProfiler(profiler);
