@@ -32,8 +32,8 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     ///         that is not durable
     CommitPoint sync();
 
-    /// Returns the row's value if no disk access is needed, otherwise null. The default always
-    /// returns null. Safe on event loops.
+    /// Returns the row's value if no disk access is needed, otherwise null. An engine may also
+    /// return null without looking, as the default does. Safe on event loops.
     default byte[] getIfCached(Table table, byte[] key) {
         return null;
     }

@@ -51,7 +51,7 @@ final class RocksEngine implements StorageEngine {
             List<ColumnFamilyHandle> families) {
         this.directory = directory;
         this.settings = settings;
-        this.reads = new RocksReads(db, families);
+        this.reads = new RocksReads(db, families, new CacheOdds());
         for (Table table : Table.values()) {
             familyIds[table.ordinal()] = reads.family(table).getID();
         }

@@ -20,7 +20,8 @@ import org.rocksdb.Slice;
 ///
 /// @param families the column family of the commit point, then one for each table in the order of
 ///        the enum
-record RocksReads(RocksDB db, List<ColumnFamilyHandle> families) {
+/// @param odds decides whether [#getIfCached] looks into the cache
+record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds) {
 
     private static final int KEY_ROOM = 64;
     private static final int VALUE_ROOM = 4096;
@@ -40,8 +41,12 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families) {
     /// Returns a row's value if it is in the cache. Uses `keyMayExist`, because `get` throws an
     /// exception if it is not, which costs more than a read from disk.
     byte[] getIfCached(Table table, ReadOptions options, byte[] key) {
+        if (!odds.worthLooking()) {
+            return null;
+        }
         Holder<byte[]> value = new Holder<>();
         db.keyMayExist(family(table), options, key, value);
+        odds.looked(value.getValue() != null);
         return value.getValue();
     }
 
