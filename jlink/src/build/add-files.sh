@@ -12,6 +12,7 @@ for name in kvd kvsh; do
     sed -e "s/@modules@/$epoll,$modules/" -e "s/@epoll@/$epoll/" \
         "$base/src/image/conf/$name.jvm" >"$image/conf/$name.jvm"
 done
+cp "$base/src/image/conf/g1.jvm" "$base/src/image/conf/serial.jvm" "$image/conf"
 cp "$base/src/image/lib/launch.sh" "$image/lib/launch.sh"
 cp "$base/src/image/plugins/README.txt" "$image/plugins/README.txt"
 find "$target/native" -name '*.so' -exec install -m 644 {} "$image/lib/" \;

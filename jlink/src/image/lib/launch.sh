@@ -45,20 +45,40 @@ lower_limit() {
     done
 }
 
-# young OPTION...: an option that sets the young generation to a quarter of a small heap. Java has
-# no option for a relative size. Prints nothing if the heap is large enough for the 64 MB in
-# conf/kvd.jvm.
-young() {
-    heap= memory=
+# choose_collector OPTION...: sets $collector to the file with the options of the server's garbage
+# collector, and $sizes to further options. The size of the heap decides, unless an option selects a
+# collector.
+choose_collector() {
+    heap= memory= percent=50 kind=
     for option in "$@"; do
         case $option in
             -Xmx*) heap=$(megabytes "${option#-Xmx}") ;;
             -XX:MaxHeapSize=*) heap=$(megabytes "${option#*=}") ;;
             -XX:MaxRAM=*) memory=$(megabytes "${option#*=}") ;;
+            -XX:MaxRAMPercentage=[1-9]*) percent=${option#*=} ;;
+            -XX:+UseSerialGC) kind=serial ;;
+            -XX:+UseG1GC) kind=g1 ;;
+            -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC) kind=other ;;
         esac
     done
-    [ -n "$heap" ] || heap=$((${memory:-$(machine_megabytes 2>/dev/null)} / 2))
-    [ "$heap" -eq 0 ] || [ "$heap" -ge 256 ] || echo "-XX:NewSize=$((heap / 4))m"
+    [ -n "$heap" ] \
+        || heap=$((${memory:-$(machine_megabytes 2>/dev/null)} * ${percent%%[!0-9]*} / 100))
+    # The size is 0 if the memory of the machine is unknown.
+    size=large
+    [ "$heap" -eq 0 ] || [ "$heap" -ge 512 ] || size=small
+    case $size,$kind in
+        large, | large,g1) collector=@$home/conf/g1.jvm ;;
+        small, | *,serial) collector=@$home/conf/serial.jvm ;;
+    esac
+    # Java has no option for a young generation that is relative to the heap.
+    [ "$size" = large ] || [ "$heap" -ge 256 ] || sizes=-XX:NewSize=$((heap / 4))m
+}
+
+# options_in FILE: the options in a file, without its comments.
+options_in() {
+    while read -r line || [ -n "$line" ]; do
+        printf '%s ' "${line%%#*}"
+    done <"$1"
 }
 
 # launch NAME MODULE/CLASS OPTIONS ARGUMENT...: replaces this shell with Java, so that signals reach
@@ -82,15 +102,14 @@ launch() {
     # The locale decides how Java decodes arguments and file names, which digits it writes, and the
     # language of the system's error messages. All of these must be the same for every user.
     export LC_ALL=C.UTF-8
-    # If the user selects a garbage collector, turn off the one in the configuration file.
-    collector=
-    case " $options" in
-        *" -XX:+Use"*GC*) collector='-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC' ;;
+    collector= sizes=
+    # shellcheck disable=SC2046,SC2086
+    case "$name $options" in
+        kvd*) choose_collector $(options_in "$home/conf/kvd.jvm") $given ;;
+        # The user's garbage collector replaces the one in the shell's configuration file.
+        *" -XX:+Use"*GC*) options="-XX:-UseSerialGC $options" ;;
     esac
-    generation=
     # shellcheck disable=SC2086
-    [ "$name" = kvsh ] || generation=$(young $given)
-    # shellcheck disable=SC2086
-    exec "$home/bin/java" "@$home/conf/$name.jvm" ${cache:+"$cache"} $collector $generation \
-        $options -m "$main" "$@"
+    exec "$home/bin/java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
+        ${cache:+"$cache"} $options -m "$main" "$@"
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the contents of the image, and how its launchers handle options.
@@ -52,6 +53,16 @@ class ImageIT {
         for (String program : List.of("kvd", "kvsh")) {
             assertEquals(VERSIONS.get(program), version(program, option));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-XX:MaxRAM=1g, G1", "-XX:MaxRAM=1000m, Serial", "-Xms64m -Xmx4g, G1",
+        "-XX:MaxRAM=2g -XX:MaxRAMPercentage=5.5, Serial", "-Xmx4g -XX:+UseSerialGC, Serial",
+        "-Xmx64m -XX:+UseG1GC, G1"})
+    void choosesTheCollectorByTheHeapUnlessTheUserDoes(String options, String collector)
+            throws Exception {
+        assertEquals("Using " + collector,
+                version("kvd", options + " -Xlog:gc:stdout:none").getFirst());
     }
 
     @Test

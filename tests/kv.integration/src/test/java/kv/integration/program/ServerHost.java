@@ -34,6 +34,7 @@ public final class ServerHost implements AutoCloseable {
                 "tests/kv.integration/target/test-classes").toString();
         Process process = new ProcessBuilder(
                 home.resolve("bin/java").toString(), "@" + home.resolve("conf/kvd.jvm"),
+                "@" + home.resolve("conf/g1.jvm"),
                 "-XX:TieredStopAtLevel=1", "--patch-module", "kv.server=" + classes,
                 "-m", "kv.server/kv.server.assembly.SuccessiveServers")
                 .redirectError(log.toFile()).start();
