@@ -132,11 +132,15 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /// Stops the server with SIGTERM.
-    public void stop() throws InterruptedException {
+    ///
+    /// @return the duration in seconds
+    public double stop() throws InterruptedException {
+        long from = System.nanoTime();
         process.destroy();
         if (!process.waitFor(DEADLINE_S, TimeUnit.SECONDS)) {
             throw new IllegalStateException(binary + " does not stop: " + log());
         }
+        return (System.nanoTime() - from) / 1e9;
     }
 
     /// Kills the server with SIGKILL.

@@ -27,9 +27,10 @@ record KeysTrial(Sizes sizes, Contest.Turn turn) {
             turn.read(Measure.KEYS_LOAD_CPU,
                     (server.costs().cpuSeconds() - cpu) * 1e6 / sizes.keys);
             turn.read(Measure.KEYS_RSS, sizes.idleMegabytes(server));
-            server.stop();
+            turn.read(Measure.KEYS_STOP, server.stop());
             turn.read(Measure.KEYS_RESTART, server.start());
-            turn.read(Measure.KEYS_RESTARTED_RSS, server.costs().rssMegabytes());
+            server.kill();
+            turn.read(Measure.KEYS_RESTART_KILLED, server.start());
         }
     }
 

@@ -39,7 +39,7 @@ public final class LargeCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     /// The parts of the measurement. Each starts with empty servers.
-    private enum Part { KEYS, PAUSES, CLUSTER, REQUESTS, LEASES, VALUES }
+    private enum Part { KEYS, PAUSES, CLUSTER, REQUESTS, LEASES, WATCHERS, VALUES }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -57,6 +57,7 @@ public final class LargeCommand implements Callable<Integer> {
                 case CLUSTER -> keys.leaderChanges();
                 case REQUESTS -> keys.requests();
                 case LEASES -> new LeasesTrial(sizes, turn).run();
+                case WATCHERS -> new WatchersTrial(sizes, turn).run();
                 case VALUES -> new ValuesTrial(sizes, turn).run();
             }
             Contest.wipe(turn.directory());

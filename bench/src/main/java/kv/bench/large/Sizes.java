@@ -33,6 +33,9 @@ final class Sizes {
     @Option(names = "--leases", description = "Number of leases.", defaultValue = "1000000")
     int leases;
 
+    @Option(names = "--watchers", description = "Number of watchers.", defaultValue = "1000000")
+    int watchers;
+
     @Option(names = "--gigabytes", description = "Size of all large values.", defaultValue = "32")
     int gigabytes;
 
