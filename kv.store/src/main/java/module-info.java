@@ -22,6 +22,7 @@ module kv.store {
     exports kv.store.lease to kv.server;
     exports kv.store.mvcc to kv.server;
     exports kv.store.range to kv.server;
+    exports kv.store.restore to kv.server;
     exports kv.store.rows to kv.server;
     exports kv.store.schema to kv.server;
     // `kv.server` uses it to serve clients' watch streams on the event loops.

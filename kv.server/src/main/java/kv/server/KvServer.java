@@ -242,6 +242,9 @@ public final class KvServer implements RunningMember {
         member.loops().peers().close();
         engine.close();
         reads.close();
+        if (!failure.isDone()) {
+            member.saveIndex();
+        }
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
     }
 }

@@ -25,6 +25,7 @@ import kv.server.log.Log;
 import kv.server.service.Headers;
 import kv.server.service.ReadPool;
 import kv.server.storage.Engines;
+import kv.server.storage.IndexFile;
 import kv.server.timing.CompactionCosts;
 import kv.server.token.TokenOptions;
 import kv.store.mvcc.MvccOptions;
@@ -39,6 +40,7 @@ public final class Member {
     private static final Log LOG = Log.of(Member.class);
     private static final int HEAP_SHARE_OF_PROPOSALS = 8;
 
+    private final IndexFile indexFile;
     private final MemberLoops.State state;
     private final MemberLoops loops;
     private final MemberServices services;
@@ -46,6 +48,7 @@ public final class Member {
 
     private Member(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, ReadPool pool) {
+        indexFile = new IndexFile(world.files(), config.member().dataDirectory());
         state = open(config, bootstrap, engines, world);
         loops = new MemberLoops(state, config, new PeerIdentity(state.recoveredLog().clusterId(),
                 state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups);
@@ -70,7 +73,8 @@ public final class Member {
                 "last-index", torn.lastIndex()));
         Headers headers = new Headers(
                 recoveredLog.clusterId(), recoveredLog.memberId(), () -> loops.raft().view());
-        MvccStore store = MvccStore.open(engines.current(), options(config, world), headers);
+        MvccStore store = MvccStore.open(engines.current(), indexFile.take(engines.current()),
+                options(config, world), headers);
         ProposalBudget budget =
                 new ProposalBudget(Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_PROPOSALS);
         return new MemberLoops.State(recoveredLog, engines, store,
@@ -126,6 +130,13 @@ public final class Member {
     void whenMembersChange(Consumer<Membership> others) {
         Consumer<Membership> links = loops.peers()::follow;
         state.cluster().listen(links.andThen(others));
+    }
+
+    /// Makes the next start faster. Called after all loops have ended without a failure.
+    void saveIndex() {
+        if (state.engines().durable()) {
+            indexFile.save(state.store());
+        }
     }
 
     private static List<String> urls(ServerConfig config) {

@@ -19,6 +19,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/storage-engine    name of the engine that wrote it, and of its directory
 ///   <data-dir>/member/<engine>/         the storage engine's own files, from the beginning
 ///   <data-dir>/member/<engine>.<at>/    the same, created from a snapshot of another member
+///   <data-dir>/member/keys.index        the key index, while a member with much data is stopped
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
 ///   <data-dir>/etcd-original/           etcd's files, if kvd has taken over its directory
@@ -118,6 +119,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The directory for the files of an etcd member whose directory kvd has taken over.
     public static Path etcdOriginal(Path directory) {
         return directory.resolve("etcd-original");
+    }
+
+    /// The file in which a member saves its key index when it stops.
+    public static Path savedIndex(Path directory) {
+        return directory.resolve("member").resolve("keys.index");
     }
 
     /// The directory `member`, which contains the log, the engine and the received snapshots.

@@ -122,6 +122,10 @@ public final class KeyIndex {
         return end;
     }
 
+    Node root() {
+        return root;
+    }
+
     private void seek(byte[] key) {
         if (sought != key) {
             path.descend(root, key);

@@ -1,7 +1,11 @@
 package kv.store.index;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import kv.store.schema.Varints;
@@ -279,6 +283,32 @@ final class Leaf implements Node {
                 prefix, 0, floor);
         copy.counts = counts;
         return copy;
+    }
+
+    /// Writes the leaf in the [IndexFormat]. Only for the writer.
+    void save(DataOutput out) throws IOException {
+        for (int number : new int[] {bytes.length, slots.length, used, prefix, counts}) {
+            out.writeInt(number);
+        }
+        ByteBuffer encoded = ByteBuffer.allocate(slots.length * Integer.BYTES);
+        encoded.asIntBuffer().put(slots);
+        out.write(encoded.array());
+        out.write(bytes, 0, used);
+    }
+
+    /// Reads a leaf that [#save] has written.
+    static Leaf load(DataInput in) throws IOException {
+        byte[] bytes = new byte[in.readInt()];
+        int[] slots = new int[in.readInt()];
+        int used = in.readInt();
+        int prefix = in.readInt();
+        Leaf leaf = new Leaf(bytes, used, slots, prefix, 0, -1);
+        leaf.counts = in.readInt();
+        byte[] encoded = new byte[slots.length * Integer.BYTES];
+        in.readFully(encoded);
+        ByteBuffer.wrap(encoded).asIntBuffer().get(slots);
+        in.readFully(bytes, 0, used);
+        return leaf;
     }
 
     /// Number of versions of a key.

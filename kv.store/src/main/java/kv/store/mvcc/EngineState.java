@@ -1,5 +1,6 @@
 package kv.store.mvcc;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -8,6 +9,8 @@ import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
 import kv.store.lease.Lessor;
 import kv.store.range.KeyReads;
+import kv.store.restore.Restored;
+import kv.store.restore.SavedIndex;
 import kv.store.rows.PendingBatch;
 import kv.store.rows.PendingBatches;
 import kv.store.rows.ValueCache;
@@ -49,9 +52,10 @@ public final class EngineState {
     ///
     /// @param lessor receives the leases when this state replaces the current one; null to create a
     ///     new lessor
-    static EngineState open(
-            StorageEngine engine, MvccOptions options, Headers headers, Lessor lessor) {
-        return new EngineState(engine, Restored.from(engine, options), lessor, options, headers);
+    static EngineState open(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
+            Headers headers, Lessor lessor) {
+        return new EngineState(engine, Restored.from(engine, saved, options.minLeaseTtlSeconds()),
+                lessor, options, headers);
     }
 
     private static long number(Restored restored, String name) {

@@ -1,13 +1,16 @@
 package kv.store.mvcc;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
+import kv.store.file.CheckedFile;
 import kv.store.lease.Lessor;
 import kv.store.range.InconsistentStore;
+import kv.store.restore.SavedIndex;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MetaRows;
 import kv.store.watch.WatchFeed;
@@ -39,10 +42,11 @@ public final class MvccStore {
     private volatile EngineState state;
     private volatile ReadView view;
 
-    private MvccStore(StorageEngine engine, MvccOptions options, Headers headers) {
+    private MvccStore(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
+            Headers headers) {
         this.options = options;
         this.headers = headers;
-        state = EngineState.open(engine, options, headers, null);
+        state = EngineState.open(engine, saved, options, headers, null);
         watch = new WatchFeed(state.keys().revision, () -> view().reads(), headers::at,
                 options.watchRingBytes());
         publish();
@@ -54,14 +58,28 @@ public final class MvccStore {
     /// @param engine used only by this store from now on; closed by the caller
     /// @param headers creates response headers
     public static MvccStore open(StorageEngine engine, MvccOptions options, Headers headers) {
-        return new MvccStore(engine, options, headers);
+        return open(engine, Optional.empty(), options, headers);
+    }
+
+    /// Loads the state, and uses the key index that [#saveIndex] has written if there is one.
+    public static MvccStore open(StorageEngine engine, Optional<SavedIndex> saved,
+            MvccOptions options, Headers headers) {
+        return new MvccStore(engine, saved, options, headers);
+    }
+
+    /// Saves the key index for the next start, if the engine contains every applied entry. Called
+    /// after kvd-apply and kvd-engine have ended.
+    public void saveIndex(CheckedFile file) throws IOException {
+        if (state.engine().lastCommit().consistentIndex() == appliedIndex()) {
+            new SavedIndex(state.keys().index, state.keys().revision).write(file, state.engine());
+        }
     }
 
     /// Loads the state from an engine that will replace the current one. Any thread; takes long.
     ///
     /// @param engine an engine that contains a snapshot from another member and nothing else
     public EngineState prepare(StorageEngine engine) {
-        return EngineState.open(engine, options, headers, lessor());
+        return EngineState.open(engine, Optional.empty(), options, headers, lessor());
     }
 
     /// Replaces the current state by a prepared one without blocking. Reads in progress continue on

@@ -11,6 +11,7 @@ import kv.store.engine.CompactionHashes;
 import kv.store.engine.KvHash;
 import kv.store.engine.StateHash;
 import kv.store.range.Pins;
+import kv.store.restore.Restored;
 
 /// A published state with a snapshot of the engine at exactly that state. Used by one thread that
 /// may block. Compaction waits until it is closed, so a caller that needs it for long calls
@@ -62,7 +63,7 @@ public final class StateSnapshot implements AutoCloseable {
     /// @param revision 0 for the newest
     /// @throws KvException if the revision was compacted or does not exist yet
     public static KvHash hashKv(StorageReads rows, long revision) {
-        Restored state = Restored.from(rows, MvccOptions.defaults());
+        Restored state = Restored.from(rows, Optional.empty(), 0);
         requireHashable(revision, state.compactRevision(), state.revision());
         return StateHash.hashKv(rows, state.index().publish(), state.compactRevision(),
                 revision == 0 ? state.revision() : revision);

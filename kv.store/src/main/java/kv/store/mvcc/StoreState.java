@@ -8,6 +8,7 @@ import kv.store.index.KeyIndex;
 import kv.store.lease.Lessor;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
+import kv.store.restore.Restored;
 import kv.store.rows.PendingBatch;
 import kv.store.rows.PendingBatches;
 import kv.store.rows.RowSource;

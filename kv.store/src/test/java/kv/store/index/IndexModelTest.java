@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,7 +67,7 @@ class IndexModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void agreesWithSortedMaps(Keys keys) {
+    void agreesWithSortedMaps(Keys keys) throws IOException {
         Random random = new Random(keys.ordinal());
         for (int step = 0; step < STEPS; step++) {
             // Alternates between growing and shrinking, so that leaves are divided, joined and
@@ -77,6 +82,8 @@ class IndexModelTest {
             }
             if (step % 5_000 == 4_999) {
                 restart(random);
+            } else if (step % 5_000 == 2_499) {
+                saveAndLoad();
             }
             if (random.nextInt(800) == 0) {
                 views.forEach(view -> compare(view, keys, random));
@@ -125,6 +132,15 @@ class IndexModelTest {
         }
         sorters.forEach(VersionSorter::flush);
         index = loader.finish();
+        publish();
+    }
+
+    private void saveAndLoad() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        IndexFormat.write(index, new DataOutputStream(bytes));
+        var in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+        index = IndexFormat.read(in);
+        assertEquals(0, in.available());
         publish();
     }
 

@@ -1,12 +1,19 @@
 package kv.store.mvcc;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import kv.api.KvException;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
+import kv.store.file.CheckedFile;
+import kv.store.file.DiskFiles;
+import kv.store.restore.SavedIndex;
 
 /// A store whose loops are run by the test, with a log that survives crashes. [#crash] drops
 /// everything that the engine has not stored, reopens the store and replays the log.
@@ -79,6 +86,21 @@ final class LiveStore {
             engineTurn();
         }
         return taken.join();
+    }
+
+    /// Stops in an orderly way, even during a compaction, and starts with the saved index.
+    void restart(Path directory) {
+        store.seal();
+        store.committer().finishBatches(log::size);
+        CheckedFile file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
+        try {
+            store.saveIndex(file);
+            engine = new HeapEngine(engine.state());
+            store = MvccStore.open(engine, Optional.of(SavedIndex.read(file, engine)), options,
+                    Headers.REVISION_ONLY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void crash() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
 import kv.store.rows.PendingBatches.SealLimits;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -38,6 +40,9 @@ class RandomHistoryTest {
         Long given = Long.getLong("kvd.seed");
         return given == null ? List.of(1L, 2L, 3L, 4L, 5L, 6L) : List.of(given);
     }
+
+    @TempDir
+    private static Path directory;
 
     private final LiveStore live = new LiveStore(new MvccOptions(2, 1 << 16, 4_000,
             new SealLimits(TimeUnit.SECONDS.toNanos(1), 40, 8_000), 7, 1 << 16));
@@ -77,6 +82,7 @@ class RandomHistoryTest {
             case 0, 1 -> live.crash();
             case 2 -> everyRevision();
             case 3, 4, 5 -> compact();
+            case 6, 7 -> live.restart(directory);
             default -> stream();
         }
     }

@@ -1,6 +1,7 @@
-package kv.store.mvcc;
+package kv.store.restore;
 
 import java.util.Arrays;
+import java.util.Optional;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.KeyIndex;
@@ -19,12 +20,15 @@ import kv.store.schema.MetaRows;
 /// @param compactRevision revision of the newest accepted compaction; -1 if there was none
 /// @param finishedRevision revision of the newest compaction whose deletions are committed; -1 if
 ///     there was none
-record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
+public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
         long compactRevision, long finishedRevision) {
 
     /// Reads all tables. A compaction may have deleted the rows of the newest revisions, so the
     /// revision is at least that of the newest compaction.
-    static Restored from(StorageReads engine, MvccOptions options) {
+    ///
+    /// @param saved takes the place of table `key`
+    public static Restored from(
+            StorageReads engine, Optional<SavedIndex> saved, long minLeaseTtlSeconds) {
         TableRows tables = TableRows.load(engine);
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
         long finished = mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
@@ -35,9 +39,11 @@ record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
             return true;
         });
         RestoredKeys keys = new RestoredKeys(engine, leases::contains);
-        KeyIndex index = keys.read(RestoredKeys.threads());
-        Lessor lessor = new Lessor(options.minLeaseTtlSeconds(), leases, index);
-        long revision = Math.max(1, Math.max(keys.newest(), compacted));
+        KeyIndex index = saved.map(SavedIndex::index)
+                .orElseGet(() -> keys.read(RestoredKeys.threads()));
+        long newest = saved.map(SavedIndex::revision).orElseGet(keys::newest);
+        Lessor lessor = new Lessor(minLeaseTtlSeconds, leases, index);
+        long revision = Math.max(1, Math.max(newest, compacted));
         return new Restored(index, lessor, tables, revision, compacted, finished);
     }
 

@@ -1,4 +1,4 @@
-package kv.store.mvcc;
+package kv.store.restore;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

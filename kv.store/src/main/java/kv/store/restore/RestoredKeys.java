@@ -1,4 +1,4 @@
-package kv.store.mvcc;
+package kv.store.restore;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

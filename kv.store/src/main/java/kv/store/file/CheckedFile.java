@@ -1,0 +1,123 @@
+package kv.store.file;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+import kv.store.file.FileAccess.OpenMode;
+
+/// A file whose content is followed by its CRC-32C, for data that can be computed again. It is not
+/// synced: the checksum shows if a power failure has left it incomplete.
+public record CheckedFile(FileAccess files, Path path) {
+
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    /// Writes the content of a file.
+    public interface Encoder {
+
+        /// Writes all of it.
+        void encode(DataOutputStream out) throws IOException;
+    }
+
+    /// Reads the content of a file.
+    ///
+    /// @param <T> what the content means
+    public interface Decoder<T> {
+
+        /// Reads it.
+        T decode(DataInputStream in) throws IOException;
+    }
+
+    /// Replaces the file. If that fails, no file is left.
+    public void write(Encoder content) throws IOException {
+        files.delete(path);
+        try (StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
+            var checked = new CheckedOutputStream(new Output(file), new CRC32C());
+            var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
+            content.encode(out);
+            out.flush();
+            out.writeInt((int) checked.getChecksum().getValue());
+            out.flush();
+        } catch (BrokenStore failed) {
+            files.delete(path);
+            throw cause(failed);
+        }
+    }
+
+    /// Verifies the checksum and then reads the content, so the decoder never sees damaged data.
+    public <T> T read(Decoder<T> content) throws IOException {
+        try (StoreFile file = files.open(path, OpenMode.READ)) {
+            var checked = new CheckedInputStream(buffered(file), new CRC32C());
+            checked.skipNBytes(file.sizeBytes() - Integer.BYTES);
+            int checksum = (int) checked.getChecksum().getValue();
+            if (file.sizeBytes() < Integer.BYTES
+                    || new DataInputStream(checked).readInt() != checksum) {
+                throw new IOException("it is incomplete or damaged");
+            }
+            return content.decode(new DataInputStream(buffered(file)));
+        } catch (BrokenStore failed) {
+            throw cause(failed);
+        }
+    }
+
+    /// The server can do without such a file, so a failure does not break the store.
+    private static IOException cause(BrokenStore failed) {
+        return failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
+    }
+
+    private static InputStream buffered(StoreFile file) {
+        return new BufferedInputStream(new Input(file), BUFFER_BYTES);
+    }
+
+    private static final class Output extends OutputStream {
+
+        private final StoreFile file;
+        private long offset;
+
+        Output(StoreFile file) {
+            this.file = file;
+        }
+
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int size) {
+            file.write(ByteBuffer.wrap(bytes, from, size), offset);
+            offset += size;
+        }
+    }
+
+    private static final class Input extends InputStream {
+
+        private final StoreFile file;
+        private long offset;
+
+        Input(StoreFile file) {
+            this.file = file;
+        }
+
+        @Override
+        public int read() {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int size) {
+            int read = file.read(ByteBuffer.wrap(bytes, from, size), offset);
+            offset += read;
+            return read == 0 && size > 0 ? -1 : read;
+        }
+    }
+}

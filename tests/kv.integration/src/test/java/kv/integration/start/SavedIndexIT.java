@@ -1,0 +1,71 @@
+package kv.integration.start;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.integration.program.RunningServer;
+import kv.integration.wire.Rpc;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Restarts a server with so much data that it saves its key index when it stops.
+class SavedIndexIT {
+
+    private static final int KEYS = 20;
+
+    private final Random random = new Random(1);
+    private final List<ByteString> values = new ArrayList<>();
+    @TempDir
+    private Path directory;
+
+    @Test
+    void isUsedOnlyWithTheDataForWhichItWasSaved() throws IOException {
+        Path file = directory.resolve("member/keys.index");
+        run(KEYS, "start-up plan");
+        byte[] outdated = Files.readAllBytes(file);
+        run(1, "loaded the saved key index");
+        Files.write(file, outdated);
+        run(0, "ignored the saved key index");
+    }
+
+    /// Starts the server, reads all earlier keys, puts further ones, and stops it.
+    private void run(int newKeys, String expectedLine) throws IOException {
+        try (RunningServer server = RunningServer.start(directory);
+                Rpc rpc = new Rpc(server.clientUrl())) {
+            assertTrue(server.log().stream().anyMatch(line -> line.contains(expectedLine)));
+            for (int number = 0; number < values.size(); number++) {
+                RangeResponse response = rpc.unary("etcdserverpb.KV/Range",
+                        RangeRequest.newBuilder().setKey(key(number)).build(),
+                        RangeResponse.getDefaultInstance());
+                assertEquals(values.get(number), response.getKvs(0).getValue());
+                assertEquals(1 + values.size(), response.getHeader().getRevision());
+            }
+            for (int i = 0; i < newKeys; i++) {
+                put(rpc);
+            }
+        }
+    }
+
+    private void put(Rpc rpc) {
+        byte[] value = new byte[1 << 20];
+        random.nextBytes(value);
+        values.add(ByteString.copyFrom(value));
+        rpc.unary("etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(key(values.size() - 1))
+                .setValue(values.getLast()).build(), PutResponse.getDefaultInstance());
+    }
+
+    private static ByteString key(int number) {
+        return ByteString.copyFromUtf8("key" + number);
+    }
+}
