@@ -37,6 +37,9 @@ public record AccessReader(Caller caller) {
             return caller.ask(AuthService.class, AuthService::authStatus,
                     AuthStatusRequest.getDefaultInstance()).getEnabled();
         } catch (KvException refusal) {
+            if (Logins.needed(refusal) || refusal.status() == StatusCode.PERMISSION_DENIED) {
+                return true; // Some versions of etcd tell only root.
+            }
             if (refusal.status() != StatusCode.UNIMPLEMENTED) {
                 throw refusal;
             }
@@ -72,7 +75,10 @@ public record AccessReader(Caller caller) {
     /// @throws KvException if there is no such user, or the caller may not read it
     public Rights rights(String user, KeyRange keys) {
         List<String> names = user(user).await().getRolesList();
-        return Rights.of(roles(names, names.size()), keys);
+        Map<String, List<Permission>> roles = roles(names, names.size());
+        // A user can have the role root although nobody has created it.
+        names.forEach(name -> roles.putIfAbsent(name, List.of()));
+        return Rights.of(roles, keys);
     }
 
     private Map<String, List<Permission>> roles(List<String> names, int limit) {

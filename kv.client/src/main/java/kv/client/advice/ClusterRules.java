@@ -106,7 +106,7 @@ final class ClusterRules {
             double slow = metrics.value("etcd_debugging_mvcc_slow_watcher_total").orElse(0);
             return slow < 1 ? Optional.empty() : Optional.of(Advice.of(Level.TIP,
                     Math.round(slow) + (slow == 1 ? " watcher" : " watchers") + " of "
-                            + member.shownName() + " get their events late.",
+                            + member.shownName() + (slow == 1 ? " gets" : " get") + " events late.",
                     "Their clients read slower than the keys change: watch fewer keys, or let the"
                             + " clients process events in the background.", ""));
         });

@@ -30,7 +30,7 @@ final class StorageRules {
             Buckets syncs = metrics.histogram(MemberFigures.SYNC);
             OptionalDouble sync = syncs.quantile(0.99);
             return syncs.total() < ENOUGH || sync.getAsDouble() <= SLOW_SYNC_S ? Optional.empty()
-                    : Optional.of(Advice.of(Level.WARNING, "One of a hundred log syncs of "
+                    : Optional.of(Advice.of(Level.WARNING, "One of a hundred disk writes of "
                             + member.shownName() + " takes more than "
                             + Text.millis(sync.getAsDouble()) + "; at most 10 ms is good.",
                             "Use a faster disk, or one that no other program writes to.",

@@ -49,8 +49,10 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         List<Verdict> faults = new ArrayList<>();
         leader(view, faults);
         alarms(view, faults);
-        reads(view, faults);
-        silentMembers(view, faults);
+        if (view.leaderId() != 0) {
+            reads(view, faults);
+            silentMembers(view, faults);
+        }
         versions(view, faults);
         space(view, faults);
         return faults;
@@ -109,9 +111,9 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             return;
         }
         boolean last = view.respondingVoters() <= view.quorum();
-        faults.add(new Verdict(Level.CONCERN,
-                "Not reachable: " + names(silent) + ". Reads and writes still work"
-                        + (last ? "; if one more voting member fails, they stop." : "."),
+        String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
+                + (last ? "; if one more voting member fails, they stop." : ".");
+        faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
                 silent.size() == 1 ? "Start it again, or replace it if it is lost."
                         : "Start them again, or replace them if they are lost."));
     }

@@ -49,11 +49,10 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
         AwaitedReply<RangeResponse> now = new AwaitedReply<>();
         offered(services, KvService.class).range(call.get(), RangeRequest.newBuilder()
                 .setKey(key).setKeysOnly(true).build(), now);
-        long revision = now.await().getHeader().getRevision();
         long start = 1;
         while (true) {
             KeyHistory history =
-                    watch(services, call.get(), new Watcher(key, start, revision, most));
+                    watch(services, call.get(), new Watcher(key, start, now.await(), most));
             if (history.compacted() <= start) {
                 return history;
             }
@@ -84,6 +83,7 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
         private final ByteString key;
         private final long start;
         private final long revision;
+        private final long modified;
         private final int most;
         private final Deque<Change> changes = new ArrayDeque<>();
         private final CompletableFuture<KeyHistory> end = new CompletableFuture<>();
@@ -91,11 +91,12 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
         private boolean omitted;
 
         /// @param start the first revision
-        /// @param revision the last revision
-        Watcher(ByteString key, long start, long revision, int most) {
+        /// @param now the key at the last revision
+        Watcher(ByteString key, long start, RangeResponse now, int most) {
             this.key = key;
             this.start = start;
-            this.revision = revision;
+            this.revision = now.getHeader().getRevision();
+            this.modified = now.getKvsCount() == 0 ? 0 : now.getKvs(0).getModRevision();
             this.most = most;
         }
 
@@ -126,9 +127,15 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
                 askForProgress();
             } else if (answer.getEventsCount() > 0) {
                 answer.getEventsList().forEach(this::add);
-            } else if (answer.getHeader().getRevision() >= revision) {
+            } else if (answer.getHeader().getRevision() >= revision && hasCurrentValue()) {
                 complete();
             }
+        }
+
+        /// etcd 3.4 reports its progress even before it has sent the events.
+        private boolean hasCurrentValue() {
+            return modified <= start
+                    || !changes.isEmpty() && changes.getLast().revision() >= modified;
         }
 
         private void add(Event event) {

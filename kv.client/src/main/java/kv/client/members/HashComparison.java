@@ -45,14 +45,18 @@ public record HashComparison(long revision, List<MemberHash> hashes) {
     public static HashComparison read(ClusterView view, Function<String, Caller> member) {
         List<MemberView> asked = view.members().stream()
                 .filter(one -> !one.clientUrls().isEmpty()).toList();
-        var request = HashKVRequest.newBuilder().setRevision(view.revision()).build();
+        // A member that is behind cannot hash a revision that it does not have yet.
+        long revision = asked.stream().flatMap(one -> one.status().stream())
+                .mapToLong(status -> status.getHeader().getRevision())
+                .reduce(view.revision(), Math::min);
+        var request = HashKVRequest.newBuilder().setRevision(revision).build();
         List<AwaitedReply<HashKVResponse>> replies = asked.stream()
                 .map(one -> start(member, one.clientUrls().getFirst(), request)).toList();
         List<MemberHash> hashes = new ArrayList<>();
         for (int i = 0; i < asked.size(); i++) {
             hashes.add(hash(asked.get(i), replies.get(i)));
         }
-        return new HashComparison(view.revision(), hashes);
+        return new HashComparison(revision, hashes);
     }
 
     private static AwaitedReply<HashKVResponse> start(

@@ -65,7 +65,7 @@ final class KubernetesObject {
         number(fields, 7).ifPresent(generation -> metadata.put("generation", generation));
         for (int number : List.of(8, 9)) {
             Optional<Long> seconds = number(message(fields, number), 1);
-            seconds.filter(time -> Math.abs(time) <= MAX_SECONDS).ifPresent(time -> metadata.put(
+            seconds.filter(time -> time >= 0 && time <= MAX_SECONDS).ifPresent(time -> metadata.put(
                     number == 8 ? "creationTimestamp" : "deletionTimestamp",
                     Instant.ofEpochSecond(time).toString()));
         }

@@ -20,10 +20,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /// The forms in which a value can be shown. Stateless.
 public final class ValueForms {
@@ -33,6 +37,7 @@ public final class ValueForms {
     private static final int MAX_PARSED_BYTES = 1 << 20;
 
     private static final int MAX_DIGITS = 1_000;
+    private static final int MAX_DEPTH = 255;
     /// A line that begins with a name and a colon, or with a dash.
     private static final Pattern FIELD_OR_ITEM =
             Pattern.compile("^[ \\t]*(?:- |[^\\s#][^:\n]*:)", Pattern.MULTILINE);
@@ -126,11 +131,26 @@ public final class ValueForms {
             return false;
         }
         try {
-            Object parsed = new Load(LoadSettings.builder().build()).loadFromString(text);
-            return parsed instanceof Map || parsed instanceof Iterable;
-        } catch (YamlEngineException e) {
+            LoadSettings settings = LoadSettings.builder().build();
+            return hasCollection(() -> new ParserImpl(settings, new StreamReader(settings, text)));
+        } catch (YamlEngineException | IllegalArgumentException e) {
             return false;
         }
+    }
+
+    /// Looks at events only: building the objects of a deeply nested text would overflow the stack.
+    private static boolean hasCollection(Iterable<Event> events) {
+        boolean found = false;
+        int depth = 0;
+        for (Event event : events) {
+            if (event instanceof CollectionEndEvent) {
+                found = true;
+                depth--;
+            } else if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
+                return false;
+            }
+        }
+        return found;
     }
 
     /// Writes the first bytes in hexadecimal, with their characters beside them.

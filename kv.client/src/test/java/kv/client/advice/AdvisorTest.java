@@ -98,7 +98,7 @@ class AdvisorTest {
                 etcd_server_leader_changes_seen_total 9
                 process_start_time_seconds 992800
                 """));
-        assertAdvice(Level.WARNING, "log syncs of m1 takes more than 50 ms", local("""
+        assertAdvice(Level.WARNING, "disk writes of m1 takes more than 50 ms", local("""
                 etcd_disk_wal_fsync_duration_seconds_bucket{le="0.05"} 100
                 etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 200
                 """));

@@ -1,12 +1,13 @@
 package kv.client.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import kv.client.cluster.Verdict.Level;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.client.cluster.Verdict.Level;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
@@ -99,5 +100,15 @@ class VerdictTest {
                 view(List.of(member(1, "3.7.1", 900))));
         assertVerdict(Level.CONCERN, "3.4.23, 3.7.1",
                 view(List.of(member(1, "3.7.1", 1), member(2, "3.4.23", 1))));
+    }
+
+    @Test
+    void doesNotSayThatWritesWorkWhileTheyFail() {
+        var lost = new MemberView(2, "b", false, List.of(), Optional.empty(), Optional.of("down"));
+        for (long leader : List.of(0L, 1L)) {
+            var view = new ClusterView(Optional.empty(), 1, leader, 1, 1, 1, List.of(lost),
+                    List.of(), new ClusterView.Read(Optional.of("timed out"), 0));
+            assertFalse(Verdict.faults(view).toString().contains("still work"));
+        }
     }
 }

@@ -9,6 +9,7 @@ import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class ValueFormsTest {
@@ -95,5 +96,34 @@ class ValueFormsTest {
         }
         assertTrue(forms("[" + "1e999999999,".repeat(3) + "1]").containsKey("YAML"));
         assertEquals(List.of("Text", "Hex"), List.copyOf(forms("[".repeat(100_000)).keySet()));
+    }
+
+    @Test
+    void showsDeeplyNestedYamlAsText() {
+        for (String text : List.of("a: " + "[".repeat(100_000), "- ".repeat(100_000))) {
+            assertEquals(List.of("Text", "Hex"), List.copyOf(forms(text).keySet()));
+        }
+    }
+
+    @Test
+    void omitsATimeThatIsNoDate() {
+        Field time = bytes(message(
+                Map.of(1, Field.newBuilder().addVarint(Long.MIN_VALUE).build())));
+        ByteString object = message(Map.of(1, bytes(message(Map.of(8, time)))));
+        assertTrue(ValueForms.of(ByteString.copyFromUtf8("k8s\0")
+                .concat(message(Map.of(2, bytes(object))))).get("Kubernetes")
+                .contains("metadata: {}"));
+    }
+
+    @Test
+    void acceptsAnyText() {
+        var random = new Random(1);
+        List<String> pieces = List.of("a: ", "- ", "\n", "[", "]", "{", "}", "\"", "&x ", "*x",
+                "!!", "\\UFFFFFFFF", "\\U00200000", "%", "|9", "1e", ",", "😀".repeat(600));
+        for (int i = 0; i < 2_000; i++) {
+            String text = random.ints(6, 0, pieces.size()).mapToObj(pieces::get)
+                    .collect(Collectors.joining("", "a: ", ""));
+            assertEquals(text, forms(text).get("Text"));
+        }
     }
 }

@@ -1,0 +1,26 @@
+package kv.client.access;
+
+import java.util.Optional;
+import java.util.Set;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+
+/// Recognises the errors of a cluster that expects a login. Stateless.
+public final class Logins {
+
+    private static final Set<ErrorCode> OUTDATED =
+            Set.of(ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION);
+
+    private Logins() {
+    }
+
+    /// Whether the token of a call is no longer valid.
+    public static boolean outdated(KvException refusal) {
+        return refusal.code().filter(OUTDATED::contains).isPresent();
+    }
+
+    /// Whether a call had no token, or one that is no longer valid.
+    public static boolean needed(KvException refusal) {
+        return outdated(refusal) || refusal.code().equals(Optional.of(ErrorCode.USER_EMPTY));
+    }
+}
