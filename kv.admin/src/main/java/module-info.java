@@ -3,8 +3,8 @@
 ///
 /// Read the overview of [kv.admin]. The web pages are in the resources.
 ///
-/// Not here: code of the server. Classes of this module are loaded only if `--listen-admin-urls` is
-/// set.
+/// Not here: code of the server. A member loads this module's classes only if
+/// `--listen-admin-urls` is set.
 module kv.admin {
     requires kv.api;
     requires kv.client;
@@ -35,4 +35,7 @@ module kv.admin {
 
     // The console that `--listen-admin-urls` starts.
     provides kv.api.spi.console.ConsoleProvider with kv.admin.AdminConsoleProvider;
+
+    // `kvd console start`.
+    provides kv.api.spi.program.ProgramProvider with kv.admin.ConsoleProgram;
 }

@@ -5,6 +5,7 @@ import io.javalin.config.JavalinConfig;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.Executors;
 import kv.admin.access.AccessArea;
 import kv.admin.advice.AdviceArea;
 import kv.admin.audit.AuditArea;
@@ -53,9 +54,13 @@ final class AdminConsole implements ConsoleProvider.Console {
     ///
     /// @throws UncheckedIOException if the address is in use or not allowed; the message says why
     static AdminConsole start(ConsoleOptions options) {
-        Port port = Port.bind(options.address(), options.tls());
+        return start(options, Port.bind(options.address(), options.tls()));
+    }
+
+    /// Starts the console on a bound port.
+    static AdminConsole start(ConsoleOptions options, Port port) {
         var masks = Masks.of(options.maskedKeys());
-        var overview = new OverviewArea(options);
+        var overview = new OverviewArea(options.metrics());
         var readings = new Readings();
         List<Area> areas = List.of(overview.area(), new MembersArea(readings).area(),
                 new KeysArea(masks).area(),
@@ -85,7 +90,6 @@ final class AdminConsole implements ConsoleProvider.Console {
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
-        config.concurrency.useVirtualThreads = true;
         config.http.maxRequestSize = MAX_REQUEST_BYTES;
         config.http.generateEtags = true;
         config.jetty.threadPool = threads();
@@ -96,6 +100,7 @@ final class AdminConsole implements ConsoleProvider.Console {
         var threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, IDLE_THREAD_MS);
         threads.setName("kvd-console");
         threads.setDaemon(true);
+        threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
         return threads;
     }
 

@@ -9,14 +9,27 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import kv.admin.web.Port;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.AuthStatusResponse;
+import kv.api.service.AuthService;
+import kv.api.service.Reply;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
+import kv.api.spi.console.ConsoleOptions;
+import kv.api.spi.console.OwnMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,12 +44,11 @@ class AdminConsoleTest {
         console.close();
     }
 
-    /// A cluster without a reachable member.
-    private static final class NoCluster implements ClientSession {
+    /// A cluster that offers only some services, and no single members.
+    private record FewServices(Services services) implements ClientSession {
 
-        @Override
-        public Services services() {
-            return Services.none();
+        FewServices() {
+            this(Services.none());
         }
 
         @Override
@@ -57,7 +69,7 @@ class AdminConsoleTest {
 
     private static AdminConsole start(String url) {
         return (AdminConsole) new AdminConsoleProvider().start(
-                URI.create(url), new NoCluster(), () -> "process_resident_memory_bytes 42\n");
+                URI.create(url), new FewServices(), () -> "process_resident_memory_bytes 42\n");
     }
 
     /// Sends these lines unchanged. An HTTP client would change some of them.
@@ -96,7 +108,7 @@ class AdminConsoleTest {
             assertTrue(get(path).startsWith("HTTP/1.1 403 "), path);
         }
         try (AdminConsole open = (AdminConsole) new AdminConsoleProvider().start(
-                URI.create("http://127.0.0.1:0"), new NoCluster(), () -> "", true)) {
+                URI.create("http://127.0.0.1:0"), new FewServices(), () -> "", true)) {
             assertTrue(say(open, "GET /api/value?key=a HTTP/1.1", "Host: localhost")
                     .contains("is not served"));
             assertTrue(say(open, "GET /api/value HTTP/1.1", "Host: localhost")
@@ -150,7 +162,7 @@ class AdminConsoleTest {
     }
 
     @Test
-    void listensOnlyOnLoopback() {
+    void listensWithoutTlsOnlyOnLoopback() {
         for (String url : List.of("http://0.0.0.0:0", "http://[::]:0", "https://127.0.0.1:0")) {
             var refusal = assertThrows(UncheckedIOException.class, () -> start(url));
             assertTrue(refusal.getMessage().contains("cannot listen on " + url), url);
@@ -170,5 +182,89 @@ class AdminConsoleTest {
         assertEquals("[::1]", six.address().getHost());
         assertTrue(six.address().getPort() > 0);
         six.close();
+    }
+
+    /// Starts a console that takes its loopback address for a public one.
+    @SuppressWarnings("unchecked") // the console calls only authStatus
+    private static AdminConsole startAsPublic(BooleanSupplier hasUsers) {
+        var auth = (AuthService) Proxy.newProxyInstance(AuthService.class.getClassLoader(),
+                new Class<?>[] {AuthService.class}, (_, _, arguments) -> {
+                    ((Reply<AuthStatusResponse>) arguments[2]).complete(AuthStatusResponse
+                            .newBuilder().setEnabled(hasUsers.getAsBoolean()).build());
+                    return null;
+                });
+        Port port = Port.bind(URI.create("http://127.0.0.1:0"), Optional.empty());
+        return AdminConsole.start(ConsoleOptions.local(port.address(),
+                new FewServices(Services.none().with(AuthService.class, auth)), () -> "", true),
+                new Port(port.address(), false, port.tls(), port.socket()));
+    }
+
+    @Test
+    void aPublicAddressNeedsUsersAndHasNoGuests() throws IOException {
+        var hasUsers = new AtomicBoolean();
+        assertTrue(assertThrows(UncheckedIOException.class, () -> startAsPublic(hasUsers::get))
+                .getMessage().contains("so it needs users"));
+        hasUsers.set(true);
+        try (AdminConsole open = startAsPublic(hasUsers::get)) {
+            String[] request = {"GET /api/v1/status HTTP/1.1", "Host: console.example"};
+            assertTrue(say(open, request).startsWith("HTTP/1.1 401 "));
+            hasUsers.set(false);
+            assertTrue(say(open, request).startsWith("HTTP/1.1 403 "));
+        }
+    }
+
+    @Test
+    void refusesChangesWhileReadOnly() throws IOException {
+        try (var readOnly = AdminConsole.start(new ConsoleOptions(URI.create("http://127.0.0.1:0"),
+                new FewServices(), () -> "", true, Optional.empty(), "", true, List.of(),
+                OwnMember.UNKNOWN))) {
+            assertTrue(say(readOnly, "POST /api/v1/transactions/run HTTP/1.1", "Host: localhost")
+                    .contains("This console is read-only."));
+            assertTrue(say(readOnly, "POST /api/v1/transactions/try HTTP/1.1", "Host: localhost")
+                    .contains("KvService is not served"));
+        }
+    }
+
+    @Test
+    void servesNoOtherFiles() throws IOException {
+        for (String path : List.of("/AdminConsole.class", "/frame/frame.html", "/frame/",
+                "/../../module-info.class", "/%2e%2e/admin/console.js", "/frame/..%2fconsole.js",
+                "/frame/..%5cconsole.js", "/AdminConsole.class%00.js")) {
+            assertTrue(get(path).matches("(?s)HTTP/1.1 40[04] .*"), path);
+        }
+    }
+
+    @Test
+    void servesMoreLivePagesThanItHasThreads() throws IOException {
+        List<Socket> pages = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            var page = new Socket(console.address().getHost(), console.address().getPort());
+            pages.add(page);
+            page.setSoTimeout(30_000);
+            page.getOutputStream().write("GET /api/v1/status/live HTTP/1.1\r\nHost: localhost"
+                    .concat("\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            assertEquals("HTTP/1.1 200",
+                    new String(page.getInputStream().readNBytes(12), StandardCharsets.US_ASCII));
+        }
+        for (Socket page : pages) {
+            page.close();
+        }
+    }
+
+    @Test
+    void describesItsApi() throws IOException {
+        String answer = say("GET /api/v1/openapi.json HTTP/1.0", "Host: localhost");
+        JsonObject api = new Gson().fromJson(answer.split("\r\n\r\n")[1], JsonObject.class);
+        String deletion = api.getAsJsonObject("paths").get("/keys/delete-all").toString();
+        assertTrue(deletion.contains("\"name\":\"Confirmation\",\"in\":\"header\""), deletion);
+        assertTrue(deletion.contains("\"prefix64\":"), deletion);
+        assertEquals(api.getAsJsonObject("components").getAsJsonObject("schemas").keySet(),
+                Pattern.compile("#/components/schemas/([^\"]+)").matcher(answer).results()
+                        .map(reference -> reference.group(1)).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void refusesAWrongEscape() throws IOException {
+        assertTrue(get("/api/v1/keys/value?key=%zz").startsWith("HTTP/1.1 400 "));
     }
 }

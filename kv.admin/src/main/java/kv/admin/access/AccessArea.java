@@ -22,7 +22,8 @@ public final class AccessArea {
     /// Users and roles.
     ///
     /// @param enabled whether the cluster checks rights
-    record Access(boolean enabled, List<User> users, List<Role> roles) {
+    /// @param detailed how many users have their roles listed, and roles their permissions
+    record Access(boolean enabled, int detailed, List<User> users, List<Role> roles) {
     }
 
     /// One user.
@@ -70,7 +71,7 @@ public final class AccessArea {
 
     private static Access list(Visit visit) {
         var reader = new AccessReader(visit.cluster());
-        return new Access(reader.enabled(),
+        return new Access(reader.enabled(), MOST,
                 reader.users(MOST).entrySet().stream()
                         .map(user -> new User(user.getKey(), user.getValue())).toList(),
                 reader.roles(MOST).entrySet().stream().map(AccessArea::role).toList());
@@ -94,7 +95,7 @@ public final class AccessArea {
         Rights rights = reader.rights(user, keys);
         return new Answer(rights.read(), rights.write(),
                 user + " may " + allowed(rights) + " " + keys.inWords() + "."
-                        + (reader.enabled() ? "" : " The cluster does not check rights yet, so"
+                        + (reader.enabled() ? "" : " But authentication is off, so"
                                 + " everybody may do everything."),
                 rights.grants().stream()
                         .map(grant -> grant(grant.role(), grant.type(), grant.keys())).toList());

@@ -166,20 +166,20 @@ final class AccessChanges {
     }
 
     static Call enable() {
-        return change(Call.change("access/enable", "Makes the cluster check rights.")
-                .confirmedBy(_ -> new Confirmation("Turn the check of rights on? From then on every"
+        return change(Call.change("access/enable", "Turns authentication on.")
+                .confirmedBy(_ -> new Confirmation("Turn authentication on? From then on every"
                         + " client must log in, and the user root needs the role root.",
                         "enable", List.of())),
                 AuthService::authEnable, _ -> AuthEnableRequest.getDefaultInstance(),
-                _ -> "The cluster checks rights now. Log in to continue.");
+                _ -> "Authentication is on. Log in to continue.");
     }
 
     static Call disable() {
-        return change(Call.change("access/disable", "Makes the cluster stop checking rights.")
-                .confirmedBy(_ -> new Confirmation("Turn the check of rights off? From then on"
+        return change(Call.change("access/disable", "Turns authentication off.")
+                .confirmedBy(_ -> new Confirmation("Turn authentication off? From then on"
                         + " everybody who reaches the cluster may read and change everything.",
                         "disable", List.of())),
                 AuthService::authDisable, _ -> AuthDisableRequest.getDefaultInstance(),
-                _ -> "The cluster no longer checks rights.");
+                _ -> "Authentication is off.");
     }
 }

@@ -45,8 +45,9 @@ public record AdviceArea(Readings readings) {
 
     private Findings findings(Visit visit) {
         Reading reading = readings.read(visit);
-        var evidence = new Evidence(
-                reading.view(), reading.metrics(), checksRights(visit), Instant.now());
+        Optional<Boolean> checksRights =
+                reading.view().leaderId() == 0 ? Optional.empty() : checksRights(visit);
+        var evidence = new Evidence(reading.view(), reading.metrics(), checksRights, Instant.now());
         return new Findings(Advisor.rules(),
                 Advisor.advise(evidence).stream().map(AdviceArea::finding).toList(),
                 reading.view().members().stream()

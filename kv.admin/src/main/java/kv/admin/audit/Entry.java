@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kv.admin.guard.AuditLog;
 
 /// A record of the log that the page shows. Immutable.
 ///
@@ -22,8 +23,6 @@ record Entry(String kind, String time, String text, Optional<String> took,
     private static final Set<String> SLOW = Set.of("apply request took too long", "request stats");
     private static final Set<String> DURATIONS = Set.of("took", "time spent");
     private static final Set<String> HEADING = Set.of("level", "ts", "caller", "msg");
-    /// The beginning of the records about changes through the console.
-    private static final String CHANGE = "console: ";
 
     /// Reads a line of the log; empty if the page does not show it.
     static Optional<Entry> of(String line) {
@@ -40,7 +39,7 @@ record Entry(String kind, String time, String text, Optional<String> took,
         if (SLOW.contains(text)) {
             return Optional.of("slow");
         }
-        if (text.startsWith(CHANGE)) {
+        if (text.startsWith(AuditLog.MARK)) {
             return Optional.of("change");
         }
         return json.get("level").getAsString().equals("info")
@@ -61,6 +60,7 @@ record Entry(String kind, String time, String text, Optional<String> took,
         }
         String text = json.get("msg").getAsString();
         return new Entry(kind, json.get("ts").getAsString(),
-                text.startsWith(CHANGE) ? text.substring(CHANGE.length()) : text, took, details);
+                kind.equals("change") ? text.substring(AuditLog.MARK.length()) : text,
+                took, details);
     }
 }

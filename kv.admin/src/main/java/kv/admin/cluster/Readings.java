@@ -1,8 +1,12 @@
 package kv.admin.cluster;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kv.admin.frame.Visit;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.service.ClientCall;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.members.MemberMetrics;
@@ -12,6 +16,8 @@ import kv.client.metrics.Scrape;
 /// a second, however many pages are open. Thread-safe; callers may block on the cluster.
 public final class Readings {
 
+    /// Short, because members that are down must not delay a page.
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
     /// The minimum time between the two readings that are compared.
     private static final long SPAN_NS = TimeUnit.SECONDS.toNanos(30);
@@ -42,14 +48,29 @@ public final class Readings {
         }
     }
 
+    /// Reads the state of the cluster with the rights of the visitor, even if it does not respond.
+    public static ClusterView anyView(Visit visit) {
+        return new ClusterReader(
+                visit.session(), () -> visit.signed(ClientCall.within(TIME_LIMIT))).read();
+    }
+
     /// Reads the state of the cluster with the rights of the visitor.
+    ///
+    /// @throws KvException if it does not respond
     public static ClusterView view(Visit visit) {
-        return new ClusterReader(visit.session(), visit::call).read();
+        ClusterView view = anyView(visit);
+        if (view.silence().isPresent()) {
+            throw new KvException(StatusCode.UNAVAILABLE, view.silence().get());
+        }
+        return view;
     }
 
     /// Reads the state of the cluster and the metrics of all members.
-    public synchronized Reading read(Visit visit) {
-        ClusterView view = view(visit);
+    public Reading read(Visit visit) {
+        return withMetrics(view(visit), visit);
+    }
+
+    private synchronized Reading withMetrics(ClusterView view, Visit visit) {
         long nowNs = System.nanoTime();
         if (latest.isEmpty() || nowNs - latestNs > FRESH_NS) {
             if (before.isEmpty() || nowNs - beforeNs > 2 * SPAN_NS) {

@@ -43,7 +43,7 @@ public record Call(
         return new Draft(Kind.CHANGE, path, summary);
     }
 
-    /// Declares a call that reads, with long parameters.
+    /// Declares a call that reads, with long parameters or for a long time.
     public static Draft query(String path, String summary) {
         return new Draft(Kind.QUERY, path, summary);
     }
@@ -112,7 +112,8 @@ public record Call(
 
         /// Completes the signature of a call that the frame itself responds to.
         public Signature signature(Class<?> answer) {
-            return new Signature(kind, open, path, summary, List.copyOf(parameters), answer);
+            return new Signature(kind, open, confirmation.isPresent(), path, summary,
+                    List.copyOf(parameters), answer);
         }
     }
 }

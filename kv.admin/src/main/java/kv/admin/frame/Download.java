@@ -6,8 +6,9 @@ import java.io.OutputStream;
 /// A file that the browser saves.
 ///
 /// @param name its name
+/// @param bytes its size
 /// @param content writes the file; may block. If it fails, the browser reports an incomplete file
-public record Download(String name, Content content) {
+public record Download(String name, long bytes, Content content) {
 
     /// Writes the content of a file.
     public interface Content {

@@ -30,7 +30,7 @@ public record Parameter(String name, Type type, boolean required, String summary
         VALUE;
 
         /// Whether the parameter may be any bytes.
-        boolean isBytes() {
+        public boolean isBytes() {
             return this == KEY || this == VALUE;
         }
     }

@@ -7,18 +7,19 @@ import java.util.List;
 /// @param kind what the call does
 /// @param open whether it needs no login on loopback addresses, because it shows the same as the
 ///     metrics and the status of a member
+/// @param confirmed whether it needs a one-time token in the header `Confirmation`
 /// @param path its path below `/api/v1/`
 /// @param summary explanation for users of the API
 /// @param parameters all parameters
 /// @param answer the class of the response or of each event: a record, which becomes a JSON object
-public record Signature(Kind kind, boolean open, String path, String summary,
+public record Signature(Kind kind, boolean open, boolean confirmed, String path, String summary,
         List<Parameter> parameters, Class<?> answer) {
 
     /// What a call does.
     public enum Kind {
         /// Reads with the rights of the user.
         READ,
-        /// Like [#READ], with parameters that are too long for a URL.
+        /// Like [#READ], as a POST: the parameters are too long for a URL, or it is expensive.
         QUERY,
         /// Reads something that is hidden otherwise. It is logged like a change.
         REVEAL,
@@ -26,17 +27,17 @@ public record Signature(Kind kind, boolean open, String path, String summary,
         CHANGE,
         /// Sends events until the page is closed, with the rights of the user.
         LIVE,
-        /// Sends a file, with the rights of the user.
+        /// Sends a file, with the rights of the user. It is logged like a change.
         FILE
     }
 
     /// Whether the parameters are in a JSON body, and not in the query.
     public boolean hasBody() {
-        return kind == Kind.QUERY || logged();
+        return kind == Kind.QUERY || kind == Kind.CHANGE || kind == Kind.REVEAL;
     }
 
     /// Whether the log records who makes the call.
     public boolean logged() {
-        return kind == Kind.CHANGE || kind == Kind.REVEAL;
+        return kind == Kind.CHANGE || kind == Kind.REVEAL || kind == Kind.FILE;
     }
 }

@@ -1,5 +1,6 @@
 package kv.admin.frame;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -20,8 +21,8 @@ public final class Values {
 
     private static final String BASE64 = "64";
     private static final Set<Type> LOGGED =
-            EnumSet.of(Type.STRING, Type.INTEGER, Type.BOOLEAN, Type.KEY);
-    private static final int MAX_LOGGED = 200;
+            EnumSet.of(Type.STRING, Type.INTEGER, Type.BOOLEAN, Type.KEY, Type.ARRAY);
+    private static final int MAX_LOGGED = 2_000;
 
     private final List<Parameter> declared;
     private final JsonObject values;
@@ -38,7 +39,12 @@ public final class Values {
     /// @throws Refusal if a parameter is unknown, missing or has the wrong type
     public static Values ofQuery(List<Parameter> declared, Map<String, List<String>> query) {
         var values = new JsonObject();
-        query.forEach((name, texts) -> values.add(name, parse(declared, name, texts.getFirst())));
+        query.forEach((name, texts) -> {
+            if (texts.isEmpty()) {
+                throw Refusal.invalid("The parameter " + name + " has a wrong % escape.");
+            }
+            values.add(name, parse(declared, name, texts.getFirst()));
+        });
         return new Values(declared, values);
     }
 
@@ -53,7 +59,7 @@ public final class Values {
                 return new Values(declared, json.getAsJsonObject());
             }
         } catch (JsonParseException e) {
-            throw Refusal.invalid("The request is not valid JSON: " + e.getMessage());
+            throw Refusal.invalid("The request is not valid JSON.");
         }
         throw Refusal.invalid("The request must be a JSON object.");
     }
@@ -81,6 +87,9 @@ public final class Values {
     private void check(Parameter parameter) {
         String name = parameter.name();
         boolean base64 = parameter.type().isBytes() && values.has(name + BASE64);
+        if (base64 && values.has(name)) {
+            throw Refusal.invalid("Send either " + name + " or " + name + BASE64 + ", not both.");
+        }
         if (!values.has(name) && !base64) {
             if (parameter.required()) {
                 throw Refusal.invalid("The parameter " + name + " is missing.");
@@ -155,13 +164,25 @@ public final class Values {
     public String summary() {
         return declared.stream()
                 .filter(parameter -> LOGGED.contains(parameter.type()) && has(parameter.name()))
-                .map(parameter -> parameter.name() + "=" + shown(parameter.name()))
+                .map(parameter -> shown(parameter.name()))
                 .collect(Collectors.joining(" "));
     }
 
     private String shown(String name) {
-        String text = (values.has(name) ? values.get(name) : values.get(name + BASE64)).toString();
-        return text.length() <= MAX_LOGGED ? text : text.substring(0, MAX_LOGGED) + "…";
+        String sent = values.has(name) ? name : name + BASE64;
+        String text = withoutValues(values.get(sent)).toString();
+        return sent + "="
+                + (text.length() <= MAX_LOGGED ? text : text.substring(0, MAX_LOGGED) + "…");
+    }
+
+    /// The items of a list, such as the operations of a transaction, may contain values.
+    private static JsonElement withoutValues(JsonElement parameter) {
+        JsonElement copy = parameter.deepCopy();
+        if (copy instanceof JsonArray items) {
+            items.asList().stream().filter(JsonElement::isJsonObject).forEach(item ->
+                    item.getAsJsonObject().keySet().removeIf(name -> name.startsWith("value")));
+        }
+        return copy;
     }
 
     /// The parameters as one text, which is the same for the same parameters.

@@ -13,13 +13,11 @@ import kv.client.call.Caller;
 ///
 /// @param values the parameters
 /// @param session the cluster
-/// @param user name of the user; empty if the cluster has no users
-/// @param token the user's token; empty if the cluster has no users
-/// @param address the browser's address, for the log
-public record Visit(
-        Values values, ClientSession session, String user, String token, String address) {
+/// @param credentials the metadata that tells the cluster who calls
+public record Visit(Values values, ClientSession session, Map<String, String> credentials) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+    private static final Duration MEMBER_TIME_LIMIT = Duration.ofMinutes(30);
 
     /// Creates the context of a call with the usual time limit and the user's token.
     public ClientCall call() {
@@ -28,7 +26,7 @@ public record Visit(
 
     /// Adds the user's token to a call.
     public ClientCall signed(ClientCall call) {
-        return token.isEmpty() ? call : call.with(Map.of("token", token));
+        return call.with(credentials);
     }
 
     /// The cluster's services with the user's rights. Any member responds.
@@ -36,11 +34,13 @@ public record Visit(
         return new Caller(session.services(), this::call);
     }
 
-    /// The services of one member with the user's rights.
+    /// The services of one member with the user's rights. Its calls may take long, as a
+    /// defragmentation does.
     ///
     /// @param endpoint one of its client URLs
     public Caller member(String endpoint) {
-        return new Caller(session.servicesOf(endpoint), this::call);
+        return new Caller(session.servicesOf(endpoint),
+                () -> signed(ClientCall.within(MEMBER_TIME_LIMIT)));
     }
 
     /// Calls a method of the cluster and waits for the response.

@@ -6,7 +6,7 @@
 /// 2. Put the content of the page into the resource `kv/admin/leases/leases.html`, as a fragment
 ///    with headings from `<h2>` on, and its script into `leases.js`, a module. The scripts in
 ///    `kv/admin/frame` make the calls (`api.js`) and show data (`dom.js`, `table.js`, `format.js`,
-///    `dialog.js`).
+///    `dialog.js`). Its icon is in `frame/icons.html`.
 ///
 /// Rules for all pages:
 ///
@@ -19,5 +19,6 @@
 ///   2^53. Keys and values are [Blob]s.
 /// - Scripts insert text only as text, never as markup, and have JSDoc types. Neither scripts nor
 ///   styles are inline.
+/// - Controls that change something have the class `writes`, which the read-only mode hides.
 /// - Limit what is read and shown: a cluster may have millions of keys.
 package kv.admin.frame;

@@ -3,15 +3,18 @@ package kv.admin.guard;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// Slows down guessing of passwords. After five wrong ones in a row, a user must wait for a second
 /// at an address, and after each further one twice as long, up to 15 minutes. Thread-safe.
 ///
+/// After 25 wrong ones in a row for any users, the whole address must wait in the same way.
 /// Other addresses are not affected, so nobody can lock out a user from elsewhere.
 public final class LockOut {
 
     private static final int FREE = 5;
+    private static final int FREE_FOR_ADDRESS = 25;
     private static final int MAX_DOUBLINGS = 10;
     private static final long LONGEST_NS = Duration.ofMinutes(15).toNanos();
     private static final int MOST = 10_000;
@@ -35,25 +38,33 @@ public final class LockOut {
     public synchronized long attempt(String user, String address) {
         String key = address + ' ' + user;
         long nowNs = clockNs.getAsLong();
-        Failures past = failures.getOrDefault(key, new Failures(0, nowNs));
-        long waitNs = past.untilNs() - nowNs;
+        long waitNs = Math.max(past(key, nowNs).untilNs() - nowNs,
+                past(address, nowNs).untilNs() - nowNs);
         if (waitNs > 0) {
-            return Duration.ofNanos(waitNs).plusMillis(999).toSeconds();
+            return Math.ceilDiv(waitNs, TimeUnit.SECONDS.toNanos(1));
         }
-        failures.put(key, new Failures(past.count() + 1, nowNs + pauseNs(past.count() + 1)));
-        if (failures.size() > MOST) {
-            failures.remove(failures.keySet().iterator().next());
-        }
+        fail(key, FREE, nowNs);
+        fail(address, FREE_FOR_ADDRESS, nowNs);
         return 0;
     }
 
-    private static long pauseNs(int count) {
-        return count < FREE ? 0 : Math.min(LONGEST_NS,
-                Duration.ofSeconds(1L << Math.min(MAX_DOUBLINGS, count - FREE)).toNanos());
+    private Failures past(String key, long nowNs) {
+        return failures.getOrDefault(key, new Failures(0, nowNs));
+    }
+
+    private void fail(String key, int free, long nowNs) {
+        int count = past(key, nowNs).count() + 1;
+        long pauseNs = count < free ? 0
+                : TimeUnit.SECONDS.toNanos(1L << Math.min(MAX_DOUBLINGS, count - free));
+        failures.put(key, new Failures(count, nowNs + Math.min(LONGEST_NS, pauseNs)));
+        if (failures.size() > MOST) {
+            failures.remove(failures.keySet().iterator().next());
+        }
     }
 
     /// Forgets the wrong passwords after a correct one.
     public synchronized void succeed(String user, String address) {
         failures.remove(address + ' ' + user);
+        failures.remove(address);
     }
 }

@@ -3,6 +3,7 @@ package kv.admin.guard;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /// Tokens for changes that cannot be undone. Each is valid once, for two minutes, in one session
@@ -17,7 +18,8 @@ public final class OneTimeTokens {
     private final Secrets secrets = new Secrets();
     private final Map<String, Purpose> issued = new LinkedHashMap<>();
 
-    private record Purpose(String session, String request, long issuedNs) {
+    /// @param request a hash, because requests may be large
+    private record Purpose(String session, String request, String typed, long issuedNs) {
     }
 
     /// @param clockNs a clock like [System#nanoTime()]
@@ -28,22 +30,26 @@ public final class OneTimeTokens {
     /// Issues a token.
     ///
     /// @param request the path and the content of the request
-    public synchronized String issue(Session session, String request) {
+    /// @param typed what the user types to confirm it
+    public synchronized String issue(Session session, String request, String typed) {
         if (issued.size() >= MOST) {
             issued.remove(issued.keySet().iterator().next());
         }
         String token = secrets.next();
-        issued.put(token, new Purpose(session.id(), request, clockNs.getAsLong()));
+        issued.put(token,
+                new Purpose(session.id(), Secrets.hash(request), typed, clockNs.getAsLong()));
         return token;
     }
 
-    /// Returns whether a token is valid for this request. It is invalid afterwards in any case.
+    /// Uses a token. It is invalid afterwards in any case.
     ///
     /// @param token the token; may be null
-    public synchronized boolean redeem(String token, Session session, String request) {
-        Purpose purpose = issued.remove(token);
-        return purpose != null && purpose.session().equals(session.id())
-                && purpose.request().equals(request)
-                && clockNs.getAsLong() - purpose.issuedNs() <= VALID_NS;
+    /// @return what the user has typed; empty if the token is not valid for this request
+    public synchronized Optional<String> redeem(String token, Session session, String request) {
+        return Optional.ofNullable(issued.remove(token))
+                .filter(purpose -> purpose.session().equals(session.id())
+                        && purpose.request().equals(Secrets.hash(request))
+                        && clockNs.getAsLong() - purpose.issuedNs() <= VALID_NS)
+                .map(Purpose::typed);
     }
 }

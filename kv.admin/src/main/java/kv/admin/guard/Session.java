@@ -1,9 +1,24 @@
 package kv.admin.guard;
 
+import java.util.Map;
+
 /// The login of one browser. Immutable.
 ///
 /// @param id the secret in the browser's cookie
 /// @param user name of the user; empty if the cluster has no users
 /// @param token the user's token at the cluster; empty if the cluster has no users
 public record Session(String id, String user, String token) {
+
+    /// The metadata that tells the cluster who calls.
+    ///
+    /// Without a token, a cluster would take the user from the console's own certificate. It does
+    /// not do that for calls that are marked as coming through a gateway.
+    ///
+    /// @param open whether the call shows only what everybody on this machine may see
+    public Map<String, String> credentials(boolean open) {
+        if (!token.isEmpty()) {
+            return Map.of("token", token);
+        }
+        return open ? Map.of() : Map.of("grpcgateway-accept", "application/json");
+    }
 }

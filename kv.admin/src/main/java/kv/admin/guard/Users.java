@@ -6,12 +6,11 @@ import java.util.Optional;
 import kv.admin.frame.Refusal;
 import kv.api.ErrorCode;
 import kv.api.KvException;
-import kv.api.StatusCode;
-import kv.api.pb.etcdserverpb.AuthStatusRequest;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.service.AuthService;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
+import kv.client.access.AccessReader;
 import kv.client.call.Caller;
 
 /// Finds out who sends a request. Users log in with their name and password of the cluster.
@@ -22,8 +21,13 @@ public final class Users {
 
     private static final Session GUEST = new Session("", "", "");
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+    private static final int MAX_NAME = 1_000;
+
+    /// Short, because each page asks whether there are users, also while there is no quorum.
+    private static final Duration QUESTION_LIMIT = Duration.ofSeconds(3);
 
     private final Caller cluster;
+    private final AccessReader access;
     private final Sessions sessions = new Sessions(System::nanoTime);
     private final LockOut lockOut = new LockOut(System::nanoTime);
     private final boolean loopback;
@@ -35,6 +39,8 @@ public final class Users {
     /// @param cookies reads and sets the cookie with the session's id
     public Users(ClientSession session, boolean loopback, boolean guests, Cookies cookies) {
         this.cluster = new Caller(session.services(), () -> ClientCall.within(TIME_LIMIT));
+        this.access = new AccessReader(
+                new Caller(session.services(), () -> ClientCall.within(QUESTION_LIMIT)));
         this.loopback = loopback;
         this.guests = loopback && guests;
         this.cookies = cookies;
@@ -49,7 +55,8 @@ public final class Users {
             if (guests || loopback && open) {
                 return GUEST;
             }
-            throw exist() ? new Refusal(401, "Log in first.") : new Refusal(403, closed());
+            throw access.enabled() ? new Refusal(401, "Log in first.")
+                    : new Refusal(403, closed());
         });
     }
 
@@ -86,23 +93,28 @@ public final class Users {
     /// @throws Refusal if the password is wrong, or there were too many wrong ones
     /// @throws KvException if the cluster does not respond
     public void logIn(Context context, String user, String password) {
+        if (user.isEmpty() || user.length() > MAX_NAME) {
+            throw Refusal.invalid("The name must have 1 to " + MAX_NAME + " characters.");
+        }
         long wait = lockOut.attempt(user, context.ip());
         if (wait > 0) {
             context.header("Retry-After", Long.toString(wait));
             throw new Refusal(429, "Too many wrong passwords. Try again in " + wait + " s.");
         }
-        String token = token(user, password);
+        String token = token(user, password, context.ip());
+        AuditLog.write(user, context.ip(), "login", "done");
         lockOut.succeed(user, context.ip());
         find(context).ifPresent(sessions::end);
         start(context, user, token);
     }
 
-    private String token(String user, String password) {
+    private String token(String user, String password, String address) {
         try {
             return cluster.ask(AuthService.class, AuthService::authenticate, AuthenticateRequest
                     .newBuilder().setName(user).setPassword(password).build()).getToken();
         } catch (KvException refusal) {
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_FAILED))) {
+                AuditLog.write(user, address, "login", "refused: wrong name or password");
                 throw new Refusal(401, "The name or the password is wrong.");
             }
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_NOT_ENABLED))) {
@@ -122,7 +134,7 @@ public final class Users {
     /// Whether to offer a login: the cluster has users. False if it does not respond.
     public boolean mustLogIn() {
         try {
-            return exist();
+            return access.enabled();
         } catch (KvException unknown) {
             return false;
         }
@@ -132,31 +144,14 @@ public final class Users {
     /// reach needs users. If the cluster does not respond, nobody can log in yet, so it may start.
     public Optional<String> objection() {
         try {
-            return loopback || exist() ? Optional.empty() : Optional.of(closed());
+            return loopback || access.enabled() ? Optional.empty() : Optional.of(closed());
         } catch (KvException unknown) {
             return Optional.empty();
         }
     }
 
-    /// Whether the cluster has users, which must log in. etcd 3.4 cannot report it, but it refuses
-    /// logins while it has none.
-    ///
-    /// @throws KvException if the cluster does not respond
-    public boolean exist() {
-        try {
-            return cluster.ask(AuthService.class, AuthService::authStatus,
-                    AuthStatusRequest.getDefaultInstance()).getEnabled();
-        } catch (KvException refusal) {
-            if (refusal.status() != StatusCode.UNIMPLEMENTED) {
-                throw refusal;
-            }
-        }
-        try {
-            cluster.ask(AuthService.class, AuthService::authenticate,
-                    AuthenticateRequest.getDefaultInstance());
-            return true;
-        } catch (KvException refusal) {
-            return refusal.code().equals(Optional.of(ErrorCode.AUTH_FAILED));
-        }
+    /// Whether a session has not ended since [#admit] returned it.
+    public boolean lasts(Session session) {
+        return session.token().isEmpty() || sessions.find(session.id()).isPresent();
     }
 }

@@ -67,7 +67,8 @@ record KeyChanges(Masks masks) {
     Result restore(Visit visit) {
         ByteString key = visit.values().bytes("key");
         KeyValue earlier = at(visit, key, visit.values().number("revision", 0)).orElseThrow(
-                () -> new Refusal(409, "The key did not exist at this revision."));
+                () -> new Refusal(409, "The key did not exist at this revision, or a compaction"
+                        + " has removed that value."));
         boolean exists = visit.values().number("modified", 0) > 0;
         return change(visit, RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
                 .setKey(key).setValue(earlier.getValue()).setIgnoreLease(exists)
@@ -106,7 +107,7 @@ record KeyChanges(Masks masks) {
                 : at(visit, key, modified).map(KeyValue::getValue).orElse(now);
         return new Result(false, revision, current.map(Value::of),
                 Part.compare(seen, now),
-                Part.compare(now, wanted));
+                Part.compare(seen, wanted));
     }
 
     /// Reads the key at a revision; empty if it did not exist, or its value was removed by a
@@ -134,8 +135,9 @@ record KeyChanges(Masks masks) {
         }
         List<String> sample = found.getKvsList().stream()
                 .map(pair -> pair.getKey().toStringUtf8()).toList();
-        return new Confirmation("This deletes " + range.inWords() + ": " + found.getCount()
-                + (found.getCount() == 1 ? " key" : " keys") + ". The first are:",
+        return new Confirmation("Delete " + range.inWords() + "? There "
+                + (found.getCount() == 1 ? "is 1" : "are " + found.getCount())
+                + (found.getMore() ? ", such as:" : ":"),
                 Long.toString(found.getCount()), sample);
     }
 

@@ -68,7 +68,7 @@ record KeyPast(Masks masks) {
 
     History history(Visit visit) {
         ByteString key = visit.values().bytes("key");
-        if (visit.values().flag("deletions")) {
+        if (!visit.values().flag("quick") && !visit.values().has("before")) {
             KeyHistory all = KeyHistory.read(
                     visit.session().services(), visit::call, key, MAX_CHANGES);
             return new History(all.changes().reversed().stream()

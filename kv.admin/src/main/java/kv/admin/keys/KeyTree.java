@@ -24,6 +24,8 @@ import kv.client.keys.Separator;
 record KeyTree(Masks masks) {
 
     private static final int MAX_ENTRIES = 100;
+    private static final int MIN_ENTRIES = 10;
+    private static final long LEVEL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int MAX_OLD_NAMES = 50;
     private static final int MAX_FOUND = 100;
     private static final int PAGE_KEYS = 5_000;
@@ -73,12 +75,18 @@ record KeyTree(Masks masks) {
             levels.skipTo(values.bytes("after"));
         }
         List<Entry> entries = new ArrayList<>();
-        while (entries.size() < MAX_ENTRIES && levels.hasNext()) {
+        long startNs = System.nanoTime();
+        while (!isEnough(entries.size(), startNs) && levels.hasNext()) {
             kv.client.keys.Level level = levels.next();
             entries.add(new Entry(Blob.of(level.name()), level.folder()));
         }
         return new Level(levels.revision(), List.copyOf(entries),
                 levels.hasNext() ? Optional.of(entries.getLast().name()) : Optional.empty());
+    }
+
+    /// Each large folder needs a read, for which etcd counts all the keys that follow.
+    private static boolean isEnough(int entries, long startNs) {
+        return entries >= (System.nanoTime() - startNs > LEVEL_NS ? MIN_ENTRIES : MAX_ENTRIES);
     }
 
     Names names(Visit visit) {

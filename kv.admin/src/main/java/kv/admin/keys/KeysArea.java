@@ -78,8 +78,8 @@ public final class KeysArea {
         return Call.read("keys/history", "Lists the latest values of a key, the newest first.")
                 .needs("key", Type.KEY, "The key.")
                 .takes("before", Type.INTEGER, "Lists only values from before this revision.")
-                .takes("deletions", Type.BOOLEAN, "Whether to list deletions and the values before"
-                        + " them too. This reads all changes of the cluster.")
+                .takes("quick", Type.BOOLEAN, "Whether to stop at the key's creation, as with"
+                        + " before. Otherwise all changes of the cluster are searched.")
                 .returns(KeyPast.History.class, past::history);
     }
 

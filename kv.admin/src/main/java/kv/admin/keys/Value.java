@@ -1,5 +1,6 @@
 package kv.admin.keys;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import kv.admin.frame.Blob;
@@ -34,8 +35,11 @@ record Value(Optional<String> text, Optional<String> base64, int bytes, boolean 
     /// Creates a value that is shown even if its key is masked.
     static Value of(KeyValue pair) {
         Blob blob = Blob.of(pair.getValue(), MAX_BYTES);
-        return of(pair, blob, false, ValueForms.of(pair.getValue().substring(
-                0, Math.min(pair.getValue().size(), MAX_BYTES))));
+        // The whole value is decoded, because a part of it is neither JSON nor protobuf.
+        Map<String, String> forms = new LinkedHashMap<>(ValueForms.of(pair.getValue()));
+        forms.replaceAll((_, text) -> text.length() <= MAX_BYTES ? text
+                : text.substring(0, MAX_BYTES) + "\n… cut; kvsh get shows the whole value");
+        return of(pair, blob, false, forms);
     }
 
     private static Value of(

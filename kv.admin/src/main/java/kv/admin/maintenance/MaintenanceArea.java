@@ -78,7 +78,7 @@ public record MaintenanceArea(OwnMember own) {
                 Call.file("maintenance/snapshot", "Sends all data as a file for"
                         + " `kvd snapshot restore` or `etcdutl snapshot restore`.")
                         .returns(Download.class, SnapshotFile::download),
-                Call.read("maintenance/hashes", "Compares the data of all members.")
+                Call.query("maintenance/hashes", "Compares the data of all members.")
                         .returns(Hashes.class, MaintenanceArea::hashes),
                 Call.change("maintenance/disarm", "Clears all alarms.")
                         .confirmedBy(_ -> Confirmation.of("Clear all alarms? Members accept writes"
@@ -143,7 +143,7 @@ public record MaintenanceArea(OwnMember own) {
     private static Hash hash(HashComparison.MemberHash one) {
         boolean known = one.refusal().isEmpty();
         return new Hash(one.member().shownName(), Optional.of(one.hash()).filter(_ -> known),
-                Optional.of(one.compactRevision()).filter(_ -> known), one.refusal());
+                Optional.of(Math.max(1, one.compactRevision())).filter(_ -> known), one.refusal());
     }
 
     private static Done disarm(Visit visit) {

@@ -17,6 +17,9 @@ import kv.client.call.PulledStream;
 /// takes it. Stateless.
 final class SnapshotFile {
 
+    /// The checksum follows the data, and is not among the remaining bytes.
+    private static final int CHECKSUM_BYTES = 32;
+
     private SnapshotFile() {
     }
 
@@ -28,7 +31,9 @@ final class SnapshotFile {
                 .snapshot(call, SnapshotRequest.getDefaultInstance(), pieces);
         try {
             Optional<SnapshotResponse> first = pieces.take();
-            return new Download("snapshot.db", out -> write(first, pieces, call, out));
+            long bytes = first.map(piece -> piece.getBlob().size() + piece.getRemainingBytes())
+                    .orElse(0L) + CHECKSUM_BYTES;
+            return new Download("snapshot.db", bytes, out -> write(first, pieces, call, out));
         } catch (InterruptedException e) {
             call.cancel();
             throw new IllegalStateException("interrupted while waiting for a snapshot", e);

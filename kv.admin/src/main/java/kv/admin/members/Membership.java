@@ -52,14 +52,19 @@ final class Membership {
 
     /// The command that starts a new member. Members that have not started yet have no name in the
     /// list.
-    private static String command(String name, MemberAddResponse added) {
+    static String command(String name, MemberAddResponse added) {
         String cluster = added.getMembersList().stream()
                 .flatMap(member -> urls(name, member, added.getMember().getID()))
                 .collect(Collectors.joining(","));
-        String own = String.join(",", added.getMember().getPeerURLsList());
+        String own = quoted(String.join(",", added.getMember().getPeerURLsList()));
         return "kvd --name " + name + " --initial-advertise-peer-urls " + own
-                + " --listen-peer-urls " + own + " --initial-cluster " + cluster
+                + " --listen-peer-urls " + own + " --initial-cluster " + quoted(cluster)
                 + " --initial-cluster-state existing";
+    }
+
+    /// Makes a text one word for a shell. Names and URLs may contain any characters.
+    private static String quoted(String text) {
+        return text.matches("[\\w.,:/=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static Stream<String> urls(String name, Member member, long added) {
@@ -88,7 +93,7 @@ final class Membership {
         return new Changed(member.shownName() + " is no longer a member.");
     }
 
-    /// Only the leader itself can transfer its office.
+    /// Only the leader itself can transfer the leadership.
     static Changed moveLeader(Visit visit) {
         ClusterView view = Readings.view(visit);
         MemberView next = Ids.member(view, visit);

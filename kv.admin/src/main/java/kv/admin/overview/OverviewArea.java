@@ -2,40 +2,38 @@ package kv.admin.overview;
 
 import com.google.gson.JsonObject;
 import java.time.Duration;
+import java.util.function.Supplier;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Live;
-import kv.api.service.ClientCall;
-import kv.api.spi.console.ConsoleOptions;
-import kv.client.cluster.ClusterReader;
 
 /// The page `/`: the state of the cluster in one sentence, with members, alarms and figures.
 public final class OverviewArea implements AutoCloseable {
 
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final StatusFeed feed;
 
-    /// @param options the cluster and the metrics to show
-    public OverviewArea(ConsoleOptions options) {
-        feed = new StatusFeed(new ClusterReader(options.session(),
-                () -> ClientCall.within(TIME_LIMIT)), options.metrics());
+    /// @param metrics returns the metrics of the member; may throw
+    public OverviewArea(Supplier<String> metrics) {
+        feed = new StatusFeed(metrics);
     }
 
     /// The page and its calls.
     public Area area() {
         return Area.of(Area.FIRST, "Overview",
-                Call.read("status", "Returns the state of the cluster, its members and figures.")
+                Call.read("status", "Returns verdict, cluster, members, alarms, figures and calls."
+                        + " Counters are cumulative; unknown values are omitted.")
                         .withoutLogin()
-                        .returns(JsonObject.class, _ -> feed.document()),
+                        .returns(JsonObject.class, feed::document),
                 Call.read("status/hour", "Returns requests, latencies, size and leader changes of"
                         + " the last hour.")
                         .withoutLogin()
                         .returns(LastHour.Charts.class, _ -> feed.charts()),
                 Call.live("status/live", "Sends the state of the cluster every two seconds.")
                         .withoutLogin()
-                        .returns(JsonObject.class, _ -> Live.every(INTERVAL, feed::document)));
+                        .returns(JsonObject.class,
+                                visit -> Live.every(INTERVAL, () -> feed.document(visit))));
     }
 
     /// Starts to record the figures of the last hour.

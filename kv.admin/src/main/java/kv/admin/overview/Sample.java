@@ -9,9 +9,9 @@ import kv.client.metrics.Scrape;
 /// the member does not measure are empty. Immutable.
 ///
 /// @param requests client requests per second
-/// @param putMillis mean duration of puts
+/// @param putMillis mean duration of puts and transactions
 /// @param getMillis mean duration of reads
-/// @param slowPutMillis 99th percentile of the duration of puts
+/// @param slowPutMillis 99th percentile of the duration of puts and transactions
 /// @param bytes size of the database
 /// @param leaderChanges number of leader changes
 record Sample(
@@ -22,14 +22,14 @@ record Sample(
         Optional<Double> bytes,
         Optional<Double> leaderChanges) {
 
-    private static final String DURATION = "etcd_server_request_duration_seconds";
+    static final String DURATION = "etcd_server_request_duration_seconds";
 
     /// A point without values.
     static final Sample MISSING = of(Scrape.of(""), Scrape.of(""), Optional.empty());
 
     /// @param requests client requests per second, without those of the console
     static Sample of(Scrape now, Scrape before, Optional<Double> requests) {
-        Buckets puts = durations("Put", now).since(durations("Put", before));
+        Buckets puts = durations("Put|Txn", now).since(durations("Put|Txn", before));
         Buckets gets = durations("Range", now).since(durations("Range", before));
         return new Sample(requests, millis(puts.mean()), millis(gets.mean()),
                 millis(puts.quantile(0.99)),
@@ -37,8 +37,8 @@ record Sample(
                 rounded(growth("etcd_server_leader_changes_seen_total", now, before)));
     }
 
-    private static Buckets durations(String type, Scrape scrape) {
-        return scrape.histogram(DURATION, labels -> type.equals(labels.get("type")));
+    private static Buckets durations(String types, Scrape scrape) {
+        return scrape.histogram(DURATION, labels -> labels.getOrDefault("type", "").matches(types));
     }
 
     private static OptionalDouble growth(String counter, Scrape now, Scrape before) {

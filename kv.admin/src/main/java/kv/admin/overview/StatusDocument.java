@@ -48,7 +48,26 @@ record StatusDocument(ClusterView view, Measurements measured, List<Double> rate
         var recorded = new JsonArray();
         rates.forEach(recorded::add);
         document.add("rates", recorded);
+        document.add("missing", missing());
         return document;
+    }
+
+    /// What the server does not report, such as an old etcd.
+    private JsonArray missing() {
+        var json = new JsonArray();
+        if (view.member(view.answeringId()).flatMap(MemberView::status)
+                .filter(status -> status.getDbSizeQuota() == 0).isPresent()) {
+            json.add("its quota");
+        }
+        if (measured.scrape().isEmpty()) {
+            json.add("metrics");
+        } else if (measured.value(FIGURES.get("leases")).isEmpty()) {
+            if (measured.value(Sample.DURATION + "_count").isEmpty()) {
+                json.add("latencies");
+            }
+            json.add("the number of leases");
+        }
+        return json;
     }
 
     private JsonObject verdict() {

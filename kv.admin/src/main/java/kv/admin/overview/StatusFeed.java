@@ -1,9 +1,12 @@
 package kv.admin.overview;
 
 import com.google.gson.JsonObject;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import kv.client.cluster.ClusterReader;
+import kv.admin.cluster.Readings;
+import kv.admin.frame.Visit;
 import kv.client.cluster.ClusterView;
 
 /// Caches the status document for a second, so that many open pages cause little load. Guarded by
@@ -13,16 +16,16 @@ final class StatusFeed implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(StatusFeed.class.getName());
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(900);
 
-    private final ClusterReader cluster;
+    private final AtomicLong ownReads = new AtomicLong();
     private final Supplier<String> metrics;
     private final LastHour history;
     private JsonObject document = new JsonObject();
     private long madeNs;
+    private Map<String, String> madeFor = Map.of();
 
-    StatusFeed(ClusterReader cluster, Supplier<String> metrics) {
-        this.cluster = cluster;
+    StatusFeed(Supplier<String> metrics) {
         this.metrics = metrics;
-        this.history = new LastHour(() -> measurements().scrape(), cluster::ownReads);
+        this.history = new LastHour(() -> measurements().scrape(), ownReads::get);
     }
 
     /// Starts to record the figures of the last hour.
@@ -35,13 +38,16 @@ final class StatusFeed implements AutoCloseable {
         return history.charts();
     }
 
-    /// Returns the document. It is less than a second old.
-    synchronized JsonObject document() {
+    /// Returns the document. It is less than a second old, and was read with the visitor's rights.
+    synchronized JsonObject document(Visit visit) {
         long nowNs = System.nanoTime();
-        if (document.size() == 0 || nowNs - madeNs > FRESH_NS) {
-            ClusterView view = cluster.read();
+        if (document.size() == 0 || nowNs - madeNs > FRESH_NS
+                || !madeFor.equals(visit.credentials())) {
+            ownReads.incrementAndGet();
+            ClusterView view = Readings.anyView(visit);
+            madeFor = visit.credentials();
             madeNs = System.nanoTime();
-            document = new StatusDocument(view, measurements(), history.rates(), cluster.ownReads(),
+            document = new StatusDocument(view, measurements(), history.rates(), ownReads.get(),
                     TimeUnit.NANOSECONDS.toMillis(madeNs)).document();
         }
         return document;

@@ -23,6 +23,7 @@ import kv.client.keys.KeyRange;
 /// @param otherwise operations if not
 record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> otherwise) {
 
+    private static final int MAX_PAIRS = 100;
     private static final List<Parameter> CONDITION = List.of(
             new Parameter("key", Type.KEY, true, ""),
             new Parameter("target", Type.STRING, true, ""),
@@ -100,7 +101,7 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
             case "put" -> operation.setRequestPut(PutRequest.newBuilder()
                     .setKey(key(values)).setValue(values.bytes("value"))
                     .setLease(number(ByteString.copyFromUtf8(values.text("lease")), 16)));
-            case "get" -> operation.setRequestRange(keys.request());
+            case "get" -> operation.setRequestRange(keys.request().setLimit(MAX_PAIRS));
             case "delete" -> operation.setRequestDeleteRange(DeleteRangeRequest.newBuilder()
                     .setKey(keys.start()).setRangeEnd(keys.end()));
             default -> throw Refusal.invalid("An operation is put, get or delete.");

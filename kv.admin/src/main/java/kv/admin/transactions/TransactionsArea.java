@@ -17,7 +17,6 @@ public record TransactionsArea(Masks masks) {
 
     private static final String OPERATIONS = " Each has do (put, get or delete), key, and depending"
             + " on it value, lease, or prefix for all keys that begin with key.";
-    private static final int MAX_PAIRS = 100;
 
     /// The result of a transaction.
     ///
@@ -68,7 +67,7 @@ public record TransactionsArea(Masks masks) {
             case RESPONSE_DELETE_RANGE -> new Result("delete",
                     response.getResponseDeleteRange().getDeleted(), List.of());
             default -> new Result("get", response.getResponseRange().getCount(),
-                    response.getResponseRange().getKvsList().stream().limit(MAX_PAIRS)
+                    response.getResponseRange().getKvsList().stream()
                             .map(pair -> DryRun.Pair.of(pair, masks)).toList());
         };
     }

@@ -3,6 +3,7 @@ package kv.admin.watch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Live;
 import kv.admin.frame.Masks;
@@ -25,10 +26,13 @@ import kv.client.keys.KeyRange;
 final class KeyWatch implements Live {
 
     private static final int MAX_PREVIEW_BYTES = 200;
+    private static final int MAX_CHANGES = 200;
 
     private final PulledStream<WatchResponse> responses = new PulledStream<>();
     private final ClientCall call;
     private final Masks masks;
+    private final long start;
+    private final String text;
 
     /// One change.
     ///
@@ -42,13 +46,17 @@ final class KeyWatch implements Live {
     /// Changes that happened together. The first response has none.
     ///
     /// @param revision the revision up to which the page has received all changes
-    record Changes(long revision, List<Change> changes) {
+    /// @param count the number of changes; one deletion may cause millions
+    /// @param changes the last 200 of them
+    record Changes(long revision, int count, List<Change> changes) {
     }
 
     /// Starts to watch the keys in the parameters of the visit.
     KeyWatch(Visit visit, Masks masks) {
         this.masks = masks;
         Values values = visit.values();
+        start = values.number("revision", 0);
+        text = values.text("text");
         KeyRange range = values.has("key") ? KeyRange.key(values.bytes("key"))
                 : KeyRange.prefix(values.bytes("prefix"));
         call = visit.signed(ClientCall.unlimited());
@@ -57,7 +65,7 @@ final class KeyWatch implements Live {
                 .watch(call, responses)
                 .next(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(range.start()).setRangeEnd(range.end())
-                        .setStartRevision(values.number("revision", 0))
+                        .setStartRevision(start)
                         .setPrevKv(values.flag("previous"))).build());
     }
 
@@ -72,12 +80,31 @@ final class KeyWatch implements Live {
             throw new KvException(ErrorCode.COMPACTED);
         }
         if (response.getCanceled()) {
-            throw new KvException(response.getCancelReason().contains("permission denied")
-                    ? StatusCode.PERMISSION_DENIED : StatusCode.UNKNOWN,
-                    response.getCancelReason());
+            throw refusal(response.getCancelReason());
         }
-        return Optional.of(new Changes(response.getHeader().getRevision(),
-                response.getEventsList().stream().map(this::change).toList()));
+        List<Event> events = response.getEventsList().stream().filter(this::matches).toList();
+        return Optional.of(new Changes(received(response), events.size(), events.stream()
+                .skip(Math.max(0, events.size() - MAX_CHANGES)).map(this::change).toList()));
+    }
+
+    private static KvException refusal(String reason) {
+        return Stream.of(ErrorCode.values()).filter(code -> reason.endsWith(code.text()))
+                .findFirst().map(KvException::new)
+                .orElseGet(() -> new KvException(StatusCode.UNKNOWN, reason));
+    }
+
+    /// The header has the cluster's revision, which is ahead of a watch that starts in the past.
+    private long received(WatchResponse response) {
+        if (response.getEventsCount() > 0) {
+            return response.getEventsList().getLast().getKv().getModRevision();
+        }
+        return start > 0 ? start - 1 : response.getHeader().getRevision();
+    }
+
+    private boolean matches(Event event) {
+        KeyValue pair = event.getKv();
+        return text.isEmpty() || pair.getKey().toStringUtf8().contains(text)
+                || !masks.hide(pair.getKey()) && pair.getValue().toStringUtf8().contains(text);
     }
 
     private Change change(Event event) {

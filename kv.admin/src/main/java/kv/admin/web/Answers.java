@@ -6,23 +6,18 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonSerializer;
 import io.javalin.http.Context;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import kv.admin.frame.Refusal;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.client.access.Logins;
 
 /// Writes records and errors as JSON. Stateless.
 final class Answers {
 
     static final String JSON = "application/json; charset=utf-8";
-
-    /// Errors of a cluster that expects a login.
-    private static final Set<ErrorCode> NO_LOGIN = EnumSet.of(ErrorCode.USER_EMPTY,
-            ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION);
 
     private static final Map<StatusCode, Integer> STATUS = Map.of(
             StatusCode.INVALID_ARGUMENT, 400,
@@ -36,6 +31,13 @@ final class Answers {
             StatusCode.UNAVAILABLE, 503,
             StatusCode.DEADLINE_EXCEEDED, 504);
 
+    private static final Map<ErrorCode, String> SENTENCES = Map.of(
+            ErrorCode.COMPACTED, "A compaction has removed this revision. Choose a newer one.",
+            ErrorCode.NO_SPACE, "The space quota is used up. On the page Maintenance, compact,"
+                    + " defragment and clear the alarm.",
+            ErrorCode.LEASE_NOT_FOUND, "There is no such lease; it may have expired. Save the"
+                    + " value with another lease, or with none.");
+
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping()
             .registerTypeHierarchyAdapter(Optional.class, (JsonSerializer<Optional<?>>)
                     (value, type, json) -> value.<JsonElement>map(json::serialize)
@@ -43,7 +45,8 @@ final class Answers {
             .create();
 
     /// @param error what is wrong, for users
-    private record Fault(String error) {
+    /// @param status the HTTP status, which a stream of events cannot send otherwise
+    private record Fault(String error, int status) {
     }
 
     private Answers() {
@@ -64,15 +67,15 @@ final class Answers {
     }
 
     static Object fault(Refusal refusal) {
-        return new Fault(refusal.getMessage());
+        return new Fault(refusal.getMessage(), refusal.status());
     }
 
     /// Returns the console's response to an error of the cluster.
     static Refusal explain(KvException refusal) {
-        if (refusal.code().filter(NO_LOGIN::contains).isPresent()) {
-            return new Refusal(401, refusal.code().equals(Optional.of(ErrorCode.USER_EMPTY))
-                    ? "This cluster has users. Log in."
-                    : "Your login is no longer valid. Log in again.");
+        if (Logins.needed(refusal)) {
+            return new Refusal(401, Logins.outdated(refusal)
+                    ? "Your login is no longer valid. Log in again."
+                    : "This cluster has users. Log in.");
         }
         String text = refusal.getMessage().replaceFirst("^etcdserver: ", "");
         return new Refusal(STATUS.getOrDefault(refusal.status(), 502), switch (refusal.status()) {
@@ -80,7 +83,9 @@ final class Answers {
             case UNAVAILABLE -> "The cluster does not respond: " + text;
             case DEADLINE_EXCEEDED -> "The cluster did not respond in time. Check its state on the"
                     + " overview page.";
-            default -> text;
+            case UNIMPLEMENTED -> "This server does not offer that (" + text + ").";
+            default -> refusal.code().map(SENTENCES::get)
+                    .orElse("The cluster refuses: " + text + ".");
         });
     }
 }

@@ -3,13 +3,16 @@ package kv.admin.web;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import kv.admin.frame.Attempt;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
+import kv.admin.frame.Live;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Signature.Kind;
 import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
+import kv.admin.guard.AuditLog;
 import kv.admin.guard.OneTimeTokens;
 import kv.admin.guard.Session;
 import kv.admin.guard.Users;
@@ -21,8 +24,6 @@ import kv.api.spi.console.ConsoleOptions;
 /// Changes are logged with user and address. Those that ask for a confirmation need a one-time
 /// token in the header `Confirmation`, which [#question] issues.
 final class Calls {
-
-    private static final System.Logger LOG = System.getLogger("kv.admin.audit");
 
     private final ConsoleOptions options;
     private final Users users;
@@ -47,53 +48,51 @@ final class Calls {
     /// Runs a call with the rights of the user.
     Object run(Call call, Context context, Values values) {
         Session session = users.admit(context, call.signature().open());
-        Visit visit = visit(context, session, values);
+        Visit visit = visit(call, session, values);
         if (!call.signature().logged()) {
-            return answer(call, visit, context);
+            Object answer = call.action().answer(visit);
+            return answer instanceof Live live ? new UntilLogout(live, users, session) : answer;
         }
         if (call.signature().kind() == Kind.CHANGE) {
             checkWritable();
         }
-        if (call.confirmation().isPresent() && !tokens.redeem(
-                context.header("Confirmation"), session, request(call, values))) {
-            throw new Refusal(428, "This change must be confirmed. Ask for a token with"
-                    + " api/v1/confirmations, and send it in the header Confirmation.");
-        }
-        String change = call.signature().path() + " " + values.summary();
+        call.confirmation().ifPresent(question -> checkConfirmed(
+                tokens.redeem(context.header("Confirmation"), session, request(call, values)),
+                () -> question.apply(visit)));
+        String result = "failed";
         try {
-            Object answer = answer(call, visit, context);
-            log(visit, change, answer instanceof Attempt attempt && !attempt.done()
-                    ? "not done, because somebody else was faster" : "done");
+            Object answer = call.action().answer(visit);
+            result = answer instanceof Attempt attempt && !attempt.done()
+                    ? "not done, because somebody else was faster" : "done";
             return answer;
         } catch (KvException | Refusal refusal) {
-            log(visit, change, "refused: " + refusal.getMessage());
+            result = "failed: " + refusal.getMessage();
             throw refusal;
+        } finally {
+            AuditLog.write(session.user(), context.ip(),
+                    call.signature().path() + " " + values.summary(), result);
         }
     }
 
-    private Visit visit(Context context, Session session, Values values) {
-        return new Visit(values, options.session(), session.user(), session.token(), context.ip());
+    private Visit visit(Call call, Session session, Values values) {
+        return new Visit(values, options.session(), session.credentials(call.signature().open()));
     }
 
-    private Object answer(Call call, Visit visit, Context context) {
-        try {
-            return call.action().answer(visit);
-        } catch (KvException refusal) {
-            if (Answers.explain(refusal).status() == 401) {
-                users.logOut(context);
-            }
-            throw refusal;
+    /// Asks the question again, because keys may have been added while the user was reading it.
+    private static void checkConfirmed(Optional<String> typed, Supplier<Confirmation> now) {
+        if (typed.isEmpty()) {
+            throw new Refusal(428, "This change has no confirmation from the last two minutes."
+                    + " Try again; scripts get the header Confirmation from api/v1/confirmations.");
         }
-    }
-
-    private static void log(Visit visit, String change, String result) {
-        LOG.log(System.Logger.Level.INFO, "console: {0} at {1}: {2}: {3}",
-                visit.user().isEmpty() ? "a guest" : visit.user(), visit.address(), change, result);
+        if (!typed.get().equals(now.get().typed())) {
+            throw new Refusal(409, "The number of affected keys has changed in the meantime, so"
+                    + " nothing was done. Try again.");
+        }
     }
 
     private void checkWritable() {
         if (options.readOnly()) {
-            throw new Refusal(403, "This console is read-only (--admin-read-only).");
+            throw new Refusal(403, "This console is read-only.");
         }
     }
 
@@ -107,8 +106,8 @@ final class Calls {
                 call.signature().parameters(), values.object("request").toString());
         Session session = users.remember(context);
         Confirmation asked = call.confirmation().orElseThrow()
-                .apply(visit(context, session, request));
-        return new Question(tokens.issue(session, request(call, request)),
+                .apply(visit(call, session, request));
+        return new Question(tokens.issue(session, request(call, request), asked.typed()),
                 asked.question(), asked.typed(), asked.sample());
     }
 

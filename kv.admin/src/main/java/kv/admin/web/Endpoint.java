@@ -2,6 +2,7 @@ package kv.admin.web;
 
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
+import io.javalin.http.HttpResponseException;
 import java.util.function.BiFunction;
 import kv.admin.frame.Download;
 import kv.admin.frame.Live;
@@ -39,7 +40,11 @@ record Endpoint(Signature signature, EventStreams streams,
         if (type != null && !type.startsWith("application/json")) {
             throw new Refusal(415, "The request must be JSON (Content-Type: application/json).");
         }
-        return Values.ofBody(signature.parameters(), context.body());
+        try {
+            return Values.ofBody(signature.parameters(), context.body());
+        } catch (HttpResponseException tooLarge) {
+            throw new Refusal(tooLarge.getStatus(), "The request is larger than 4 MiB. Use kvsh.");
+        }
     }
 
     private void send(Context context, Object answer) throws Exception {
@@ -49,6 +54,7 @@ record Endpoint(Signature signature, EventStreams streams,
                 context.contentType("application/octet-stream");
                 context.header(
                         "Content-Disposition", "attachment; filename=\"" + file.name() + '"');
+                context.res().setContentLengthLong(file.bytes());
                 file.content().writeTo(context.res().getOutputStream());
             }
             default -> Answers.send(context, answer);

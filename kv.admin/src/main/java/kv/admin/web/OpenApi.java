@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kv.admin.frame.Parameter;
 import kv.admin.frame.Signature;
 
@@ -18,6 +19,8 @@ final class OpenApi {
 
     private static final String VERSION = "3.1.0";
     private static final String REFERENCE = "#/components/schemas/";
+    private static final Parameter CONFIRMATION = new Parameter("Confirmation",
+            Parameter.Type.STRING, true, "The token that /confirmations returns for this request.");
 
     private final JsonObject schemas = new JsonObject();
 
@@ -35,7 +38,7 @@ final class OpenApi {
         document.add("info", object("title", "kvd console", "version", "1", "description",
                 "The data of the console's pages. Calls have the rights of the user who has logged"
                 + " in with /login. A key or value that is not UTF-8 is in base64 in the property"
-                + " or parameter with the suffix 64."));
+                + " base64, or in the parameter with the suffix 64."));
         var servers = new JsonArray();
         servers.add(object("url", "/api/v1"));
         document.add("servers", servers);
@@ -50,13 +53,17 @@ final class OpenApi {
 
     private JsonObject path(Signature call) {
         JsonObject operation = object("summary", call.summary(), "operationId", call.path());
+        List<Parameter> declared = call.parameters().stream().flatMap(OpenApi::spellings).toList();
+        var parameters = new JsonArray();
         if (call.hasBody()) {
-            operation.add("requestBody", content("application/json", body(call.parameters())));
+            operation.add("requestBody", content("application/json", body(declared)));
         } else {
-            var parameters = new JsonArray();
-            call.parameters().forEach(parameter -> parameters.add(query(parameter)));
-            operation.add("parameters", parameters);
+            declared.forEach(parameter -> parameters.add(parameter(parameter, "query")));
         }
+        if (call.confirmed()) {
+            parameters.add(parameter(CONFIRMATION, "header"));
+        }
+        operation.add("parameters", parameters);
         var responses = new JsonObject();
         responses.add("200", answer(call));
         responses.add("default", refusal());
@@ -80,6 +87,7 @@ final class OpenApi {
         JsonObject fault = object("type", "object");
         var properties = new JsonObject();
         properties.add("error", object("type", "string"));
+        properties.add("status", object("type", "integer"));
         fault.add("properties", properties);
         JsonObject refusal = content("application/json", fault);
         refusal.addProperty("description", "What is wrong, as a sentence.");
@@ -96,8 +104,17 @@ final class OpenApi {
         return body;
     }
 
-    private static JsonObject query(Parameter parameter) {
-        JsonObject described = object("name", parameter.name(), "in", "query",
+    /// A key or a value is sent as text or in base64, so neither of the two is required.
+    private static Stream<Parameter> spellings(Parameter one) {
+        String name = one.name();
+        return !one.type().isBytes() ? Stream.of(one) : Stream.of(
+                new Parameter(name, one.type(), false, one.summary()
+                        + (one.required() ? " Either this or " + name + "64 is required." : "")),
+                new Parameter(name + "64", one.type(), false, name + " in base64."));
+    }
+
+    private static JsonObject parameter(Parameter parameter, String place) {
+        JsonObject described = object("name", parameter.name(), "in", place,
                 "description", parameter.summary());
         described.addProperty("required", parameter.required());
         described.add("schema", schema(parameter));

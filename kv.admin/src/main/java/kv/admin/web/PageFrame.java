@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import kv.admin.frame.Area;
 import kv.api.spi.console.ConsoleOptions;
+import kv.api.spi.console.OwnMember;
 
 /// Creates the HTML of the pages: the frame, with navigation and environment, around the content of
 /// each page. Immutable.
@@ -23,8 +24,11 @@ record PageFrame(ConsoleOptions options, List<Area> areas) {
     private String html(Area area) {
         String content = resource("/" + area.name() + "/" + area.name() + ".html");
         return resource("/frame/frame.html")
+                .replace("{{icons}}", resource("/frame/icons.html"))
                 .replace("{{title}}", escape(area.title()))
                 .replace("{{name}}", area.name())
+                .replace("{{modes}}", (options.readOnly() ? "read-only " : "")
+                        + (options.own() == OwnMember.UNKNOWN ? "separate" : "in-member"))
                 .replace("{{navigation}}", areas.stream()
                         .map(other -> link(other, other == area)).collect(Collectors.joining()))
                 .replace("{{environment}}", environment())
@@ -32,7 +36,8 @@ record PageFrame(ConsoleOptions options, List<Area> areas) {
     }
 
     private static String link(Area area, boolean current) {
-        return "<a href=\"" + area.path() + '"' + (current ? " aria-current=\"page\"" : "") + '>'
+        return "<a href=\"" + area.path() + '"' + (current ? " aria-current=\"page\"" : "")
+                + "><svg aria-hidden=\"true\"><use href=\"#icon-" + area.name() + "\"/></svg>"
                 + escape(area.title()) + "</a>";
     }
 

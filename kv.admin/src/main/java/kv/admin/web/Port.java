@@ -30,7 +30,8 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> tls,
         ServerSocketChannel socket) {
 
-    private static final int MAX_HEADER_BYTES = 8 * 1024;
+    /// Keys are part of URLs.
+    private static final int MAX_HEADER_BYTES = 64 * 1024;
 
     /// Binds an address.
     ///

@@ -80,7 +80,7 @@ public final class Routes implements AutoCloseable {
     }
 
     private static void notFound(Context context) {
-        if (context.contentType() == null || context.result() == null) {
+        if (!String.valueOf(context.res().getContentType()).startsWith("application/json")) {
             context.contentType("text/plain; charset=utf-8").result("404 page not found\n");
         }
     }

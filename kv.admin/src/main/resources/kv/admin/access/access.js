@@ -3,46 +3,40 @@
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { askUser } from "../frame/dialog.js";
 import { at, button, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
+import { parameter } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
-import { keepFresh, report } from "../cluster/page.js";
+import { keepFresh, reporter } from "../cluster/page.js";
 
 /** @typedef {{text?: string, base64?: string}} Blob */
 /** @typedef {{role: string, type: string, key: Blob, end: Blob, keys: string}} Grant */
 /** @typedef {{name: string, roles: string[]}} User */
 /** @typedef {{name: string, permissions: Grant[]}} Role */
 
+/** Rarely, because each read of a user or a role is an entry in the log of the cluster. */
+const EVERY_MS = 60_000;
 const ACTIONS = /** @type {Record<string, string>} */ ({ read: "read", write: "change", readwrite: "read and change" });
 
-/** @type {{enabled: boolean, users: User[], roles: Role[]}} */
-let access = { enabled: false, users: [], roles: [] };
+/** @type {{enabled: boolean, detailed: number, users: User[], roles: Role[]}} */
+let access = { enabled: false, detailed: 0, users: [], roles: [] };
 
-/** Shows the result of a change. @param {Promise<{sentence: string} | undefined>} changing */
-async function apply(changing) {
-  const done = await changing;
-  if (!done) return;
-  report(done.sentence);
-  await refresh();
-}
-
-/** A key as a parameter, which may be no text. @param {string} name @param {Blob} bytes */
-const parameter = (name, bytes) =>
-  bytes.base64 === undefined ? { [name]: bytes.text ?? "" } : { [name + "64"]: bytes.base64 };
+const apply = reporter(() => refresh());
 
 /** @param {Grant} grant */
 const describe = grant => ACTIONS[grant.type] + " " + grant.keys;
 
 /** @param {User} user */
 function rolesOf(user) {
+  if (access.users.indexOf(user) >= access.detailed) return "not read; see kvsh user get";
   return [...user.roles.map(role => element("span", { class: "role" }, role,
     button("×", () => apply(change("access/users/revoke", { user: user.name, role })),
-      { "aria-label": "Remove the role " + role + " from " + user.name }))),
-  button("Add role", () => addRole(user), { "aria-label": "Add a role to " + user.name })];
+      { class: "writes", "aria-label": "Remove the role " + role + " from " + user.name }))),
+  button("Add role", () => addRole(user), { class: "writes", "aria-label": "Add a role to " + user.name })];
 }
 
 /** @param {User} user */
 async function addRole(user) {
-  const free = access.roles.map(role => role.name).filter(role => !user.roles.includes(role));
-  const role = element("select", {}, ...free.map(name => element("option", {}, name)));
+  const free = [...new Set([...access.roles.map(role => role.name), "root"])].filter(role => !user.roles.includes(role));
+  const role = element("select", {}, ...free.map(name => element("option", { value: name }, name)));
   if (await askUser("Give a role to " + user.name, [element("label", {}, "Role", role)],
     { accept: "Add", ready: () => role.value !== "" })) {
     await apply(change("access/users/grant", { user: user.name, role: role.value }));
@@ -62,7 +56,7 @@ async function setPassword(user) {
 const userColumns = [
   { title: "User", cell: user => user.name },
   { title: "Roles", cell: rolesOf },
-  { title: "Actions", type: "actions", cell: user => [
+  { title: "Actions", type: "actions writes", cell: user => [
     button("Set password", () => setPassword(user), { "aria-label": "Set the password of " + user.name }),
     button("Delete", () => apply(changeIfConfirmed("access/users/delete", { user: user.name })),
       { "aria-label": "Delete the user " + user.name })] }
@@ -70,12 +64,13 @@ const userColumns = [
 
 /** @param {Role} role */
 function permissionsOf(role) {
-  if (role.name === "root") return "everything";
-  return [...role.permissions.map(grant => element("span", { class: "line" }, describe(grant) + " ",
+  if (role.name === "root") return "do everything";
+  if (access.roles.indexOf(role) >= access.detailed) return "not read; see kvsh role get";
+  return [...role.permissions.map(grant => element("span", { class: "role" }, describe(grant),
     button("×", () => apply(change("access/roles/revoke",
       { role: role.name, ...parameter("key", grant.key), ...parameter("end", grant.end) })),
-    { "aria-label": "Remove from " + role.name + ": " + describe(grant) }))),
-  button("Add permission", () => addPermission(role), { "aria-label": "Add a permission to " + role.name })];
+    { class: "writes", "aria-label": "Remove from " + role.name + ": " + describe(grant) }))),
+  button("Add permission", () => addPermission(role), { class: "writes", "aria-label": "Add a permission to " + role.name })];
 }
 
 /** @param {Role} role */
@@ -98,7 +93,7 @@ async function addPermission(role) {
 const roleColumns = [
   { title: "Role", cell: role => role.name },
   { title: "Users with it may", cell: permissionsOf },
-  { title: "Actions", type: "actions", cell: role => button("Delete",
+  { title: "Actions", type: "actions writes", cell: role => button("Delete",
     () => apply(changeIfConfirmed("access/roles/delete", { role: role.name })),
     { "aria-label": "Delete the role " + role.name }) }
 ];
@@ -115,19 +110,20 @@ const refresh = keepFresh(async () => {
   drawTable(at("roles"), roleColumns, access.roles, { key: role => role.name, none: "There are no roles." });
   fill("users-list", ...access.users.map(user => element("option", { value: user.name })));
   at("state").dataset.level = access.enabled ? "healthy" : "concern";
-  say("state", access.enabled ? "Clients must log in and have the rights below."
-    : "The cluster does not check rights: everybody who reaches it may do everything.");
-  say("explanation", access.enabled ? "Clients can then read and change everything without a login."
+  say("state", access.enabled ? "Authentication is on: clients must log in and have the rights below."
+    : "Authentication is off: everybody who reaches the cluster may do everything.");
+  say("explanation", access.enabled ? "Without it, every client can read and change everything."
     : "This needs a user root with the role root.");
   say("switch", access.enabled ? "Turn off" : "Turn on");
-});
+}, EVERY_MS);
 
 onSubmit("test", async () => {
   const answer = await ask("access/test",
     { user: input("tester").value, key: input("key").value, prefix: input("prefix").checked });
   at("answer").dataset.level = answer.read || answer.write ? "healthy" : "degraded";
   say("answer", answer.sentence);
-  at("answer").hidden = at("grants").hidden = false;
+  at("answer").hidden = false;
+  at("grants").hidden = answer.grants.length === 0;
   drawTable(at("grants"), grantColumns, answer.grants,
     { key: grant => grant.role + " " + describe(grant), none: "No permission concerns these keys." });
 });

@@ -7,11 +7,13 @@ import { keepFresh } from "../cluster/page.js";
 
 /** @typedef {{level: string, sentence: string, remedy: string, commands: string[], page: string}} Finding */
 
+const EVERY_MS = 30_000;
 const LEVELS = /** @type {Record<string, string>} */ ({ problem: "degraded", warning: "concern", tip: "unknown" });
 
 /** @param {Finding} finding */
 function draw(finding) {
-  const item = element("li", { class: "notice", "data-level": LEVELS[finding.level] },
+  const item = element("li", { class: "card", "data-level": LEVELS[finding.level] },
+    element("span", { class: "level" }, finding.level),
     element("strong", {}, finding.sentence), element("p", {}, finding.remedy));
   if (finding.commands.length > 0) {
     item.append(element("pre", { class: "command", tabindex: "0" },
@@ -27,4 +29,4 @@ keepFresh(async () => {
     + count(rules, "rule") + " checked."
     + (unread.length === 0 ? "" : " The metrics of " + unread.join(", ") + " could not be read, so some rules were left out."));
   fill("findings", ...findings.map(draw));
-});
+}, EVERY_MS);

@@ -10,7 +10,7 @@ import { keepFresh } from "../cluster/page.js";
 
 const MOST = 200;
 const NONE = /** @type {Record<string, string>} */ ({
-  slow: "No request was slow.", change: "Nobody has changed anything here.", warning: "There are no warnings."
+  all: "There are no records.", slow: "No request was slow.", change: "Nobody has changed anything here.", warning: "There are no warnings."
 });
 
 /** @type {Entry[]} */
@@ -24,15 +24,18 @@ function details(entry) {
 
 /** @type {import("../frame/table.js").Column<Entry>[]} */
 const columns = [
-  { title: "Time", cell: entry => element("time", { datetime: entry.time }, new Date(entry.time).toLocaleTimeString()) },
-  { title: "Took", type: "number", cell: entry => (entry.took ?? "").replace(/(\.\d)\d+/, "$1") },
-  { title: "Record", cell: entry => [entry.text, details(entry)] }
+  { title: "Time", cell: entry => element("time", { datetime: entry.time }, new Date(entry.time)
+    .toLocaleString(undefined, { dateStyle: "medium", timeStyle: "medium" })) },
+  { title: "Kind", cell: entry => element("span", { class: "role", "data-role": entry.kind },
+    entry.kind === "change" ? "audit" : entry.kind) },
+  { title: "Record", type: "wide", cell: entry => [
+    entry.took ? element("strong", {}, entry.took.replace(/(\.\d)\d+/, "$1") + " ") : "", entry.text, details(entry)] }
 ];
 
 function draw() {
   const wanted = input("text").value.toLowerCase();
   const kind = input("kind").value;
-  const found = entries.filter(entry => entry.kind === kind
+  const found = entries.filter(entry => (kind === "all" || entry.kind === kind)
     && (wanted === "" || JSON.stringify(entry).toLowerCase().includes(wanted)));
   drawTable(at("entries"), columns, found.slice(0, MOST), {
     key: entry => entry.time, none: wanted === "" ? NONE[kind] : "No record contains this."

@@ -1,16 +1,18 @@
 // What the pages about the cluster share: they load their data again regularly, and report what was
 // done.
 
-import { at, element, explain } from "../frame/dom.js";
+import { explain, report } from "../frame/dom.js";
+import { Fault } from "../frame/http.js";
 
 const EVERY_MS = 5000;
 
 /**
  * Loads the data of a page now and then regularly, while the page is visible.
  * @param {() => Promise<unknown>} load also draws the data
+ * @param {number} [everyMs]
  * @returns {() => Promise<void>} loads the data immediately, for use after a change
  */
-export function keepFresh(load) {
+export function keepFresh(load, everyMs = EVERY_MS) {
   let failed = false;
   /** @type {number | undefined} */
   let timer;
@@ -24,20 +26,34 @@ export function keepFresh(load) {
       } catch (error) {
         explain(error);
         failed = true;
+        if (error instanceof Fault && error.status === 403) return;
       }
     }
     clearTimeout(timer);
-    timer = setTimeout(turn, EVERY_MS);
+    timer = setTimeout(turn, everyMs);
   };
   document.addEventListener("visibilitychange", () => document.hidden || turn());
   turn();
   return turn;
 }
 
-/** Says at the top of the page what was done. @param {string} sentence */
-export function report(sentence) {
-  const place = document.getElementById("done")
-    ?? element("p", { id: "done", class: "notice", "data-level": "healthy", role: "status" });
-  place.textContent = sentence;
-  if (!place.isConnected) at("fault").after(place);
+/**
+ * Returns a function that waits for a change, says what was done, and loads the data again.
+ * @param {() => Promise<void>} refresh
+ * @returns {(changing: Promise<{sentence: string} | undefined>) => Promise<void>}
+ */
+export function reporter(refresh) {
+  return async changing => {
+    const done = await changing;
+    if (!done) return;
+    report(done.sentence);
+    await refresh();
+  };
 }
+
+/**
+ * Sorts members by name; the cluster lists them by id.
+ * @template {{name: string}} T
+ * @param {T[]} members
+ */
+export const byName = members => members.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));

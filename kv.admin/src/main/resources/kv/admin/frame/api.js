@@ -1,7 +1,7 @@
 // Makes the calls of a page under /api/v1. All errors are sentences; show them with explain().
 
 import { confirmed } from "./dialog.js";
-import { Fault, request, urlOf } from "./http.js";
+import { Fault, request, stream, urlOf } from "./http.js";
 import { ensureLogin, logIn } from "./login.js";
 
 /** @typedef {Record<string, string | number | boolean>} Parameters */
@@ -55,48 +55,49 @@ async function withLogin(call) {
 }
 
 const PAUSE_MS = 2000;
+/** No response of the console, or none of the cluster. */
+const TEMPORARY = [0, 503, 504];
 
 /**
  * Receives events until it is closed. Connects again after an interruption, and pauses while the page
  * is not visible, because browsers allow only a few connections to a server.
  * @param {string} path
  * @param {Parameters | (() => Parameters)} parameters a function is called for each connection
- * @param {{event: (data: any) => void, lost?: () => void, refused?: (error: Fault) => void,
+ * @param {{event: (data: any) => void, lost: () => void, refused: (error: unknown) => void,
  *   open?: boolean}} handlers `lost` is called when the connection is interrupted; `open` marks a call
- *   that needs no login
+ *   that may need no login
  * @returns {() => void} ends the events
  */
 export function follow(path, parameters, { event, lost, refused, open = false }) {
-  /** @type {EventSource | undefined} */
-  let source;
-  /** @type {number | undefined} */
-  let retry;
-  const stop = () => {
-    clearTimeout(retry);
-    source?.close();
-    source = undefined;
+  let connection = new AbortController();
+  /** @param {AbortSignal} signal */
+  const receive = async signal => {
+    try {
+      if (!open) await ensureLogin();
+      await stream(urlOf(path, typeof parameters === "function" ? parameters() : parameters), signal, event);
+    } catch (error) {
+      if (error instanceof Fault && error.status === 401) return logIn();
+      if (!(error instanceof Fault && TEMPORARY.includes(error.status))) throw error;
+    }
+    if (!signal.aborted) lost();
+    return new Promise(done => setTimeout(done, PAUSE_MS));
   };
   const start = async () => {
-    stop();
-    if (document.hidden) return;
-    if (!open) await ensureLogin();
-    source = new EventSource(urlOf(path, typeof parameters === "function" ? parameters() : parameters));
-    source.addEventListener("message", message => event(JSON.parse(message.data)));
-    source.addEventListener("refusal", message => {
+    connection.abort();
+    connection = new AbortController();
+    const { signal } = connection;
+    try {
+      while (!signal.aborted && !document.hidden) await receive(signal);
+    } catch (error) {
       close();
-      refused?.(new Fault(JSON.parse(/** @type {MessageEvent} */ (message).data).error, 0));
-    });
-    source.addEventListener("error", () => {
-      stop();
-      lost?.();
-      retry = setTimeout(start, PAUSE_MS);
-    });
+      refused(error);
+    }
   };
   const close = () => {
-    stop();
+    connection.abort();
     document.removeEventListener("visibilitychange", start);
   };
   document.addEventListener("visibilitychange", start);
-  start().catch(error => refused?.(error));
+  start();
   return close;
 }

@@ -48,6 +48,7 @@ export function button(label, action, attributes = {}) {
 export async function run(control, action) {
   const focused = document.activeElement === control;
   if (control) control.disabled = true;
+  control?.setAttribute("aria-busy", "true");
   explain(undefined);
   try {
     await action();
@@ -55,6 +56,7 @@ export async function run(control, action) {
     explain(error);
   } finally {
     if (control) control.disabled = false;
+    control?.removeAttribute("aria-busy");
     if (focused && document.activeElement === document.body) control?.focus();
   }
 }
@@ -90,7 +92,19 @@ export function fill(id, ...content) {
 /** Shows an error at the top of the page; undefined removes it. @param {unknown} error */
 export function explain(error) {
   const place = at("fault");
+  const appears = place.hidden && error !== undefined;
   place.hidden = error === undefined;
   place.textContent = error === undefined ? "" : error instanceof Error ? error.message : String(error);
-  if (error !== undefined) place.scrollIntoView({ block: "nearest" });
+  if (appears) place.scrollIntoView({ block: "nearest" });
+}
+
+const REPORT_MS = 10_000;
+/** @type {number | undefined} */
+let reporting;
+
+/** Says for some seconds what was done. @param {string} sentence */
+export function report(sentence) {
+  say("done", sentence);
+  clearTimeout(reporting);
+  reporting = setTimeout(() => say("done", ""), REPORT_MS);
 }

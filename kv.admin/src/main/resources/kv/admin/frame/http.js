@@ -30,22 +30,43 @@ export function urlOf(path, parameters = {}) {
  * @throws {Fault}
  */
 export async function request(url, body, headers = {}) {
-  const options = body === undefined ? {} : {
-    method: "POST", body: JSON.stringify(body),
-    headers: { "Content-Type": "application/json", ...headers }
-  };
-  /** @type {Response} */
-  let response;
-  try {
-    response = await fetch(url, {
-      cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS), ...options
-    });
-  } catch {
-    throw new Fault("The console does not respond. Is the server running?", 0);
+  // The server limits the time of a change: a defragmentation may take minutes.
+  const options = body === undefined ? { signal: AbortSignal.timeout(PATIENCE_MS) }
+    : { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json", ...headers } };
+  return (await send(url, options)).json();
+}
+
+/**
+ * Receives server-sent events until they end. EventSource would hide why a request was refused.
+ * @param {string} url
+ * @param {AbortSignal} signal
+ * @param {(data: any) => void} receive
+ * @throws {Fault}
+ */
+export async function stream(url, signal, receive) {
+  const body = /** @type {ReadableStream} */ ((await send(url, { signal })).body);
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
+  for (let rest = ""; ;) {
+    const { done, value } = await reader.read().catch(() => ({ done: true, value: "" }));
+    if (done || signal.aborted) return;
+    const events = (rest + value).split("\n\n");
+    rest = events.pop() ?? "";
+    for (const event of events.filter(text => !text.startsWith(":"))) {
+      const data = JSON.parse(event.slice(event.indexOf("{")));
+      if (event.startsWith("event: refusal")) throw new Fault(data.error, data.status);
+      receive(data);
+    }
   }
-  const text = await response.text();
-  if (response.ok) return JSON.parse(text);
-  throw new Fault(sentence(text), response.status);
+}
+
+/** @param {string} url @param {RequestInit} options */
+async function send(url, options) {
+  const response = await fetch(url, { cache: "no-store", ...options }).catch(() => {
+    throw new Fault("This server is not reachable. Is it running?", 0);
+  });
+  if (response.status === 414) throw new Fault("This key is too long for the console. Use kvsh.", 414);
+  if (!response.ok) throw new Fault(sentence(await response.text()), response.status);
+  return response;
 }
 
 /** The error in a response. @param {string} text */

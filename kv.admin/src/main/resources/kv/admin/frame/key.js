@@ -5,11 +5,12 @@ import { element } from "./dom.js";
 /** @typedef {{text?: string, base64?: string, bytes?: number, cut?: boolean}} Blob */
 
 const BASE64 = "base64=";
+const MAX_SHOWN = 1000;
 
 /** The blob as text for people. @param {Blob} blob */
 export function shown(blob) {
   const text = blob.text ?? (blob.base64 === undefined ? "•••" : "base64:" + blob.base64);
-  return blob.cut ? text + " …" : text;
+  return blob.cut || text.length > MAX_SHOWN ? text.slice(0, MAX_SHOWN) + " …" : text;
 }
 
 /**

@@ -28,7 +28,7 @@ export async function showUser() {
       location.reload();
     }));
   } else {
-    place.replaceChildren(...(login ? [button("Log in", logIn)] : []));
+    place.replaceChildren(...(login ? [button("Log in", () => logIn().then(() => location.reload()))] : []));
   }
 }
 
@@ -51,7 +51,7 @@ async function untilLoggedIn() {
     const accepted = await askUser("Log in", [
       element("p", { class: "quiet" }, "With your name and password in this cluster."), fault,
       element("label", {}, "Name", name), element("label", {}, "Password", password)], { accept: "Log in" });
-    if (!accepted) throw new Fault("Log in to see this page.", 401);
+    if (!accepted) throw new Fault("Log in to see this page.", 403);
     try {
       visitor = Promise.resolve(await request(urlOf("login"), { name: name.value, password: password.value }));
       await showUser();
@@ -59,6 +59,8 @@ async function untilLoggedIn() {
     } catch (error) {
       fault.textContent = error instanceof Error ? error.message : String(error);
       password.value = "";
+      name.autofocus = false;
+      password.autofocus = true;
     }
   }
 }

@@ -9,6 +9,7 @@ import { element } from "./dom.js";
  * @typedef {object} Column
  * @property {string} title
  * @property {(item: T) => Content | Content[]} cell
+ * @property {string} [help] explains the title
  * @property {string} [type] the class of the cells, such as "number"
  */
 
@@ -35,25 +36,42 @@ export function drawTable(table, columns, items, { key, none }) {
   rows.forEach((next, i) => {
     const old = body.children[i];
     if (!old) body.append(next);
-    else if (!old.isEqualNode(next)) old.replaceWith(next);
+    else update(old, next);
   });
   while (body.children.length > rows.length) body.lastElementChild?.remove();
   if (focus) restore(body, focus);
 }
 
+/**
+ * Replaces only the cells that differ, so that a click is not lost and a running action stays visible.
+ * @param {Element} old @param {HTMLElement} next
+ */
+function update(old, next) {
+  if (old.getAttribute("data-key") !== next.getAttribute("data-key")) {
+    old.replaceWith(next);
+    return;
+  }
+  [...next.children].forEach((cell, i) => {
+    const shown = old.children[i];
+    const busy = shown.querySelector("[aria-busy]") && shown.textContent === cell.textContent;
+    if (!busy && !shown.isEqualNode(cell)) shown.replaceWith(cell);
+  });
+}
+
 /** @template T @param {Column<T>[]} columns */
 function head(columns) {
   return element("thead", {}, element("tr", {}, ...columns.map(column =>
-    element("th", { scope: "col", class: column.type ?? "" }, column.title))));
+    element("th", { scope: "col", class: column.type ?? "" },
+      column.help ? element("abbr", { title: column.help }, column.title) : column.title))));
 }
 
 /** @template T @param {Column<T>[]} columns @param {T} item @param {string} key */
 function row(columns, item, key) {
   return element("tr", { "data-key": key }, ...columns.map((column, i) => {
-    const content = [column.cell(item)].flat();
+    const content = element("div", {}, ...[column.cell(item)].flat());
     const attributes = { "data-label": column.title, class: column.type ?? "" };
-    return i === 0 ? element("th", { scope: "row", ...attributes }, ...content)
-      : element("td", attributes, ...content);
+    return i === 0 ? element("th", { scope: "row", ...attributes }, content)
+      : element("td", attributes, content);
   }));
 }
 

@@ -4,7 +4,7 @@
 import { change } from "../frame/api.js";
 import { askUser } from "../frame/dialog.js";
 import { difference } from "../frame/difference.js";
-import { at, button, element, input, onSubmit } from "../frame/dom.js";
+import { at, button, element, input, onSubmit, report } from "../frame/dom.js";
 import { parameter, shown } from "../frame/key.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
@@ -26,7 +26,7 @@ export async function edit(key, value) {
   }
   target = { key, modified: value?.modified ?? 0 };
   at("value").hidden = true;
-  at("actions").hidden = true;
+  at("actions").hidden = at("forms").hidden = true;
   at("editor").hidden = false;
   input("edited").value = value?.text ?? "";
   input("lease").value = value?.lease ?? "";
@@ -38,12 +38,12 @@ export function closeEditor() {
   at("editor").hidden = true;
   at("conflict").hidden = true;
   at("value").hidden = false;
-  at("actions").hidden = false;
+  at("actions").hidden = at("forms").hidden = false;
 }
 
 onSubmit("editor", () => save("keys/save", target.key,
   { value: input("edited").value, lease: input("lease").value.trim() }, target.modified));
-at("cancel").addEventListener("click", closeEditor);
+at("cancel").addEventListener("click", () => window.dispatchEvent(new Event("hashchange")));
 
 /**
  * Makes a change unless somebody else has changed the key.
@@ -54,8 +54,12 @@ at("cancel").addEventListener("click", closeEditor);
  */
 export async function save(path, key, parameters, modified) {
   const result = await change(path, { ...parameter("key", key), ...parameters, modified });
-  if (result.done) window.dispatchEvent(new CustomEvent("changed", { detail: { key } }));
-  else showConflict(path, key, parameters, result);
+  if (!result.done) {
+    showConflict(path, key, parameters, result);
+    return;
+  }
+  report("Done at revision " + result.revision + ".");
+  window.dispatchEvent(new CustomEvent("changed", { detail: { key } }));
 }
 
 /** Shows the other change, and what remains of the user's. @param {string} path @param {Blob} key @param {object} parameters @param {any} result */
@@ -66,8 +70,9 @@ function showConflict(path, key, parameters, result) {
     element("p", { class: "notice", "data-level": "concern", role: "alert" }, modified === 0
       ? "Somebody else has deleted this key in the meantime. Nothing was changed."
       : "Somebody else has changed this key in the meantime, at revision " + modified + ". Nothing was changed."),
-    difference("You have seen", "Their change", result.theirs),
-    difference("Now", "With your change", result.yours),
+    ...(result.theirs.length + result.yours.length === 0 ? [] : [
+      difference("You have seen", "Their change", result.theirs),
+      difference("You have seen", "Your change", result.yours)]),
     element("p", { class: "buttons" },
       button("Make my change anyway", () => save(path, key, parameters, modified), { class: "danger" }),
       button("Keep theirs", () => window.dispatchEvent(new CustomEvent("changed", { detail: { key } })))));

@@ -2,7 +2,7 @@
 // large cluster does not slow the page.
 
 import { ask } from "../frame/api.js";
-import { at, button, element, explain } from "../frame/dom.js";
+import { at, button, element, explain, input } from "../frame/dom.js";
 import { number } from "../frame/format.js";
 import { fragment, fromFragment, parameter, same, shown } from "../frame/key.js";
 
@@ -11,6 +11,10 @@ import { fragment, fromFragment, parameter, same, shown } from "../frame/key.js"
 
 /** The names of the open folders, which stay open when the tree is read again. @type {Set<string>} */
 const open = new Set();
+/** Counts the readings. The response to an earlier one is ignored. */
+let turn = 0;
+
+const separator = () => input("separator").value || "/";
 
 const visible = new IntersectionObserver(changes => {
   for (const { isIntersecting, target } of changes) {
@@ -42,21 +46,22 @@ async function countNext() {
 
 /** Reads the tree again. @param {Blob} prefix the beginning of all keys */
 export async function drawTree(prefix) {
+  const mine = ++turn;
   const lines = await branch(prefix, {});
+  if (mine !== turn) return;
   at("names").replaceChildren(...lines.length > 0 ? lines
-    : [element("li", { class: "empty" }, "no key begins with this")]);
+    : [element("li", { class: "empty" }, "There are no such keys.")]);
 }
 
 /** @param {Blob} prefix @param {Record<string, string>} after @returns {Promise<HTMLElement[]>} */
 async function branch(prefix, after) {
-  const level = await ask("keys/level", { ...parameter("prefix", prefix), ...after });
+  const level = await ask("keys/level", { ...parameter("prefix", prefix), separator: separator(), ...after });
   /** @type {HTMLElement[]} */
   const lines = level.entries.map((/** @type {Entry} */ entry) =>
     entry.folder ? folder(entry.name, prefix) : leaf(entry.name, prefix));
   if (level.next) {
     const more = element("li");
-    more.append(button("more", async () =>
-      more.replaceWith(...await branch(prefix, parameter("after", level.next)))));
+    more.append(button("Show more", async () => extend(more, await branch(prefix, parameter("after", level.next)))));
     lines.push(more);
   }
   return lines;
@@ -64,8 +69,9 @@ async function branch(prefix, after) {
 
 /** The part of a name after the folder that contains it. @param {Blob} name @param {Blob} prefix */
 function ending(name, prefix) {
+  const end = prefix.text?.lastIndexOf(separator()) ?? -1;
   return name.text !== undefined && prefix.text !== undefined && name.text !== prefix.text
-    ? name.text.slice(prefix.text.lastIndexOf("/") + 1) : shown(name);
+    ? shown({ text: name.text.slice(end < 0 ? 0 : end + separator().length) }) : shown(name);
 }
 
 /** @param {Blob} name @param {Blob} prefix */
@@ -102,8 +108,8 @@ function folder(name, prefix) {
 /** Opens the folders that contain a key. @param {Blob} key */
 export function openTo(key) {
   const text = key.text ?? "";
-  for (let end = text.indexOf("/", 1); end >= 0; end = text.indexOf("/", end + 1)) {
-    open.add(text.slice(0, end + 1));
+  for (let end = text.indexOf(separator(), 1); end >= 0; end = text.indexOf(separator(), end + 1)) {
+    open.add(text.slice(0, end + separator().length));
   }
 }
 
@@ -117,7 +123,9 @@ export function markCurrent(key) {
 
 /** Finds keys that contain a text. @param {Blob} prefix @param {string} text @param {boolean} values */
 export async function drawMatches(prefix, text, values) {
-  at("names").replaceChildren(...await matches(prefix, text, values, {}, 0));
+  const mine = ++turn;
+  const lines = await matches(prefix, text, values, {}, 0);
+  if (mine === turn) at("names").replaceChildren(...lines);
 }
 
 /**
@@ -131,8 +139,33 @@ async function matches(prefix, text, values, after, before) {
   const lines = found.keys.map((/** @type {Blob} */ key) => leaf(key, {}));
   const end = element("li", { class: "empty" }, number(searched) + " keys searched ");
   if (found.next) {
-    end.append(button("search on", async () =>
-      end.replaceWith(...await matches(prefix, text, values, parameter("after", found.next), searched))));
+    end.append(button("Search on", async () =>
+      extend(end, await matches(prefix, text, values, parameter("after", found.next), searched))));
   }
   return [...lines, end];
 }
+
+const STOPS = "a, summary, button";
+
+/** Replaces the line with a button by further lines, which get the focus. @param {HTMLElement} end @param {HTMLElement[]} lines */
+function extend(end, lines) {
+  end.replaceWith(...lines);
+  /** @type {HTMLElement | null | undefined} */ (lines[0]?.querySelector(STOPS))?.focus();
+}
+
+// The arrow keys move through the visible lines, and open and close folders.
+at("names").addEventListener("keydown", event => {
+  if (!event.key.startsWith("Arrow") || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  const line = /** @type {HTMLElement} */ (event.target);
+  if (event.key === "ArrowRight") {
+    line.closest("details")?.toggleAttribute("open", true);
+  } else if (event.key === "ArrowLeft") {
+    const around = line.closest("details[open]");
+    around?.querySelector("summary")?.focus();
+    around?.removeAttribute("open");
+  } else {
+    const lines = /** @type {HTMLElement[]} */ ([...at("names").querySelectorAll(STOPS)]).filter(one => one.checkVisibility());
+    lines[lines.indexOf(line) + (event.key === "ArrowDown" ? 1 : -1)]?.focus();
+  }
+});

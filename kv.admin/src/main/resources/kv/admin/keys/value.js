@@ -41,7 +41,7 @@ function showMissing(key) {
   const last = deleted;
   at("actions").replaceChildren(...(last && same(key, last.key)
     ? [button("Undo the deletion", () => save("keys/restore", key, { revision: last.revision }, 0), { class: "main" })] : []),
-  button("Create it", () => edit(key, undefined)));
+  button("Create it", () => edit(key, undefined), { class: "writes" }));
 }
 
 /**
@@ -49,27 +49,30 @@ function showMissing(key) {
  * @param {Blob} key @param {any} value @param {any} current today's value
  */
 function showValue(key, value, current) {
+  closeEditor();
   say("facts", [
-    bytes(value.bytes), "version " + value.version, "created at revision " + value.created,
+    value.modified === current.modified ? "" : "An earlier value", bytes(value.bytes), "version " + value.version, "created at revision " + value.created,
     "changed at " + value.modified, value.lease ? "lease " + value.lease : ""
   ].filter(Boolean).join(" · "));
   const names = Object.keys(value.forms);
   const chosen = names.includes(form) ? form : names[0];
-  at("value").hidden = false;
-  say("value", value.masked ? "•••••••• hidden" : value.forms[chosen] + (value.cut ? "\n… cut" : ""));
+  say("value", value.masked ? "•••••••• hidden" : value.forms[chosen]);
   at("forms").replaceChildren(...names.map(name => button(name, () => {
     form = name;
     showValue(key, value, current);
+    /** @type {HTMLElement} */ (at("forms").children[names.indexOf(name)]).focus();
   }, { "aria-pressed": String(name === chosen) })));
   at("actions").replaceChildren(...(value === current ? actions(key, value) : earlierActions(key, value, current)));
 }
 
 /** @param {Blob} key @param {any} value */
 function actions(key, value) {
-  const editable = value.text !== undefined && !value.cut;
+  // A text field would change carriage returns, and hide other control characters.
+  const editable = value.forms.Text !== undefined && !value.cut && !value.text.includes("\r");
   const buttons = [
-    button("Edit", () => edit(key, value), editable ? {} : { hidden: "" }),
-    button("Delete", () => remove(key, value), { class: "danger" }),
+    button("Edit", () => edit(key, value), { class: "writes",
+      ...(!editable && { disabled: "", title: "Only visible text of up to 200 kB without carriage returns can be edited here." }) }),
+    button("Delete", () => remove(key, value), { class: "danger writes" }),
     element("a", { href: "watch?" + new URLSearchParams(parameter("key", key)), class: "button" }, "Watch")];
   if (value.masked) buttons.unshift(revealButton(key, value, shown => showValue(key, shown, shown)));
   return buttons;
@@ -79,7 +82,7 @@ function actions(key, value) {
 function earlierActions(key, value, current) {
   const buttons = [
     button("Restore this value", () =>
-      save("keys/restore", key, { revision: value.modified }, current.modified ?? 0)),
+      save("keys/restore", key, { revision: value.modified }, current.modified ?? 0), { class: "main writes" }),
     button("Back to the current value", () => showKey(key))];
   if (value.masked) buttons.unshift(revealButton(key, value, shown => showValue(key, shown, current)));
   return buttons;
@@ -102,7 +105,7 @@ async function remove(key, value) {
 async function showHistory(key, current, wanted) {
   drawHistory(key, current, []);
   at("older").replaceChildren();
-  const history = await ask("keys/history", parameter("key", key));
+  const history = await ask("keys/history", { ...parameter("key", key), quick: true });
   if (wanted()) showPage(key, current, [], history);
 }
 
@@ -120,7 +123,7 @@ function showPage(key, current, newer, page) {
     place.append(element("span", { class: "quiet" }, "Changes before revision " + page.compacted + " were removed by a compaction."));
   } else if (page.created || changes.length === 0) {
     place.append(button("Look for deletions", async () => showPage(key, current, [],
-      await ask("keys/history", { ...parameter("key", key), deletions: true })),
+      await ask("keys/history", parameter("key", key))),
     { title: "Finds deletions and the values before them. This reads all changes of the cluster." }));
   }
 }
@@ -128,10 +131,10 @@ function showPage(key, current, newer, page) {
 /** @param {Blob} key @param {any} current @param {any[]} changes */
 function drawHistory(key, current, changes) {
   drawTable(at("changes"), [
-    { title: "Revision", type: "number", cell: change => String(change.revision) },
-    { title: "Value", type: "preview", cell: change => change.deleted
+    { title: "Revision", cell: change => String(change.revision) },
+    { title: "Value", type: "preview wide", cell: change => change.deleted
       ? element("span", { class: "fault" }, "deleted") : shown(change) },
-    { title: "", cell: change => change.deleted ? "" : historyButtons(key, current, change.revision) }
+    { title: "Actions", type: "actions", cell: change => change.deleted ? "" : historyButtons(key, current, change.revision) }
   ], changes, { key: change => String(change.revision), none: "no changes found" });
 }
 
@@ -139,7 +142,7 @@ function drawHistory(key, current, changes) {
 function historyButtons(key, current, revision) {
   const show = button("Show", async () =>
     showValue(key, await ask("keys/value", { ...parameter("key", key), revision }), current));
-  if (revision === current.modified) return [show];
+  if (revision === current.modified || current.masked) return [show];
   return [show, " ", button("Compare", async () => {
     const { parts } = await ask("keys/compare", { ...parameter("key", key), from: revision });
     at("comparison").replaceChildren(difference("At revision " + revision, "Now", parts));

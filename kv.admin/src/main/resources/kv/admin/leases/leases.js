@@ -1,10 +1,11 @@
 // Leases with the time that they have left. The time counts down between two readings.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
-import { at, button, element, fill, input, onSubmit, say } from "../frame/dom.js";
+import { at, button, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
 import { count, duration, number } from "../frame/format.js";
+import { keyLink } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
-import { keepFresh, report } from "../cluster/page.js";
+import { keepFresh } from "../cluster/page.js";
 
 /** @typedef {{id: string, granted?: number, remaining?: number, refusal?: string}} Lease */
 
@@ -12,11 +13,16 @@ import { keepFresh, report } from "../cluster/page.js";
 let leases = [];
 let readAt = 0;
 
+/** Such as 1:02:03, so that the time visibly counts down. @param {number} seconds */
+function clock(seconds) {
+  return seconds >= 86_400 ? duration(seconds) : new Date(seconds * 1000).toISOString().slice(11, 19).replace(/^00:0?|^0/, "");
+}
+
 /** @param {Lease} lease */
 function remaining(lease) {
   if (lease.remaining === undefined) return element("span", { class: "fault" }, lease.refusal ?? "–");
   const left = Math.max(0, lease.remaining - Math.floor((Date.now() - readAt) / 1000));
-  return element("span", {}, left === 0 ? "expires" : duration(left),
+  return element("span", {}, left === 0 ? "expires" : clock(left),
     element("meter", { min: "0", max: "1", value: String(left / (lease.granted || 1)), "aria-label": "remaining time" }));
 }
 
@@ -27,7 +33,7 @@ const columns = [
   { title: "Lasts", type: "number", cell: lease => lease.granted === undefined ? "–" : duration(lease.granted) },
   { title: "Actions", type: "actions", cell: lease => [
     button("Keys", () => showKeys(lease.id), { "aria-label": "Keys of lease " + lease.id }),
-    button("Revoke", () => revoke(lease.id), { "aria-label": "Revoke lease " + lease.id })] }
+    button("Revoke", () => revoke(lease.id), { class: "writes", "aria-label": "Revoke lease " + lease.id })] }
 ];
 
 function draw() {
@@ -39,12 +45,11 @@ async function showKeys(id) {
   const { total, keys } = await ask("leases/keys", { id });
   at("chosen").hidden = false;
   say("lease", id);
-  const lines = keys.map((/** @type {{text?: string, base64?: string}} */ key) => key.text === undefined
-    ? element("li", {}, "base64: " + key.base64)
-    : element("li", {}, element("a", { href: "keys#" + encodeURIComponent(key.text) }, key.text)));
+  const lines = keys.map(keyLink).map((/** @type {Node} */ link) => element("li", {}, link));
   if (total === 0) lines.push(element("li", { class: "empty" }, "no keys"));
   if (total > keys.length) lines.push(element("li", { class: "empty" }, "… and " + number(total - keys.length) + " more"));
   fill("keys", ...lines);
+  at("chosen").scrollIntoView({ block: "nearest" });
 }
 
 /** @param {string} id */

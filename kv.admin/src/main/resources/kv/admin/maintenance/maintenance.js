@@ -4,7 +4,7 @@ import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { at, button, element, input, onSubmit, run, say } from "../frame/dom.js";
 import { bytes, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
-import { keepFresh, report } from "../cluster/page.js";
+import { byName, keepFresh, reporter } from "../cluster/page.js";
 
 /** @typedef {{id: string, name: string, bytes?: number, usedBytes?: number, quotaBytes?: number}} Space */
 /** @typedef {{name: string, hash?: number, compactRevision?: number, refusal?: string}} Hash */
@@ -15,17 +15,12 @@ const RESULTS = /** @type {Record<string, [string, string]>} */ ({
   incomplete: ["concern", "Not all members could be compared. Try again in a moment."]
 });
 
-/** Shows the result of a change. @param {Promise<{sentence: string} | undefined>} changing */
-async function apply(changing) {
-  const done = await changing;
-  if (!done) return;
-  report(done.sentence);
-  await refresh();
-}
+const apply = reporter(() => refresh());
 
 /** @param {Space} member */
 function quota(member) {
-  if (!member.quotaBytes || member.bytes === undefined) return "–";
+  if (member.bytes === undefined) return "–";
+  if (!member.quotaBytes) return "not reported";
   return element("span", {}, Math.round(100 * member.bytes / member.quotaBytes) + " % of " + bytes(member.quotaBytes),
     element("meter", { min: "0", max: "1", low: "0.7", high: "0.8", optimum: "0",
       value: String(member.bytes / member.quotaBytes), "aria-label": "used share of the quota" }));
@@ -37,7 +32,7 @@ const spaceColumns = [
   { title: "Database", type: "number", cell: member => bytes(member.bytes) },
   { title: "In use", type: "number", cell: member => bytes(member.usedBytes) },
   { title: "Quota", type: "number", cell: quota },
-  { title: "Actions", type: "actions", cell: member => button("Defragment",
+  { title: "Actions", type: "actions writes", cell: member => button("Defragment",
     () => apply(changeIfConfirmed("maintenance/defragment", { id: member.id })),
     { "aria-label": "Defragment " + member.name }) }
 ];
@@ -52,9 +47,8 @@ const hashColumns = [
 
 const refresh = keepFresh(async () => {
   const state = await ask("maintenance");
-  drawTable(at("space"), spaceColumns, state.members, { key: member => member.id, none: "no members" });
+  drawTable(at("space"), spaceColumns, byName(state.members), { key: member => member.id, none: "no members" });
   say("newest", number(state.revision));
-  input("revision").max = String(state.revision);
   say("alarms", "Active alarms: " + state.alarms.join(", "));
   at("alarms").hidden = at("disarm").hidden = state.alarms.length === 0;
 });
@@ -69,10 +63,10 @@ disarm.addEventListener("click", () => run(disarm, () => apply(changeIfConfirmed
 
 const compare = /** @type {HTMLButtonElement} */ (at("compare"));
 compare.addEventListener("click", () => run(compare, async () => {
-  const hashes = await ask("maintenance/hashes");
+  const hashes = await change("maintenance/hashes", {});
   const [level, sentence] = RESULTS[hashes.result];
   at("result").dataset.level = level;
   say("result", sentence + " Compared at revision " + number(hashes.revision) + ".");
   at("result").hidden = at("hashes").hidden = false;
-  drawTable(at("hashes"), hashColumns, hashes.members, { key: member => member.name, none: "no members" });
+  drawTable(at("hashes"), hashColumns, byName(hashes.members), { key: member => member.name, none: "no members" });
 }));

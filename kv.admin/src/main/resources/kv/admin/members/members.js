@@ -2,9 +2,9 @@
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { at, button, element, input, onSubmit, say } from "../frame/dom.js";
-import { millis, number } from "../frame/format.js";
+import { count, millis, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
-import { keepFresh, report } from "../cluster/page.js";
+import { byName, keepFresh, reporter } from "../cluster/page.js";
 
 /**
  * @typedef {object} Member
@@ -31,14 +31,14 @@ function certificate(member) {
   if (member.certificateExpiry === undefined) return "–";
   const days = Math.floor((Date.parse(member.certificateExpiry) - Date.now()) / DAY_MS);
   return days < 0 ? element("span", { class: "fault" }, "expired")
-    : element("span", days < 30 ? { class: "fault" } : {}, days + " days");
+    : element("span", days < 30 ? { class: "fault" } : {}, count(days, "day"));
 }
 
 /** @param {Member} member */
 function trips(member) {
   const all = Object.entries(member.tripMillis);
   return all.length === 0 ? "–"
-    : all.map(([other, ms]) => element("span", { class: "line" }, "to " + other + " " + millis(ms)));
+    : all.map(([other, ms]) => element("span", { class: "line" }, "to " + other + ": " + millis(ms)));
 }
 
 /** @param {Member} member */
@@ -56,13 +56,7 @@ function actions(member) {
   return all;
 }
 
-/** Shows the result of a change. @param {Promise<{sentence: string} | undefined>} changing */
-async function apply(changing) {
-  const done = await changing;
-  if (!done) return;
-  report(done.sentence);
-  await refresh();
-}
+const apply = reporter(() => refresh());
 
 /** @type {import("../frame/table.js").Column<Member>[]} */
 const columns = [
@@ -72,17 +66,17 @@ const columns = [
     element("span", { class: "role", "data-role": member.role }, member.role),
     ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
   { title: "Version", cell: member => member.version ?? "–" },
-  { title: "Lag", type: "number", cell: member => number(member.lag) },
-  { title: "Log sync", type: "number", cell: member => time(member.syncMillis) },
-  { title: "Commit", type: "number", cell: member => time(member.commitMillis) },
+  { title: "Lag", help: "Log entries of the leader that this member has not received yet", type: "number", cell: member => number(member.lag) },
+  { title: "Disk write", help: "Time to make the log durable (fsync)", type: "number", cell: member => time(member.syncMillis) },
+  { title: "Commit", help: "Time to commit changes to the storage engine", type: "number", cell: member => time(member.commitMillis) },
   { title: "Round trip", type: "number", cell: trips },
-  { title: "Certificate", type: "number", cell: certificate },
-  { title: "Actions", type: "actions", cell: actions }
+  { title: "Certificate", help: "Time until its first certificate expires", type: "number", cell: certificate },
+  { title: "Actions", type: "actions writes", cell: actions }
 ];
 
 const refresh = keepFresh(async () => {
   const { members } = await ask("members");
-  drawTable(at("members"), columns, members, { key: member => member.id, none: "no members" });
+  drawTable(at("members"), columns, byName(members), { key: member => member.id, none: "no members" });
 });
 
 onSubmit("add", async () => {

@@ -1,6 +1,7 @@
 // Draws lines over time as SVG.
 
 import { element } from "../frame/dom.js";
+import { duration } from "../frame/format.js";
 
 /** @typedef {{name: string, values: (number | null)[]}} Line */
 
@@ -20,7 +21,7 @@ function shape(name, attributes, ...content) {
  * The path of a line. It is interrupted where values are missing.
  * @param {(number | null)[]} values @param {number} top
  */
-export function path(values, top) {
+function path(values, top) {
   const step = WIDTH / Math.max(1, values.length - 1);
   let pen = "M";
   return values.map((value, i) => {
@@ -37,26 +38,39 @@ export function path(values, top) {
 }
 
 /**
- * Fills a figure with a chart: the highest value, the lines, and the latest value of each.
+ * Fills a figure with a chart. The legend has the latest values, or those under the pointer.
  * @param {HTMLElement} figure its first child is the title
  * @param {Line[]} lines
  * @param {(value: number) => string} format
+ * @param {number} everySeconds the time between two values
  */
-export function drawChart(figure, lines, format) {
+export function drawChart(figure, lines, format, everySeconds) {
   const known = lines.filter(line => line.values.some(value => value !== null));
   const title = /** @type {HTMLElement} */ (figure.firstElementChild);
   if (known.length === 0) {
-    figure.replaceChildren(title, element("p", { class: "quiet" }, "No values yet."));
+    figure.replaceChildren(title, element("p", { class: "quiet" }, "No values."));
     return;
   }
-  const top = Math.max(...known.flatMap(line => line.values.map(value => value ?? 0))) || 1;
-  const legend = known.map(line => {
-    const latest = line.values.at(-1) ?? null;
-    return line.name + " " + (latest === null ? "–" : format(latest));
+  const top = Math.max(...known.flatMap(line => line.values.map(value => value ?? 0)));
+  const last = known[0].values.length - 1;
+  const cursor = shape("path", { class: "cursor" });
+  const legend = element("p", { class: "legend" });
+  const time = element("span");
+  const ago = (/** @type {number} */ index) => index === last ? "now" : duration((last - index) * everySeconds) + " ago";
+  const select = (/** @type {number} */ index) => {
+    cursor.setAttribute("d", index === last ? "" : `M${WIDTH * index / last} 0V${HEIGHT}`);
+    time.textContent = ago(index);
+    legend.replaceChildren(...known.map(({ name, values }, i) =>
+      element("span", { "data-line": String(i) }, name + " " + (values[index] === null ? "–" : format(values[index])))));
+  };
+  const chart = shape("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", "aria-hidden": "true" },
+    ...known.map((line, i) => shape("path", { d: path(line.values, top || 1), "data-line": String(i) })), cursor);
+  chart.addEventListener("pointermove", event => {
+    const box = chart.getBoundingClientRect();
+    select(Math.round(last * Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))));
   });
-  figure.replaceChildren(title, element("span", { class: "top" }, format(top)),
-    shape("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img",
-      "aria-label": title.textContent + ": at most " + format(top) + "; now " + legend.join(", ") },
-    ...known.map((line, i) => shape("path", { d: path(line.values, top), "data-line": String(i) }))),
-    element("p", { class: "legend" }, ...legend.map((text, i) => element("span", { "data-line": String(i) }, text))));
+  chart.addEventListener("pointerleave", () => select(last));
+  select(last);
+  figure.replaceChildren(title, element("span", { class: "top" }, "max " + format(top)), chart,
+    element("p", { class: "axis" }, element("span", {}, last > 0 ? ago(0) : ""), time), legend);
 }

@@ -19,12 +19,12 @@ import { drawChart } from "./chart.js";
 /** @param {Hour} hour */
 export function drawHour(hour) {
   say("span", hour.requests.length * hour.everySeconds >= 3590 ? "hour"
-    : duration(Math.max(1, hour.requests.length) * hour.everySeconds));
-  drawChart(at("requests-chart"), [{ name: "now", values: hour.requests }], rate);
+    : duration(Math.max(1, hour.requests.length - 1) * hour.everySeconds));
+  drawChart(at("requests-chart"), [{ name: "", values: hour.requests }], rate, hour.everySeconds);
   drawChart(at("latency-chart"), [
-    { name: "put", values: hour.putMillis },
-    { name: "get", values: hour.getMillis },
-    { name: "slowest 1 % of puts", values: hour.slowPutMillis }], millis);
-  drawChart(at("size-chart"), [{ name: "now", values: hour.bytes }], bytes);
-  drawChart(at("leader-chart"), [{ name: "now", values: hour.leaderChanges }], String);
+    { name: "write", values: hour.putMillis },
+    { name: "read", values: hour.getMillis },
+    { name: "write p99", values: hour.slowPutMillis }], millis, hour.everySeconds);
+  drawChart(at("size-chart"), [{ name: "", values: hour.bytes }], bytes, hour.everySeconds);
+  drawChart(at("leader-chart"), [{ name: "", values: hour.leaderChanges }], String, hour.everySeconds);
 }

@@ -2,10 +2,11 @@
 // hour.
 
 import { follow } from "../frame/api.js";
-import { at, element, fill, input, say } from "../frame/dom.js";
+import { at, element, explain, fill, input, say } from "../frame/dom.js";
 import { bytes, count, duration, millis, number, rate } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
 import { drawTable } from "../frame/table.js";
+import { byName } from "../cluster/page.js";
 import { drawHour } from "./hour.js";
 
 /**
@@ -44,9 +45,10 @@ import { drawHour } from "./hour.js";
  * @property {{kind: string, member: string}[]} alarms
  * @property {Record<string, number | undefined>} figures
  * @property {Record<string, number>} calls
+ * @property {string[]} missing what the server does not report
  */
 
-const HOUR_EVERY_MS = 20_000;
+const HOUR_EVERY_MS = 10_000;
 const MARKS = /** @type {Record<string, string>} */ ({
   healthy: "", concern: "(!) ", degraded: "(!!) ", down: "(down) "
 });
@@ -55,6 +57,7 @@ const MARKS = /** @type {Record<string, string>} */ ({
 let earlier;
 /** @type {Date | undefined} */
 let lastAnswer;
+let hourReadAt = 0;
 // The member that serves this page.
 let self = "";
 
@@ -109,7 +112,7 @@ function drawSize(members) {
   quota.hidden = largest.quotaBytes === undefined;
   say("size", bytes(largest.dbBytes));
   say("size-note", bytes(largest.dbUsedBytes) + " in use"
-    + (largest.quotaBytes === undefined ? "" : " of " + bytes(largest.quotaBytes)));
+    + (largest.quotaBytes === undefined ? "" : " of " + bytes(largest.quotaBytes) + " quota"));
   if (largest.quotaBytes) quota.value = String(Math.min(1, (largest.dbBytes ?? 0) / largest.quotaBytes));
 }
 
@@ -119,7 +122,7 @@ function drawSyncs({ figures }, seconds) {
   const syncing = perSecond(figures.fsyncSeconds, earlier?.figures.fsyncSeconds, seconds);
   if (syncs && syncing !== undefined) {
     say("fsync", millis(1000 * syncing / syncs));
-    say("fsync-note", rate(syncs) + " a second");
+    say("fsync-note", rate(syncs) + " per second");
   } else if (figures.fsyncs && figures.fsyncSeconds !== undefined) {
     say("fsync", millis(1000 * figures.fsyncSeconds / figures.fsyncs));
     say("fsync-note", "mean since start");
@@ -157,8 +160,8 @@ const memberColumns = [
     ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
   { title: "Version", cell: member => member.version ?? "–" },
   { title: "Database", type: "number", cell: member => bytes(member.dbBytes) },
-  { title: "Applied", type: "number", cell: member => number(member.appliedIndex) },
-  { title: "Lag", type: "number", cell: member => number(member.lag) },
+  { title: "Applied", help: "The last log entry that this member has executed", type: "number", cell: member => number(member.appliedIndex) },
+  { title: "Lag", help: "Log entries of the leader that this member has not received yet", type: "number", cell: member => number(member.lag) },
   { title: "Round trip", type: "number", cell: roundTrip }
 ];
 
@@ -196,12 +199,14 @@ function draw(now) {
   if (!now.cluster || earlier && seconds <= 0) return;
   drawCluster(now, seconds);
   drawSize(now.members);
-  drawTable(at("members"), memberColumns, now.members, { key: member => member.id, none: "no members" });
+  drawTable(at("members"), memberColumns, byName(now.members), { key: member => member.id, none: "no members" });
   drawAlarms(now);
   drawFigures(now, seconds);
   drawSyncs(now, seconds);
   drawCalls(now, seconds);
   say("hour-member", self || "this member");
+  say("missing", now.missing.length === 0 ? ""
+    : (self || "This server") + " does not report " + new Intl.ListFormat("en", { type: "disjunction" }).format(now.missing) + ".");
   earlier = now;
 }
 
@@ -209,9 +214,9 @@ function lose() {
   document.body.dataset.state = "lost";
   drawVerdict({
     level: "down",
-    sentence: "The console does not respond.",
-    advice: (lastAnswer ? "The data below is from " + lastAnswer.toLocaleTimeString() + ". " : "")
-      + "This page keeps trying. If the server was stopped, start it again."
+    sentence: "This server is not reachable.",
+    advice: (lastAnswer ? "Last update: " + lastAnswer.toLocaleTimeString() + ". " : "")
+      + "Trying again. If the server was stopped, start it again."
   });
   say("freshness", "not connected");
 }
@@ -219,14 +224,19 @@ function lose() {
 follow("status/live", {}, {
   open: true,
   lost: lose,
+  refused: explain,
   event: now => {
     draw(now);
+    refreshHour();
     lastAnswer = new Date();
-    say("freshness", (now.cluster ? (self ? self + ", " : "") + "live, " : "last attempt ")
+    say("freshness", (now.cluster ? "Live from " + (self || "this member") + ", " : "last attempt ")
       + lastAnswer.toLocaleTimeString());
   }
 });
 
-const refreshHour = () => document.hidden || request(urlOf("status/hour")).then(drawHour, () => { /* lose() says so */ });
-refreshHour();
-setInterval(refreshHour, HOUR_EVERY_MS);
+/** Called with each status, so it runs only after a login and while the page is visible. */
+function refreshHour() {
+  if (Date.now() - hourReadAt < HOUR_EVERY_MS) return;
+  hourReadAt = Date.now();
+  request(urlOf("status/hour")).then(drawHour, () => { /* lose() says so */ });
+}

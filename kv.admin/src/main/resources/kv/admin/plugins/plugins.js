@@ -10,7 +10,8 @@ import { drawTable } from "../frame/table.js";
 const columns = [
   { title: "Name", cell: plugin => plugin.name },
   { title: "Used as", cell: plugin => plugin.kind },
-  { title: "In use", cell: plugin => plugin.unused === "" ? "yes" : "no: " + plugin.unused },
+  { title: "In use", cell: plugin => plugin.unused === "" ? element("span", { class: "role", "data-role": "used" }, "yes")
+    : element("span", { class: "empty" }, "no: " + plugin.unused) },
   { title: "Module", cell: plugin => element("code", {}, plugin.module) },
   { title: "From", cell: plugin => plugin.origin === "" ? "the installation" : element("code", {}, plugin.origin) }
 ];

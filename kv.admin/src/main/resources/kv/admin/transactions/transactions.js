@@ -1,7 +1,7 @@
 // A form for transactions. Trying one shows what it would do.
 
 import { change, changeIfConfirmed } from "../frame/api.js";
-import { at, button, element, explain, run } from "../frame/dom.js";
+import { at, button, element, run } from "../frame/dom.js";
 import { count, number } from "../frame/format.js";
 import { keyLink, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
@@ -18,7 +18,7 @@ function field(label, name, attributes = {}) {
 
 /** @param {string} label @param {string} name @param {Record<string, string>} options values and texts */
 function choice(label, name, options) {
-  return element("label", { class: "short" }, label, element("select", { name },
+  return element("label", { class: "fit" }, label, element("select", { name },
     ...Object.entries(options).map(([value, text]) => element("option", { value }, text))));
 }
 
@@ -82,6 +82,7 @@ async function attempt() {
     { title: "Effect", type: "preview", cell: effectOf }
   ], /** @type {Effect[]} */ (effects), { key: effect => effect.what + shown(effect.key), none: "nothing would happen" });
   at("result").replaceChildren(element("h2", {}, "This would happen"), verdict(holds, revision), table);
+  at("result").scrollIntoView({ block: "nearest" });
 }
 
 /** @param {Effect} effect */
@@ -105,12 +106,12 @@ async function execute() {
       element("div", {}, keyLink(pair.key), " ", shown(pair.value))) }
   ], /** @type {any[]} */ (outcome.results), { key: result => result.what, none: "there was no operation" });
   at("result").replaceChildren(element("h2", {}, "Done"), verdict(outcome.holds, outcome.revision), table);
+  at("result").scrollIntoView({ block: "nearest" });
 }
 
 at("transaction").addEventListener("submit", event => {
   event.preventDefault();
   const control = /** @type {HTMLButtonElement} */ (/** @type {SubmitEvent} */ (event).submitter);
-  explain(undefined);
   run(control, control.value === "run" ? execute : attempt);
 });
 at("add-if").addEventListener("click", addCondition);
@@ -118,3 +119,4 @@ at("add-then").addEventListener("click", () => addOperation("then"));
 at("add-else").addEventListener("click", () => addOperation("else"));
 addCondition();
 addOperation("then");
+at("if").querySelector("input")?.focus();

@@ -21,6 +21,8 @@ let next = 0;
 let running = false;
 let drawing = false;
 let stop = () => {};
+/** The prefix when it was submitted; the field may have changed since. */
+let prefix = "";
 
 /** A single key may be in the address, in a link from another page. */
 const query = new URLSearchParams(location.search);
@@ -33,7 +35,8 @@ function start() {
   running = true;
   say("pause", "Pause");
   stop = follow("watch", () => ({
-    ...(key ? parameter("key", key) : { prefix: input("prefix").value }),
+    ...(key ? parameter("key", key) : { prefix }),
+    text: input("filter").value,
     previous: input("previous").checked, ...(next > 0 && { revision: next })
   }), {
     event: receive,
@@ -41,15 +44,17 @@ function start() {
     refused: error => {
       running = false;
       explain(error);
-      say("state", "stopped");
+      next = 0;
+      say("state", "Stopped.");
+      say("pause", "Continue");
     }
   });
 }
 
-/** @param {{revision: number, changes: Change[]}} event */
+/** @param {{revision: number, count: number, changes: Change[]}} event */
 function receive(event) {
   next = event.revision + 1;
-  received += event.changes.length;
+  received += event.count;
   changes = [...event.changes.toReversed(), ...changes].slice(0, MOST);
   if (drawing) return;
   drawing = true;
@@ -61,21 +66,19 @@ function receive(event) {
 
 function draw() {
   const filter = input("filter").value;
-  const kept = changes.filter(change => [change.key, change.value, change.previous ?? {}]
-    .some(blob => shown(blob).includes(filter)));
-  if (running) {
+  if (running && next > 0) {
     say("state", (key ? "Watching " + shown(key) : "Watching") + ". " + count(received, "change")
       + " up to revision " + number(next - 1)
       + (received > MOST ? "; the newest " + MOST + " are shown." : "."));
   }
   const previous = input("previous").checked;
   drawTable(at("changes"), [
-    { title: "Revision", type: "number", cell: change => String(change.revision) },
+    { title: "Revision", cell: change => String(change.revision) },
     { title: "Change", cell: change => element("span", { class: "role", "data-role": change.kind }, change.kind) },
     { title: "Key", type: "preview", cell: change => keyLink(change.key) },
     { title: "Value", type: "preview", cell: change => change.kind === "deleted" && !previous ? "" : [
       ...(change.previous ? [element("del", {}, shown(change.previous)), " "] : []), shown(change.value)] }
-  ], kept, { key: change => change.revision + shown(change.key), none: filter ? "no such change" : "no change yet" });
+  ], changes, { key: change => change.revision + shown(change.key), none: filter ? "no such change" : "no change yet" });
 }
 
 function pause() {
@@ -93,11 +96,20 @@ function clear() {
 
 onSubmit("watched", () => {
   key = undefined;
+  prefix = input("prefix").value;
   next = 0;
   clear();
   start();
 });
-input("filter").addEventListener("input", draw);
+input("filter").addEventListener("input", () => {
+  // The server filters the changes that follow. Those that are here already are filtered once.
+  const filter = input("filter").value;
+  changes = changes.filter(change => shown(change.key).includes(filter) || shown(change.value).includes(filter));
+  received = changes.length;
+  draw();
+  if (running) start();
+});
+input("previous").addEventListener("change", () => running && start());
 at("pause").addEventListener("click", () => running ? pause() : start());
 at("clear").addEventListener("click", clear);
 draw();

@@ -5,7 +5,6 @@ import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,6 +27,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
+import kv.client.access.Logins;
 
 /// Queries a cluster: status, members, alarms, and one linearizable read of a key like
 /// `etcdctl endpoint health`. The calls run in parallel; the caller blocks. Thread-safe.
@@ -37,7 +37,6 @@ public final class ClusterReader {
 
     private final ClientSession session;
     private final Supplier<ClientCall> call;
-    private final AtomicLong ownReads = new AtomicLong();
 
     /// @param call creates the context of each call, with a timeout and the user's token
     public ClusterReader(ClientSession session, Supplier<ClientCall> call) {
@@ -45,13 +44,9 @@ public final class ClusterReader {
         this.call = call;
     }
 
-    /// The number of reads that this object has made. They are subtracted from the reads of
-    /// clients.
-    public long ownReads() {
-        return ownReads.get();
-    }
-
     /// Queries the cluster and waits for the responses.
+    ///
+    /// @throws KvException if the cluster expects a login
     public ClusterView read() {
         Services services = session.services();
         AwaitedReply<StatusResponse> status = status(services);
@@ -65,13 +60,27 @@ public final class ClusterReader {
         AwaitedReply<RangeResponse> read = new AwaitedReply<>();
         ask(services, KvService.class, read, (kv, reply) -> kv.range(
                 call(), RangeRequest.newBuilder().setKey(HEALTH_KEY).build(), reply));
-        ownReads.incrementAndGet();
         var readTime = read.future().handle((answer, refusal) -> System.nanoTime() - started);
         try {
+            checkToken(read);
             return view(status.await(), members, alarms,
                     new ClusterView.Read(failure(read), readTime.join() / 1_000));
         } catch (KvException refusal) {
+            if (Logins.needed(refusal)) {
+                throw refusal;
+            }
             return ClusterView.silent(refusal.getMessage());
+        }
+    }
+
+    /// etcd 3.4 returns its status to everybody, so only the read shows that a login has ended.
+    private static void checkToken(AwaitedReply<RangeResponse> read) {
+        try {
+            read.await();
+        } catch (KvException refusal) {
+            if (Logins.outdated(refusal)) {
+                throw refusal;
+            }
         }
     }
 

@@ -2,12 +2,14 @@ package kv.server.assembly;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
@@ -59,6 +61,36 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan)
         }
     }
 
+    /// One session for the member's own port, and one for advertised URLs.
+    private record Sessions(ClientSession own, ClientSession members) implements ClientSession {
+
+        @Override
+        public Services services() {
+            return own.services();
+        }
+
+        @Override
+        public Services servicesOf(String endpoint) {
+            return members.servicesOf(endpoint);
+        }
+
+        @Override
+        public String page(String endpoint, String path) {
+            return members.page(endpoint, path);
+        }
+
+        @Override
+        public boolean awaitConnected() {
+            return own.awaitConnected();
+        }
+
+        @Override
+        public void close() {
+            own.close();
+            members.close();
+        }
+    }
+
     /// Opens a console on every configured address.
     ///
     /// @param clientUrl the member's client port
@@ -72,8 +104,8 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan)
         }
         Plugin<ConsoleProvider> console = first(plugins.consoles(), "console");
         Plugin<ClientProvider> client = first(plugins.clients(), "client");
-        ClientSession session = assembly.add(Part.CONSOLE, client.provider()
-                .connect(ClientOptions.to(List.of(clientUrl.toString())).with(own(config))));
+        ClientSession session =
+                assembly.add(Part.CONSOLE, connect(client.provider(), config, clientUrl));
         Optional<Supplier<SSLEngine>> tls =
                 config.listen().admin().stream().anyMatch(TlsPorts::secure)
                         ? Optional.of(TlsPorts.console(config)) : Optional.empty();
@@ -102,12 +134,19 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan)
                 || TlsPorts.secure(url) && config.security().console().asksCallers();
     }
 
-    /// TLS settings for the console's connection to this member's own client port. The port's
-    /// certificate is not checked, because the connection does not leave this process.
-    private static ClientTls own(ServerConfig config) {
+    /// The certificate of the member's own port is not checked, because the connection does not
+    /// leave this process. Other members get the tokens of users too, so theirs are checked if
+    /// there is an authority.
+    private static ClientSession connect(ClientProvider client, ServerConfig config, URI url) {
         TlsSettings caller = config.security().client().caller();
-        return new ClientTls(caller.certificate().map(TlsFile::path),
-                caller.key().map(TlsFile::path), Optional.empty(), true);
+        Optional<Path> certificate = caller.certificate().map(TlsFile::path);
+        Optional<Path> key = caller.key().map(TlsFile::path);
+        Optional<Path> authorities = caller.authorities().map(TlsFile::path);
+        ClientOptions options = ClientOptions.to(List.of(url.toString()));
+        ClientSession own = client.connect(
+                options.with(new ClientTls(certificate, key, Optional.empty(), true)));
+        return authorities.isEmpty() ? own : new Sessions(own, client.connect(
+                options.with(new ClientTls(certificate, key, authorities, false))));
     }
 
     private static <P> Plugin<P> first(List<Plugin<P>> plugins, String kind) {

@@ -115,6 +115,8 @@ final class PluginCatalog {
     ///
     /// @param unused for each plugin that is not used, the reason
     List<OwnMember.Plugin> describe(Map<String, String> unused) {
+        Map<String, String> separate = programs().stream().collect(Collectors.toMap(
+                Plugin::toString, program -> "runs as kvd " + program.name(), (one, _) -> one));
         return Stream.of(
                 describe("storage engine", storage(), unused),
                 describe("protocol of the client port", protocols(), unused),
@@ -123,7 +125,7 @@ final class PluginCatalog {
                 describe("transport", transports(), unused),
                 describe("client of other members", clients(), unused),
                 describe("console", consoles(), unused),
-                describe("program", programs(), unused)).flatMap(List::stream).toList();
+                describe("program", programs(), separate)).flatMap(List::stream).toList();
     }
 
     private static <P> List<OwnMember.Plugin> describe(

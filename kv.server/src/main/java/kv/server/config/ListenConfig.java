@@ -36,10 +36,6 @@ public record ListenConfig(
     /// @param readOnly whether the console refuses all changes
     /// @param maskedKeys patterns of keys whose values are hidden until a user reveals one
     public record Console(String environment, boolean readOnly, List<String> maskedKeys) {
-
-        /// The colours that the pages know.
-        public static final List<String> COLORS =
-                List.of("red", "orange", "yellow", "green", "blue", "purple", "grey");
     }
 
     /// Returns the same settings with the ports that the system has assigned.

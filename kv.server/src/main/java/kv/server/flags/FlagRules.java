@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import kv.server.config.ListenConfig;
+import kv.api.spi.console.ConsoleOptions;
 import kv.server.config.RefusedStart;
 import kv.server.flags.table.FeatureGates;
 import kv.server.flags.text.BadValue;
@@ -240,9 +240,9 @@ final class FlagRules {
             }
         }
         String[] environment = values.text("admin-environment").split(":", 2);
-        if (environment.length == 2 && !ListenConfig.Console.COLORS.contains(environment[1])) {
+        if (environment.length == 2 && !ConsoleOptions.COLORS.contains(environment[1])) {
             throw refused("--admin-environment: unknown colour " + environment[1])
-                    .advise("use one of " + String.join(", ", ListenConfig.Console.COLORS));
+                    .advise("use one of " + String.join(", ", ConsoleOptions.COLORS));
         }
     }
 

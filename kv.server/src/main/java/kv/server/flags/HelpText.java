@@ -32,6 +32,9 @@ final class HelpText {
                 Stand between clients and the members of a cluster: forward TCP connections, or
                 combine requests.
 
+              kvd console start
+                Serve the browser console for any cluster of kvd or etcd.
+
               kvd completion bash | zsh | fish
                 Print completions for a shell.
             """;

@@ -27,6 +27,9 @@ public final class Logging {
     /// loggers weakly, and a collected logger loses its level.
     private static final Logger OURS = Logger.getLogger("kv");
 
+    /// Records changes through the console. A higher log level must not hide them.
+    private static final Logger AUDIT = Logger.getLogger("kv.admin.audit");
+
     /// The logger of a Netty class that logs a warning for each connection through a Unix socket,
     /// because the gRPC library sets a TCP option on every connection. A filter drops this warning.
     private static final Logger NETTY_BOOTSTRAP =
@@ -57,6 +60,7 @@ public final class Logging {
         handler = new RecordHandler(form, outputs);
         root.addHandler(handler);
         root.setLevel(Level.WARNING);
+        AUDIT.setLevel(Level.INFO);
         NETTY_BOOTSTRAP.setFilter(record -> !record.getMessage().startsWith(NO_SUCH_OPTION));
         level(config.level());
     }

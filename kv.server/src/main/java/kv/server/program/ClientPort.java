@@ -13,7 +13,6 @@ import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolProvider;
-import kv.api.spi.transport.TransportProvider;
 import kv.transport.ConnectionLimits;
 import kv.transport.Listener;
 import kv.transport.ListenerConfig;
@@ -54,7 +53,8 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
         URI url = port.url();
         try {
             return Listener.bind(new ListenerConfig("client", url, transport(url),
-                    ConnectionLimits.standard(), PortCertificates.of(port)), loops, registry);
+                    ConnectionLimits.standard(), PortCertificates.of(url, port.tls())),
+                    loops, registry);
         } catch (BindException e) {
             boolean used = String.valueOf(e.getMessage()).contains("in use");
             throw new ProgramRefusal("listen tcp " + url.getAuthority() + ": bind: "

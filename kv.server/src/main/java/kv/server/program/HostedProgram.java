@@ -4,7 +4,9 @@ import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
@@ -16,8 +18,10 @@ import kv.api.spi.program.ProgramLog;
 import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.program.ServiceRecord;
+import kv.server.config.Discovery;
 import kv.server.log.Log;
 import kv.transport.netty.EventLoops;
+import kv.transport.tls.TlsPort;
 
 /// The running parts of one program, and its access to the rest of kvd. Any thread may close it at
 /// any time, even during the start; a part that is added afterwards is closed immediately.
@@ -68,6 +72,13 @@ final class HostedProgram implements ProgramHost, AutoCloseable {
     @Override
     public SSLContext certificates(ClientTls tls) {
         return PortCertificates.of(tls).renewed();
+    }
+
+    @Override
+    public Supplier<SSLEngine> engines(URI url, ProgramPort.Tls tls) {
+        TlsPort port = PortCertificates.of(url, tls)
+                .orElseThrow(() -> new ProgramRefusal(url + " is not an https URL"));
+        return () -> port.context().engine(tls.authorities().isPresent(), List.of("http/1.1"));
     }
 
     @Override

@@ -27,15 +27,14 @@ final class PortCertificates {
     ///
     /// @throws ProgramRefusal if a file cannot be used, or if the versions or cipher suites are
     ///         invalid, which is also checked without TLS, as in etcd; with etcd's text
-    static Optional<TlsPort> of(ProgramPort port) {
-        ProgramPort.Tls tls = port.tls();
+    static Optional<TlsPort> of(URI url, ProgramPort.Tls tls) {
         try {
             TlsProtocols protocols = TlsProtocols.of(
                     tls.leastVersion(), tls.mostVersion(), tls.cipherSuites());
-            if (!"https".equals(port.url().getScheme())) {
+            if (!"https".equals(url.getScheme())) {
                 return Optional.empty();
             }
-            TlsSettings settings = settings(port.url(), tls, protocols);
+            TlsSettings settings = settings(url, tls, protocols);
             return Optional.of(new TlsPort(TlsContext.forServer(settings),
                     tls.authorities().isPresent(), false, false));
         } catch (IOException e) {

@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 
 class PortCertificatesTest {
 
-    private static ProgramPort plain(String leastVersion, String mostVersion) {
-        return new ProgramPort(URI.create("http://127.0.0.1:0"), new ProgramPort.Tls(
+    private static Optional<?> plain(String leastVersion, String mostVersion) {
+        return PortCertificates.of(URI.create("http://127.0.0.1:0"), new ProgramPort.Tls(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), 1, List.of(), leastVersion, mostVersion), null);
+                Optional.empty(), 1, List.of(), leastVersion, mostVersion));
     }
 
     @Test
     void checksTheVersionsOfAPortWithoutTls() {
-        assertEquals(Optional.empty(), PortCertificates.of(plain("TLS1.2", "")));
+        assertEquals(Optional.empty(), plain("TLS1.2", ""));
         ProgramRefusal refusal = assertThrows(ProgramRefusal.class,
-                () -> PortCertificates.of(plain("TLS1.3", "TLS1.2")));
+                () -> plain("TLS1.3", "TLS1.2"));
         assertEquals("min version (TLS1.3) is greater than max version (TLS1.2)",
                 refusal.getMessage());
     }

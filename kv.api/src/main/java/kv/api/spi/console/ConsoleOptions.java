@@ -32,6 +32,10 @@ public record ConsoleOptions(
         List<String> maskedKeys,
         OwnMember own) {
 
+    /// The colours that an environment can have.
+    public static final List<String> COLORS =
+            List.of("red", "orange", "yellow", "green", "blue", "purple", "grey");
+
     /// Options of a console without TLS on a loopback address.
     public static ConsoleOptions local(
             URI address, ClientSession session, Supplier<String> metrics, boolean showsKeys) {

@@ -4,7 +4,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
@@ -40,6 +42,14 @@ public interface ProgramHost {
     ///
     /// @throws ProgramRefusal if a file cannot be used
     SSLContext certificates(ClientTls tls);
+
+    /// Loads the certificates of a port that the program opens itself, for HTTP/1.1.
+    ///
+    /// @return creates the server side of each connection, with the current files
+    /// @throws ProgramRefusal if a file cannot be used
+    default Supplier<SSLEngine> engines(URI url, ProgramPort.Tls tls) {
+        throw new ProgramRefusal("TLS is not available for " + url);
+    }
 
     /// The metrics of the process.
     Metrics metrics();

@@ -1,0 +1,67 @@
+package kv.admin.guard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TimeLimitsTest {
+
+    private long nowNs;
+    private final LockOut lockOut = new LockOut(() -> nowNs);
+    private final Sessions sessions = new Sessions(() -> nowNs);
+
+    private void pass(long seconds) {
+        nowNs += TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    @Test
+    void theWaitAfterWrongPasswordsDoublesUpToALimit() {
+        IntStream.range(0, 4).forEach(_ -> assertEquals(0, lockOut.attempt("a", "here")));
+        for (int wait : List.of(1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 900, 900)) {
+            pass(900);
+            assertEquals(0, lockOut.attempt("a", "here"));
+            assertEquals(wait, lockOut.attempt("a", "here"));
+        }
+        assertEquals(0, lockOut.attempt("a", "there"));
+        lockOut.succeed("b", "here");
+        assertEquals(900, lockOut.attempt("a", "here"));
+        lockOut.succeed("a", "here");
+        assertEquals(0, lockOut.attempt("a", "here"));
+    }
+
+    @Test
+    void anAddressThatTriesManyNamesWaitsToo() {
+        IntStream.range(0, 25).forEach(i -> assertEquals(0, lockOut.attempt("u" + i, "here")));
+        assertEquals(1, lockOut.attempt("another", "here"));
+    }
+
+    @Test
+    void aSessionEndsWhenIdleOrOld() {
+        String idle = sessions.start("a", "token").id();
+        String used = sessions.start("a", "token").id();
+        for (int halfHour = 0; halfHour < 24; halfHour++) {
+            pass(1800);
+            assertTrue(sessions.find(used).isPresent());
+        }
+        assertEquals(Optional.empty(), sessions.find(idle));
+        pass(1);
+        assertEquals(Optional.empty(), sessions.find(used));
+    }
+
+    @Test
+    void aConfirmationLastsTwoMinutes() {
+        var tokens = new OneTimeTokens(() -> nowNs);
+        Session session = sessions.start("", "");
+        String early = tokens.issue(session, "request", "3");
+        String late = tokens.issue(session, "request", "3");
+        pass(120);
+        assertEquals(Optional.of("3"), tokens.redeem(early, session, "request"));
+        pass(1);
+        assertEquals(Optional.empty(), tokens.redeem(late, session, "request"));
+    }
+}
