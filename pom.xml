@@ -94,6 +94,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <playwright.version>1.64.0</playwright.version>
     <japicmp.version>0.27.0</japicmp.version>
     <junit.version>6.1.3</junit.version>
 
@@ -139,6 +140,18 @@
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
+      </dependency>
+      <!-- Drives the browser. The excluded 200 MB are copies of Node.js; the installed one is used. -->
+      <dependency>
+        <groupId>com.microsoft.playwright</groupId>
+        <artifactId>playwright</artifactId>
+        <version>${playwright.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.microsoft.playwright</groupId>
+            <artifactId>driver-bundle</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Compares exported packages with those of a released version. -->
       <dependency>

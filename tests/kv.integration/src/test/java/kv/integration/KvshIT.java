@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kv.integration.program.RunningServer;
-import kv.integration.screen.Tab;
 import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /// A self-signed certificate for 127.0.0.1, made with the JDK's keytool. A server trusts it if the
 /// certificate file is also its `--trusted-ca-file`.
@@ -44,6 +47,19 @@ public record TestCertificate(Path certificate, Path key) {
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         }
+    }
+
+    /// Creates the context of a client that presents this certificate and trusts only it.
+    public SSLContext context() throws IOException, GeneralSecurityException {
+        Path store = Path.of(key.toString().replaceFirst("key$", "p12"));
+        KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD);
+        var own = KeyManagerFactory.getInstance("PKIX");
+        own.init(keys, PASSWORD);
+        var trusted = TrustManagerFactory.getInstance("PKIX");
+        trusted.init(keys);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
+        return context;
     }
 
     private static Path write(Path file, String type, byte[] content) throws IOException {

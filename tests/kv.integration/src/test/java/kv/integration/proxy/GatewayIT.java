@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import kv.integration.program.Etcdctl;
 import kv.integration.program.Etcdctl.Outcome;
+import kv.integration.program.RunningProgram;
 import kv.integration.program.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class GatewayIT {
             dead = socket.getLocalPort();
         }
         try (RunningServer server = RunningServer.start(directory);
-                RunningProxy gateway = RunningProxy.start("ready to proxy client requests",
+                RunningProgram gateway = RunningProgram.start("ready to proxy client requests",
                         "gateway", "start", "--listen-addr", "127.0.0.1:0", "--endpoints",
                         "127.0.0.1:" + dead + "," + server.clientUrl())) {
             Etcdctl through = new Etcdctl(gateway.url());

@@ -15,6 +15,7 @@ import kv.integration.program.Await;
 import kv.integration.program.ClusterMember;
 import kv.integration.program.Etcdctl;
 import kv.integration.program.Etcdctl.Outcome;
+import kv.integration.program.RunningProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +40,7 @@ class GrpcProxyIT {
             a.awaitLeader();
             String endpoints = Stream.of(a, b, c).map(member -> member.client().toString())
                     .collect(Collectors.joining(","));
-            try (RunningProxy proxy = RunningProxy.start("started gRPC proxy", "grpc-proxy",
+            try (RunningProgram proxy = RunningProgram.start("started gRPC proxy", "grpc-proxy",
                     "start", "--listen-addr", "127.0.0.1:0", "--endpoints", endpoints,
                     "--namespace", "app/")) {
                 use(proxy.url(), new Etcdctl(b.client()), a);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import kv.integration.program.Await;
+import kv.integration.program.RunningProgram;
 import kv.integration.program.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +43,7 @@ class HttpProxyIT {
             put(URI.create(token + "/_config/size"), "1");
             put(URI.create(token + "/1234"), "m=" + server.listeners("peer").getFirst());
             Path data = directory.resolve("p");
-            try (RunningProxy proxy = RunningProxy.start(
+            try (RunningProgram proxy = RunningProgram.start(
                     "proxy started listening on client requests",
                     "--name", "p", "--data-dir", data.toString(),
                     "--discovery", token.toString(), "--discovery-fallback", "proxy",

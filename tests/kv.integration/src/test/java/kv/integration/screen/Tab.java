@@ -1,98 +1,91 @@
 package kv.integration.screen;
 
-import com.google.gson.JsonObject;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.Map;
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/// A browser tab. It opens pages, evaluates expressions, and records errors and requested URLs.
-/// Used by one thread.
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A tab that records errors and requests to other hosts. Its methods wait for their elements.
 public final class Tab {
 
-    private final DevTools tools;
+    private final Page page;
+    private final List<String> problems = new ArrayList<>();
+    private String site = "";
 
-    public Tab(DevTools tools) throws Exception {
-        this.tools = tools;
-        String target = tools.call("Target.createTarget", "url", "about:blank")
-                .get("targetId").getAsString();
-        tools.enter(tools.call("Target.attachToTarget", "targetId", target, "flatten", true)
-                .get("sessionId").getAsString());
-        for (String domain : List.of("Page", "Runtime", "Log", "Network", "Audits")) {
-            tools.call(domain + ".enable");
-        }
+    Tab(Page page) {
+        this.page = page;
+        page.onPageError(problems::add);
+        page.onConsoleMessage(message -> {
+            if (message.type().equals("error")) {
+                problems.add(message.text());
+            }
+        });
+        page.onRequest(request -> {
+            if (!request.url().startsWith(site)) {
+                problems.add("request to " + request.url());
+            }
+        });
     }
 
-    /// Sets the size of the viewport in CSS pixels and the colour scheme, `light` or `dark`.
-    public void look(int width, int height, String scheme) throws Exception {
-        tools.call("Emulation.setDeviceMetricsOverride",
-                "width", width, "height", height, "deviceScaleFactor", 1, "mobile", false);
-        tools.call("Emulation.setEmulatedMedia", "features",
-                List.of(Map.of("name", "prefers-color-scheme", "value", scheme)));
+    /// Playwright's page, for everything else.
+    public Page page() {
+        return page;
     }
 
-    /// Opens a page and waits until it has loaded.
-    public void open(URI url) throws Exception {
-        var loaded = tools.next("Page.loadEventFired");
-        tools.call("Page.navigate", "url", url.toString());
-        loaded.get();
+    /// Loads a page. From now on, requests may go to its host and port only.
+    public void open(URI url) {
+        page.navigate("about:blank");
+        site = url.resolve("/").toString();
+        page.navigate(url.toString());
     }
 
-    /// Evaluates a JavaScript expression and returns its value as text.
-    public String ask(String expression) throws Exception {
-        JsonObject answer = tools.call("Runtime.evaluate",
-                "expression", "String(" + expression + ")", "returnByValue", true);
-        return answer.getAsJsonObject("result").get("value").getAsString();
+    /// Leaves the page, and returns the problems since the last call.
+    public List<String> leave() {
+        page.navigate("about:blank");
+        List<String> found = List.copyOf(problems);
+        problems.clear();
+        return found;
     }
 
-    /// Waits until an expression is true. The page evaluates it ten times a second.
-    ///
-    /// @return the text of the page, for messages
-    public String await(String condition) throws Exception {
-        JsonObject answer = tools.call("Runtime.evaluate", "awaitPromise", true,
-                "returnByValue", true, "expression", """
-                new Promise(done => {
-                  const until = Date.now() + 45000;
-                  const look = () => (%s) || Date.now() > until
-                    ? done(((%s) ? "" : "TIMED OUT: ") + document.body.innerText)
-                    : setTimeout(look, 100);
-                  look();
-                })""".formatted(condition, condition));
-        return answer.getAsJsonObject("result").get("value").getAsString();
+    /// Clicks the button with this name.
+    public void click(String name) {
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true))
+                .click();
     }
 
-    /// Saves a screenshot of the whole page.
-    public void screenshot(Path file) throws Exception {
-        String png = tools.call("Page.captureScreenshot",
-                "format", "png", "captureBeyondViewport", true).get("data").getAsString();
-        Files.createDirectories(file.getParent());
-        Files.write(file, Base64.getDecoder().decode(png));
+    /// Fills a field.
+    public void fill(String selector, String text) {
+        page.locator(selector).fill(text);
     }
 
-    /// The errors and warnings in the browser's console, exceptions, and issues such as policy
-    /// violations.
-    public List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        tools.events("Runtime.exceptionThrown").forEach(event -> problems.add(event.toString()));
-        tools.events("Runtime.consoleAPICalled").stream()
-                .filter(event -> List.of("error", "warning", "assert")
-                        .contains(event.get("type").getAsString()))
-                .forEach(event -> problems.add(event.toString()));
-        tools.events("Log.entryAdded").stream()
-                .map(event -> event.getAsJsonObject("entry"))
-                .filter(entry -> !entry.get("level").getAsString().equals("info"))
-                .forEach(entry -> problems.add(entry.toString()));
-        tools.events("Audits.issueAdded").forEach(event -> problems.add(event.toString()));
-        return problems;
+    /// Fills a field and presses Enter.
+    public void enter(String selector, String text) {
+        fill(selector, text);
+        page.keyboard().press("Enter");
     }
 
-    /// All URLs that the page has requested.
-    public List<URI> requests() {
-        return tools.events("Network.requestWillBeSent").stream()
-                .map(event -> event.getAsJsonObject("request").get("url").getAsString())
-                .map(URI::create).toList();
+    /// Waits until a visible element contains a text.
+    public void shows(String selector, String text) {
+        assertThat(page.locator(selector + ":visible")).containsText(text);
+    }
+
+    /// Asserts that the page needs no horizontal scrolling on a phone and on a laptop, and that it
+    /// follows the colour scheme.
+    public void assertAdapts() {
+        assertAdapts(390, ColorScheme.DARK);
+        assertAdapts(1280, ColorScheme.LIGHT);
+    }
+
+    private void assertAdapts(int width, ColorScheme scheme) {
+        page.setViewportSize(width, 800);
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+        assertEquals(List.of(width, scheme == ColorScheme.DARK), page.evaluate("""
+                [document.documentElement.scrollWidth,
+                 getComputedStyle(document.body).backgroundColor.match(/[0-9]+/)[0] < 128]"""));
     }
 }

@@ -1,3 +1,4 @@
-/// Controls user interfaces: a browser tab through its debugging protocol, and a terminal. The
-/// tests that use them are in `kv.integration`.
+/// Controls user interfaces: a browser through Playwright, and a terminal.
+///
+/// For pages, read [Browser] and then [Tab]. The tests that use them are in other packages.
 package kv.integration.screen;

@@ -1,4 +1,4 @@
-package kv.integration.proxy;
+package kv.integration.program;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,19 +11,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.integration.program.RunningServer;
 
-/// A proxy program of the image, which serves clients on a free port.
-final class RunningProxy implements AutoCloseable {
+/// A program of the image that runs in place of a member, such as a proxy, on a free port.
+public final class RunningProgram implements AutoCloseable {
 
     private static final long START_LIMIT_S = 60;
-    private static final Pattern ADDRESS = Pattern.compile("\"address\":\"([^\"]+)\"");
+    private static final Pattern ADDRESS = Pattern.compile("\"(?:address|url)\":\"([^\"]+)\"");
 
     private final Process process;
     private final CompletableFuture<String> address = new CompletableFuture<>();
     private final List<String> log = new ArrayList<>();
 
-    private RunningProxy(Process process) {
+    private RunningProgram(Process process) {
         this.process = process;
     }
 
@@ -31,15 +30,15 @@ final class RunningProxy implements AutoCloseable {
     ///
     /// @param ready the message of the log record that contains the program's address
     /// @param arguments the arguments for `kvd`
-    static RunningProxy start(String ready, String... arguments) throws IOException {
+    public static RunningProgram start(String ready, String... arguments) throws IOException {
         List<String> command =
                 new ArrayList<>(List.of(RunningServer.image().resolve("bin/kvd").toString()));
         command.addAll(List.of(arguments));
-        var proxy = new RunningProxy(
+        var program = new RunningProgram(
                 new ProcessBuilder(command).redirectErrorStream(true).start());
-        Thread.ofVirtual().name("proxy-log").start(() -> proxy.readLog(ready));
-        proxy.url();
-        return proxy;
+        Thread.ofVirtual().name("program-log").start(() -> program.readLog(ready));
+        program.url();
+        return program;
     }
 
     private void readLog(String ready) {
@@ -56,13 +55,14 @@ final class RunningProxy implements AutoCloseable {
         } catch (IOException e) {
             address.completeExceptionally(e);
         }
-        address.completeExceptionally(new IOException("the proxy exited before it was ready"));
+        address.completeExceptionally(new IOException("the program exited before it was ready"));
     }
 
     /// The URL on which the program serves clients.
-    URI url() throws IOException {
+    public URI url() throws IOException {
         try {
-            return URI.create("http://" + address.get(START_LIMIT_S, TimeUnit.SECONDS));
+            String found = address.get(START_LIMIT_S, TimeUnit.SECONDS);
+            return URI.create(found.contains("://") ? found : "http://" + found);
         } catch (ExecutionException | TimeoutException e) {
             close();
             throw new IOException(String.join("\n", log()), e);
@@ -73,7 +73,7 @@ final class RunningProxy implements AutoCloseable {
     }
 
     /// All lines that the program has logged.
-    List<String> log() {
+    public List<String> log() {
         synchronized (log) {
             return List.copyOf(log);
         }
@@ -82,7 +82,7 @@ final class RunningProxy implements AutoCloseable {
     /// Sends SIGTERM and waits until the program has exited.
     ///
     /// @return the exit code
-    int stop() {
+    public int stop() {
         process.destroy();
         return process.onExit().join().exitValue();
     }

@@ -1,0 +1,353 @@
+package kv.integration.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.microsoft.playwright.Locator;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.List;
+import kv.integration.program.RealEtcd;
+import kv.integration.program.RunningProgram;
+import kv.integration.program.RunningServer;
+import kv.integration.program.TestCertificate;
+import kv.integration.screen.Browser;
+import kv.integration.screen.Tab;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Uses each page in a browser. No page may log an error or send a request to another host.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(180)
+class ConsoleIT {
+
+    private static final String ANY_PORT = "http://127.0.0.1:0";
+    private static final String MARKUP = "<img src=x onerror=alert(1)><script>alert(2)";
+
+    @AutoClose
+    private final HttpClient http = HttpClient.newHttpClient();
+    @AutoClose
+    private Browser browser;
+    @AutoClose
+    private RunningServer server;
+    private URI console;
+    private ConsoleClient api;
+    private Tab tab;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws IOException {
+        browser = new Browser();
+        server = RunningServer.start(data, "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
+                "--admin-environment", "<b>test:red", "--warning-apply-duration", "1ns");
+        console = server.consoleUrl();
+        api = new ConsoleClient(http, console, "");
+        tab = browser.tab();
+    }
+
+    @AfterEach
+    void hadNoProblems() {
+        assertEquals(List.of(), tab.leave());
+    }
+
+    private void open(String page) {
+        tab.open(console.resolve("/" + page));
+    }
+
+    private Locator at(String selector) {
+        return tab.page().locator(selector);
+    }
+
+    private void confirm(String question, String typed) {
+        tab.shows("dialog", question);
+        assertThat(at("dialog .danger")).isDisabled();
+        tab.enter("dialog input", typed);
+    }
+
+    private void logIn(String password) {
+        tab.fill("dialog [name=username]", "root");
+        tab.enter("dialog [name=password]", password);
+    }
+
+    /// Leaves a page on which the browser has logged requests that had to fail.
+    private void leaveAfter(String failures) {
+        assertEquals(List.of(), tab.leave().stream().filter(problem ->
+                !problem.matches("Failed to load resource: .*(" + failures + ").*")).toList());
+    }
+
+    @Test
+    void overviewShowsVerdictAndFigures() {
+        long revision = api.put("overview", "");
+        open("");
+        tab.shows("#sentence", "Healthy. One member (default), no alarms.");
+        tab.shows("#revision", Long.toString(revision));
+        tab.shows("#size-note", "of 2.0 GiB quota");
+        tab.shows("#members", "leader");
+        tab.shows("#calls", "Txn");
+        tab.shows("#size-chart", "max ");
+        tab.shows(".environment", "<b>test");
+        tab.assertAdapts();
+    }
+
+    @Test
+    void addsAMemberAdvisesAboutItAndRemovesIt() {
+        open("members");
+        tab.fill("#name", "second");
+        tab.enter("#urls", console.toString());
+        tab.shows("#command", "--name second --initial-advertise-peer-urls " + console);
+        String id = at("tr:has([data-role='not started'])").getAttribute("data-key");
+        tab.assertAdapts();
+
+        open("advice");
+        tab.shows("#findings", id);
+        tab.assertAdapts();
+        at("#findings li:has-text('" + id + "') a").click();
+        tab.click("Remove " + id);
+        confirm("from the cluster?", id);
+        tab.shows("#done", "is no longer a member");
+    }
+
+    @Test
+    void editsComparesAndRestoresAKey() {
+        long first = api.put("/edit/a", "[1]");
+        open("keys#/edit/a");
+        tab.click("YAML");
+        tab.shows("#value", "- 1");
+        tab.click("Edit");
+        tab.fill("#edited", "mine");
+        api.put("/edit/a", "other");
+        tab.click("Save");
+        assertThat(at("#conflict .added")).hasText(new String[] {"+ other", "+ mine"});
+        assertEquals("other", api.value("/edit/a").get("text").getAsString());
+        tab.assertAdapts();
+        tab.click("Make my change anyway");
+        tab.shows("#changes", "mine");
+
+        Locator oldest = at("#changes [data-key='" + first + "']");
+        oldest.getByText("Compare").click();
+        tab.shows("#comparison .added", "mine");
+        oldest.getByText("Show").click();
+        tab.click("Restore this value");
+        tab.shows("#facts", "version 4");
+        tab.click("Delete");
+        tab.click("Undo the deletion");
+        tab.shows("#facts", "version 1");
+        assertEquals("[1]", api.value("/edit/a").get("text").getAsString());
+    }
+
+    @Test
+    void findsKeysByKeyboardAndDeletesAFolder() {
+        api.put("/tree/a/1", "needle");
+        api.put("/tree/a/2", "hay");
+        open("keys");
+        tab.page().keyboard().press("/");
+        tab.fill("#prefix:focus", "/tree/");
+        assertThat(at("#names summary")).hasText(new String[] {"a/ 2"});
+        at("#names summary").press("ArrowRight");
+        assertThat(at("#names a")).hasCount(2);
+        List.of("ArrowDown", "ArrowDown", "Enter").forEach(tab.page().keyboard()::press);
+        tab.shows("#value", "hay");
+
+        at("#values").check();
+        tab.enter("#text", "needle");
+        assertThat(at("#names a")).hasText(new String[] {"/tree/a/1"});
+        tab.enter("#text", "");
+        tab.click("Delete all of these");
+        confirm("/tree/a/2", "2");
+        tab.shows("#done", "Deleted 2 keys.");
+    }
+
+    @Test
+    void showsMarkupAsTextAndAuditsARevealedValue() {
+        String key = "/registry/secrets/" + MARKUP;
+        api.put(key, MARKUP);
+        open("keys#/registry/secrets/");
+        at("#names a:has-text('onerror')").click();
+        tab.shows("#value", "hidden");
+        tab.click("Reveal");
+        tab.shows("#value", MARKUP);
+        assertThat(at("main :is(img, script)")).hasCount(0);
+
+        open("audit");
+        tab.shows("#entries", "apply request took too long");
+        tab.assertAdapts();
+        tab.fill("#text", "keys/reveal");
+        tab.shows("#entries tbody tr", "a guest at 127.0.0.1: keys/reveal key=\"" + key);
+    }
+
+    @Test
+    void triesAndRunsATransaction() {
+        api.put("txn", "old");
+        open("transactions");
+        tab.fill("#if [name=key]", "txn");
+        tab.fill("#if [name=value]", "old");
+        tab.fill("#then [name=key]", "txn");
+        tab.enter("#then [name=value]", MARKUP);
+        tab.shows("#result ins", MARKUP);
+        assertEquals("old", api.value("txn").get("text").getAsString());
+        tab.assertAdapts();
+        tab.click("Run");
+        tab.click("Confirm");
+        tab.shows("#result", "Done");
+        assertEquals(MARKUP, api.value("txn").get("text").getAsString());
+    }
+
+    @Test
+    void watchesPausesAndFilters() {
+        open("watch?key=watched");
+        tab.shows("#state", "Watching watched. 0 changes");
+        api.put("watched", MARKUP);
+        tab.shows("#changes", MARKUP);
+        tab.assertAdapts();
+        tab.click("Pause");
+        api.put("watched", "other");
+        api.put("watched", "during the pause");
+        tab.fill("#filter", "pause");
+        tab.click("Continue");
+        assertThat(at("#changes [data-label=Value]")).hasText(new String[] {"during the pause"});
+    }
+
+    @Test
+    void grantsAndRevokesALease() {
+        open("leases");
+        tab.enter("#seconds", "7200");
+        tab.shows("#leases", "1:59:");
+        String id = at("#leases code").textContent();
+        api.change("keys/save", "{'key':'leased','value':'','modified':0,'lease':'" + id + "'}");
+        tab.click("Keys of lease " + id);
+        tab.shows("#keys", "leased");
+        tab.assertAdapts();
+        tab.click("Revoke lease " + id);
+        confirm("and delete its key?", "1");
+        tab.shows("#leases", "There are no leases.");
+    }
+
+    @Test
+    void givesAndTestsRights() {
+        open("access");
+        tab.enter("#new-role", "reader");
+        tab.click("Add a permission to reader");
+        tab.enter("dialog input:not([type])", "/app/");
+        tab.shows("#roles", "/app/");
+        tab.fill("#new-user", "alice");
+        tab.enter("#new-password", "password");
+        tab.click("Add a role to alice");
+        tab.click("Add");
+        tab.shows("#users", "reader");
+        tab.fill("#tester", "alice");
+        tab.enter("#key", "/app/a");
+        tab.shows("#answer", "alice may read, but not change,");
+        tab.assertAdapts();
+    }
+
+    @Test
+    void maintainsTheDatabase() throws Exception {
+        String revision = Long.toString(api.put("compacted", ""));
+        open("maintenance");
+        tab.click("Compare hashes");
+        tab.shows("#result", "All members have the same data.");
+        tab.assertAdapts();
+        tab.enter("#revision", revision);
+        confirm("Remove the history", revision);
+        tab.shows("#done", "The history begins at revision " + revision);
+        tab.click("Defragment default");
+        tab.click("Confirm");
+        tab.shows("#done", "has released");
+        assertDownloadsAWholeSnapshot();
+    }
+
+    private void assertDownloadsAWholeSnapshot() throws Exception {
+        byte[] file = Files.readAllBytes(
+                tab.page().waitForDownload(() -> at("a[download]").click()).path());
+        int end = file.length - 32;
+        assertArrayEquals(MessageDigest.getInstance("SHA-256").digest(Arrays.copyOf(file, end)),
+                Arrays.copyOfRange(file, end, file.length));
+    }
+
+    @Test
+    void listsPlugins() {
+        open("plugins");
+        tab.shows("#plugins", "kv.plugin.storage.rocksdb");
+        tab.assertAdapts();
+    }
+
+    @Test
+    void anotherSiteCanNeitherFrameNorChange() throws IOException {
+        // The client port serves as the other site.
+        tab.open(server.clientUrl().resolve("/version"));
+        tab.page().evaluate("""
+                async url => {
+                  await fetch(url + "/api/v1/keys/save", { method: "POST", mode: "no-cors",
+                    body: new Blob(['{"key":"foreign","value":"","modified":0}']) }).catch(String);
+                  await new Promise(onload => document.body.append(
+                    Object.assign(document.createElement("iframe"), { src: url, onload })));
+                }""", console.toString());
+        assertEquals(0, tab.page().frameLocator("iframe").locator(".brand").count());
+        assertTrue(tab.leave().contains("request to " + console + "/api/v1/keys/save"));
+        assertTrue(api.value("foreign").isEmpty());
+    }
+
+    @Test
+    void logsInAndReconnectsAfterARestart(@TempDir Path data) throws IOException {
+        URI url;
+        try (var first = RunningServer.start(
+                data, "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4")) {
+            url = first.consoleUrl();
+            new ConsoleClient(http, url, "").enableUsers();
+            tab.open(url);
+            logIn("wrong");
+            tab.shows("dialog", "The name or the password is wrong.");
+            logIn("root-password");
+            tab.shows("#sentence", "Healthy");
+        }
+        tab.shows("#advice", "Last update: ");
+        try (var _ = RunningServer.start(
+                data, "--listen-admin-urls", url.toString(), "--admin-read-only")) {
+            logIn("root-password");
+            tab.shows("#sentence", "Healthy");
+            at("nav [href=leases]").click();
+            tab.shows(".environment", "read-only");
+            assertThat(at("#grant")).isHidden();
+            leaveAfter("401|503|net::ERR_");
+        }
+    }
+
+    @Test
+    void showsARealEtcdOverTlsAndSaysWhatItLacks(@TempDir Path folder) throws Exception {
+        var own = TestCertificate.create(folder, "console", "CN=console");
+        try (var etcd = RealEtcd.start(folder.resolve("data"));
+                var program = RunningProgram.start("started the console", "console", "start",
+                        "--endpoints", etcd.clientUrl().toString(),
+                        "--listen-url", "https://127.0.0.1:0",
+                        "--cert-file", own.certificate().toString(),
+                        "--key-file", own.key().toString())) {
+            tab.open(program.url());
+            tab.shows("#sentence", "Healthy");
+            tab.shows("#missing", "does not report");
+            tab.open(program.url().resolve("/keys"));
+            tab.click("New key");
+            tab.enter("dialog input", "greeting");
+            tab.fill("#edited", "hello");
+            tab.click("Save");
+            tab.shows("#changes", "hello");
+            assertEquals(1, tab.page().evaluate("""
+                    fetch("api/v1/keys/history?key=greeting").then(response => response.json())
+                      .then(history => history.changes.length)"""));
+            tab.open(program.url().resolve("/maintenance"));
+            tab.shows(".only-separate", "Only a console that runs in a kvd member");
+            assertDownloadsAWholeSnapshot();
+            hadNoProblems();
+        }
+    }
+}
