@@ -1,11 +1,13 @@
 package kv.bench.large;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -78,6 +80,9 @@ record BulkLoad(Clients clients, Consumer<String> progress) {
                 (attempt == 1 ? first : request.apply(number)).await();
                 return;
             } catch (KvException refusal) {
+                if (refusal.code().equals(Optional.of(ErrorCode.LEASE_EXISTS))) {
+                    return; // only the response to the previous attempt was lost
+                }
                 if (attempt == ATTEMPTS) {
                     throw refusal;
                 }

@@ -29,7 +29,7 @@ record KeysTrial(Sizes sizes, Contest.Turn turn) {
             turn.read(Measure.KEYS_RSS, sizes.idleMegabytes(server));
             turn.read(Measure.KEYS_STOP, server.stop());
             turn.read(Measure.KEYS_RESTART, server.start());
-            server.kill();
+            Sizes.killAfterPuts(server, sizes.space(sizes.keys));
             turn.read(Measure.KEYS_RESTART_KILLED, server.start());
         }
     }

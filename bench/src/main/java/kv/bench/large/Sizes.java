@@ -19,6 +19,7 @@ final class Sizes {
     static final int CONNECTIONS = 10;
     static final int KEY_BYTES = 64;
     static final int VALUE_BYTES = 256;
+    private static final int PUTS_BEFORE_KILL = 25_000;
     private static final Duration WARMUP = Duration.ofSeconds(5);
 
     @Option(
@@ -72,6 +73,14 @@ final class Sizes {
     LoadResult putsUntil(Clients clients, KeySpace space, BooleanSupplier done) {
         return succeeded(LoadRun.until(clients, new LoadPlan(Operation.PUT, space, CLIENTS, rate,
                 Duration.ZERO, Duration.ofMillis(100)), done));
+    }
+
+    /// Kills a server that has just written, so that its next start replays a part of the log.
+    static void killAfterPuts(ServerProcess server, KeySpace space) throws InterruptedException {
+        try (Clients clients = Clients.connect(server.endpoint(), CONNECTIONS)) {
+            LoadRun.scatter(clients, Operation.PUT, space, CLIENTS, PUTS_BEFORE_KILL);
+            server.kill();
+        }
     }
 
     private static LoadResult succeeded(LoadResult result) {

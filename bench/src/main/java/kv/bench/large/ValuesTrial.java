@@ -33,7 +33,7 @@ record ValuesTrial(Sizes sizes, Contest.Turn turn) {
             turn.read(Measure.DATA_DISK, server.diskMegabytes());
             server.stop();
             turn.read(Measure.DATA_RESTART, server.start());
-            server.kill();
+            Sizes.killAfterPuts(server, space);
             turn.read(Measure.DATA_RESTART_KILLED, server.start());
             try (Clients clients = Clients.connect(server.endpoint(), Sizes.CONNECTIONS)) {
                 turn.read(Measure.DATA_PUT_P99, sizes.puts(clients, space).millisAt(99));

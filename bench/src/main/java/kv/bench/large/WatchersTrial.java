@@ -30,7 +30,8 @@ record WatchersTrial(Sizes sizes, Contest.Turn turn) {
             server.start();
             try (Clients clients = Clients.connect(server.endpoint(), Sizes.CONNECTIONS)) {
                 for (int first = 0; first < space.keys(); first += PER_STREAM) {
-                    watch(clients.first(WatchService.class), space, first);
+                    watch(clients.caller(first / PER_STREAM).services()
+                            .find(WatchService.class).orElseThrow(), space, first);
                 }
                 sizes.puts(clients, space);
                 turn.read(Measure.WATCHERS_RSS, server.costs().rssMegabytes());
