@@ -49,13 +49,15 @@ lower_limit() {
 # collector, and $sizes to further options. The size of the heap decides, unless an option selects a
 # collector.
 choose_collector() {
-    heap= memory= percent=50 kind=
+    heap= memory= percent=50 kind= minimum=-Xms160m
     for option in "$@"; do
         case $option in
             -Xmx*) heap=$(megabytes "${option#-Xmx}") ;;
             -XX:MaxHeapSize=*) heap=$(megabytes "${option#*=}") ;;
             -XX:MaxRAM=*) memory=$(megabytes "${option#*=}") ;;
             -XX:MaxRAMPercentage=[1-9]*) percent=${option#*=} ;;
+            # These may contradict the minimum, and Java would not start.
+            -Xms* | -XX:Initial[HR]* | -XX:MinHeapSize=* | @* | -XX:VMOptionsFile=*) minimum= ;;
             -XX:+UseSerialGC) kind=serial ;;
             -XX:+UseG1GC) kind=g1 ;;
             -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC) kind=other ;;
@@ -67,7 +69,7 @@ choose_collector() {
     size=large
     [ "$heap" -eq 0 ] || [ "$heap" -ge 512 ] || size=small
     case $size,$kind in
-        large, | large,g1) collector=@$home/conf/g1.jvm ;;
+        large, | large,g1) collector=@$home/conf/g1.jvm sizes=$minimum ;;
         small, | *,serial) collector=@$home/conf/serial.jvm ;;
     esac
     # Java has no option for a young generation that is relative to the heap.
@@ -102,13 +104,17 @@ launch() {
     # The locale decides how Java decodes arguments and file names, which digits it writes, and the
     # language of the system's error messages. All of these must be the same for every user.
     export LC_ALL=C.UTF-8
+    # The user's garbage collector replaces one in the configuration file.
+    for option in $options; do
+        case $option in
+            -XX:+Use*GC) options="-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC $options" ;;
+        esac
+    done
     collector= sizes=
+    # In the order in which Java reads the options: the last one counts.
     # shellcheck disable=SC2046,SC2086
-    case "$name $options" in
-        kvd*) choose_collector $(options_in "$home/conf/kvd.jvm") $given ;;
-        # The user's garbage collector replaces the one in the shell's configuration file.
-        *" -XX:+Use"*GC*) options="-XX:-UseSerialGC $options" ;;
-    esac
+    [ "$name" = kvsh ] || choose_collector ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} \
+        $(options_in "$home/conf/kvd.jvm") $options ${_JAVA_OPTIONS-}
     # shellcheck disable=SC2086
     exec "$home/bin/java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
         ${cache:+"$cache"} $options -m "$main" "$@"

@@ -56,7 +56,8 @@ class ImageIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"-XX:MaxRAM=1g, G1", "-XX:MaxRAM=1000m, Serial", "-Xms64m -Xmx4g, G1",
+    @CsvSource({"-XX:MaxRAM=1g, G1", "-XX:MaxRAM=1000m, Serial",
+        "-XX:InitialHeapSize=64m -Xmx4g, G1",
         "-XX:MaxRAM=2g -XX:MaxRAMPercentage=5.5, Serial", "-Xmx4g -XX:+UseSerialGC, Serial",
         "-Xmx64m -XX:+UseG1GC, G1"})
     void choosesTheCollectorByTheHeapUnlessTheUserDoes(String options, String collector)
