@@ -63,7 +63,8 @@ final class LeaseTimers {
         checkpoints.clear();
     }
 
-    /// Starts the timer of a new lease, unless that of this or a later lease in its slot has begun.
+    /// Starts the timer of a new lease. Does nothing if it was started before, or if the slot
+    /// already belongs to a newer lease.
     void granted(Lease lease, long nowNs) {
         if (serials.get(lease.slot()) < lease.serial()) {
             start(lease, nowNs, 0);

@@ -14,6 +14,7 @@ final class IndexBuilder implements SortedVersions {
     private static final int LEAF_KEYS = Leaf.MAX_KEYS - Leaf.UNSORTED;
     private static final int LEAF_BYTES = LeafPacker.MAX_BYTES / 4 * 3;
     private static final int CHILDREN = Branch.MAX_CHILDREN / 8 * 7;
+    private static final int MAX_BUFFER_BYTES = 8 << 20;
 
     private final List<Child> leaves = new ArrayList<>();
     /// The next leaf: each whole key, followed by its versions. Versions refer to each other by
@@ -34,13 +35,13 @@ final class IndexBuilder implements SortedVersions {
     private record Child(Node node, byte[] low, int live) {
     }
 
-    /// Adds a version. A tombstone of a key without other versions is ignored.
+    /// Adds a version. The first version of a key may be a tombstone that a compaction has kept.
     @Override
     public void add(byte[] from, int key, int version, int end) {
         if (count > 0 && Arrays.equals(
                 bytes, keyStarts[count - 1], keyEnds[count - 1], from, key, version)) {
             addVersion(Versions.read(from, version, null));
-        } else if (!Versions.tombstone(from, version)) {
+        } else {
             addKey(from, key, version, end);
         }
     }
@@ -59,7 +60,7 @@ final class IndexBuilder implements SortedVersions {
     }
 
     private void addKey(byte[] from, int key, int version, int end) {
-        if (count == LEAF_KEYS || used > LEAF_BYTES && packedBytes() > LEAF_BYTES) {
+        if (count == LEAF_KEYS || used > LEAF_BYTES && tooLargeFor(from, key, version)) {
             finishLeaf();
         }
         bytes = Buffers.withRoom(bytes, used, end - key);
@@ -78,15 +79,19 @@ final class IndexBuilder implements SortedVersions {
         newest[count - 1] = at;
     }
 
-    /// The size of the prefix that all keys of the next leaf share.
-    private int prefix() {
-        return Bounds.commonPrefix(
-                bytes, 0, keyEnds[0], bytes, keyStarts[count - 1], keyEnds[count - 1]);
+    /// Whether the next leaf is too large to get this key, which may shorten its prefix.
+    private boolean tooLargeFor(byte[] from, int key, int keyEnd) {
+        return used > MAX_BUFFER_BYTES || packedBytes(prefix(from, key, keyEnd)) > LEAF_BYTES;
     }
 
-    /// The size of the next leaf with its prefix stored once, without the sizes of its keys.
-    private int packedBytes() {
-        return used - (count - 1) * prefix();
+    /// The size of the prefix that the keys of the next leaf share, if this key is the last.
+    private int prefix(byte[] from, int key, int keyEnd) {
+        return Bounds.commonPrefix(bytes, 0, keyEnds[0], from, key, keyEnd);
+    }
+
+    /// The size of the keys and versions of the next leaf without their prefix.
+    private int packedBytes(int prefix) {
+        return used - count * prefix;
     }
 
     private void finishLeaf() {
@@ -99,8 +104,8 @@ final class IndexBuilder implements SortedVersions {
     }
 
     private Leaf leaf() {
-        int prefix = prefix();
-        int size = packedBytes();
+        int prefix = prefix(bytes, keyStarts[count - 1], keyEnds[count - 1]);
+        int size = prefix + packedBytes(prefix);
         for (int i = 0; i < count; i++) {
             size += Varints.size(keyEnds[i] - keyStarts[i] - prefix);
         }

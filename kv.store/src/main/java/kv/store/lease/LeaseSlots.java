@@ -14,8 +14,8 @@ final class LeaseSlots {
 
     private static final int FIRST_BUCKETS = 16;
 
-    /// Clients choose lease ids, and must not know which ones collide. Slots and their order do not
-    /// depend on this number, so it needs no seed.
+    /// Random, so that clients cannot choose ids that collide. It does not affect which slot a
+    /// lease gets, so runs stay repeatable.
     private final long salt = new SplittableRandom().nextLong();
     private final LongColumn ids = new LongColumn(0);
     /// The next slot in the chain of the same bucket, or in the chain of free slots.

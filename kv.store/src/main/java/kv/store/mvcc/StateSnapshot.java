@@ -63,7 +63,7 @@ public final class StateSnapshot implements AutoCloseable {
     /// @param revision 0 for the newest
     /// @throws KvException if the revision was compacted or does not exist yet
     public static KvHash hashKv(StorageReads rows, long revision) {
-        Restored state = Restored.from(rows, Optional.empty(), 0);
+        Restored state = Restored.sequentially(rows);
         requireHashable(revision, state.compactRevision(), state.revision());
         return StateHash.hashKv(rows, state.index().publish(), state.compactRevision(),
                 revision == 0 ? state.revision() : revision);

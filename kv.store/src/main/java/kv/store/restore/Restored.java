@@ -2,6 +2,7 @@ package kv.store.restore;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.KeyIndex;
@@ -23,12 +24,22 @@ import kv.store.schema.MetaRows;
 public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
         long compactRevision, long finishedRevision) {
 
-    /// Reads all tables. A compaction may have deleted the rows of the newest revisions, so the
-    /// revision is at least that of the newest compaction.
+    /// Reads all tables of an engine.
     ///
     /// @param saved takes the place of table `key`
     public static Restored from(
             StorageReads engine, Optional<SavedIndex> saved, long minLeaseTtlSeconds) {
+        return from(engine, minLeaseTtlSeconds, keys -> saved.orElseGet(
+                () -> new SavedIndex(keys.read(RestoredKeys.threads()), keys.newest())));
+    }
+
+    /// Reads each table in one scan, on this thread, for rows in which a scan cannot seek.
+    public static Restored sequentially(StorageReads rows) {
+        return from(rows, 0, keys -> new SavedIndex(keys.readInOneScan(), keys.newest()));
+    }
+
+    private static Restored from(StorageReads engine, long minLeaseTtlSeconds,
+            Function<RestoredKeys, SavedIndex> loadIndex) {
         TableRows tables = TableRows.load(engine);
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
         long finished = mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
@@ -38,13 +49,11 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
             leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
             return true;
         });
-        RestoredKeys keys = new RestoredKeys(engine, leases::contains);
-        KeyIndex index = saved.map(SavedIndex::index)
-                .orElseGet(() -> keys.read(RestoredKeys.threads()));
-        long newest = saved.map(SavedIndex::revision).orElseGet(keys::newest);
-        Lessor lessor = new Lessor(minLeaseTtlSeconds, leases, index);
-        long revision = Math.max(1, Math.max(newest, compacted));
-        return new Restored(index, lessor, tables, revision, compacted, finished);
+        SavedIndex keys = loadIndex.apply(new RestoredKeys(engine, leases::contains));
+        Lessor lessor = new Lessor(minLeaseTtlSeconds, leases, keys.index());
+        // A compaction may have deleted the rows of the newest revisions.
+        long revision = Math.max(1, Math.max(keys.revision(), compacted));
+        return new Restored(keys.index(), lessor, tables, revision, compacted, finished);
     }
 
     private static long mark(TableRows tables, String name) {

@@ -25,7 +25,8 @@ final class RestoredKeys {
     /// thread adapts the width of its slices.
     private static final int SLICE_ROWS = 32 << 10;
     private static final long FIRST_WIDTH = 1 << 10;
-    private static final long MAX_WIDTH = 1L << 32;
+    /// Keeps one slice from taking all recent history after the few rows that compactions left.
+    private static final long MAX_WIDTH = 1 << 17;
     private static final int MAX_THREADS = 8;
     private static final long HEAP_BYTES_PER_THREAD = 64L << 20;
     private static final long NO_ROW = -1;
@@ -72,6 +73,14 @@ final class RestoredKeys {
             }
             throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
         }
+        return loader.finish();
+    }
+
+    /// Reads all rows in one scan, on this thread.
+    KeyIndex readInOneScan() {
+        Scan all = new Scan();
+        all.width = Long.MAX_VALUE;
+        all.run();
         return loader.finish();
     }
 

@@ -85,7 +85,25 @@ class RestoredKeysTest {
         table.rows.put(BigEndian.of(main), new byte[0]);
         assertThrows(InconsistentStore.class,
                 () -> new RestoredKeys(table, id -> true).read(THREADS));
-        assertEquals(0, table.scans.get());
+        assertEquals(table.begun.get(), table.ended.get());
+    }
+
+    /// A compaction that is resumed must find the deletion at its revision, or it removes it.
+    @Test
+    void includeATombstoneWhosePutIsCompacted() {
+        table.rows.put(RevisionKey.of(3, 0, true),
+                KeyValueCodec.encode(key(0), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY));
+        IndexRoot restored = new RestoredKeys(table, id -> true).read(THREADS).publish();
+        assertTrue(restored.newest(key(0), 3).keptAt(3));
+        assertEquals(0, restored.liveKeys());
+    }
+
+    @Test
+    void canBeReadInOneScan() {
+        fill(1, 1_000_000);
+        KeyIndex restored = new RestoredKeys(table, id -> true).readInOneScan();
+        assertEquals(expected.current().liveKeys(), restored.current().liveKeys());
+        assertEquals(1, table.begun.get());
     }
 
     /// Writes puts and deletions, and returns the last revision.
@@ -94,7 +112,7 @@ class RestoredKeysTest {
         for (int row = 0; row < ROWS; row++) {
             main = 2 + row / rowsPerRevision + row / 10_000 * gap;
             int sub = row % rowsPerRevision;
-            boolean tombstone = row % 5 == 0;
+            boolean tombstone = row >= KEYS && row % 5 == 0;
             KeyValueCodec.Stamp stamp = tombstone ? KeyValueCodec.Stamp.TOMBSTONE
                     : new KeyValueCodec.Stamp(2, main, 1 + row / KEYS,
                             List.of(0L, LEASE, MISSING_LEASE).get(row % 3));
@@ -111,11 +129,12 @@ class RestoredKeysTest {
         return (number % 7 + "/folder/" + number).getBytes(StandardCharsets.UTF_8);
     }
 
-    /// Table `key`, which counts the scans that are running.
+    /// Table `key`, which counts its scans.
     private static final class KeyTable implements StorageReads {
 
         private final TreeMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-        private final AtomicInteger scans = new AtomicInteger();
+        private final AtomicInteger begun = new AtomicInteger();
+        private final AtomicInteger ended = new AtomicInteger();
 
         @Override
         public byte[] get(Table table, byte[] key) {
@@ -124,7 +143,7 @@ class RestoredKeysTest {
 
         @Override
         public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-            scans.incrementAndGet();
+            begun.incrementAndGet();
             try {
                 var range = to == null ? rows.tailMap(from) : rows.subMap(from, to);
                 for (Map.Entry<byte[], byte[]> row : range.entrySet()) {
@@ -133,7 +152,7 @@ class RestoredKeysTest {
                     }
                 }
             } finally {
-                scans.decrementAndGet();
+                ended.incrementAndGet();
             }
         }
     }
