@@ -7,7 +7,8 @@ import picocli.CommandLine.Model.CommandSpec;
 enum Shell {
     BASH("bash-completion/completions/%s", BashCompletion::script),
     ZSH("zsh/site-functions/_%s", ZshCompletion::script),
-    FISH("fish/vendor_completions.d/%s.fish", FishCompletion::script);
+    FISH("fish/vendor_completions.d/%s.fish", FishCompletion::script),
+    POWERSHELL("powershell/completions/%s.ps1", PowerShellCompletion::script);
 
     private final String file;
     private final Function<CommandSpec, String> writer;

@@ -35,7 +35,7 @@ final class HelpText {
               kvd console start
                 Serve the browser console for any cluster of kvd or etcd.
 
-              kvd completion bash | zsh | fish
+              kvd completion bash | zsh | fish | powershell
                 Print completions for a shell.
             """;
 

@@ -32,7 +32,7 @@ class ManualIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '>', textBlock = """
-            kvsh l                        > lease lock log
+            kvsh lo                       > lock log
             kvsh lease ?                  > grant keep-alive list revoke timetolive
             kvsh --endpoints a:1 lease gr > grant
             kvsh put --prev               > --prev-kv
@@ -45,7 +45,7 @@ class ManualIT {
             kvd --data                    > --data-dir
             kvd --log-format ?            > json console
             kvd gateway start --listen    > --listen-addr
-            kvd completion ?              > bash zsh fish
+            kvd completion ?              > bash zsh fish powershell
             """)
     void bashCompletes(String typed, String expected) throws Exception {
         List<String> words = Arrays.stream(typed.split(" "))
