@@ -15,6 +15,7 @@ module kv.shell {
     requires com.google.protobuf;
     requires info.picocli;
     requires java.logging;
+    requires java.naming;
     requires org.jline.reader;
     requires org.jline.terminal;
 
@@ -30,4 +31,5 @@ module kv.shell {
     opens kv.shell.command.history to info.picocli;
     opens kv.shell.command.interactive to info.picocli;
     opens kv.shell.command.tree to info.picocli;
+    opens kv.shell.flags to info.picocli;
 }

@@ -4,15 +4,18 @@ import com.google.protobuf.ByteString;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import kv.client.copy.SavedText;
+import kv.shell.line.Variables;
+import kv.shell.session.CommandFailure;
 import kv.shell.session.Draft;
+import kv.shell.session.ExitCode;
 import kv.shell.session.UserInput;
 
 /// The input of the commands of a shell or a script. It can be replaced by a file for one command,
@@ -20,10 +23,13 @@ import kv.shell.session.UserInput;
 final class CommandInput implements UserInput {
 
     private final UserInput usual;
+    private final Variables variables;
     private UserInput current;
+    private long texts;
 
     /// @param usual the input of commands without a file
-    CommandInput(UserInput usual) {
+    CommandInput(UserInput usual, Map<String, String> variables) {
+        this.variables = new Variables(variables);
         this.usual = usual;
         this.current = usual;
     }
@@ -34,8 +40,7 @@ final class CommandInput implements UserInput {
     /// @throws IOException if the file cannot be opened
     int from(Path file, IntSupplier command) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {
-            current = new FileInput(bytes, new BufferedReader(
-                    new InputStreamReader(bytes, StandardCharsets.UTF_8)));
+            current = new FileInput(bytes);
             return command.getAsInt();
         } finally {
             current = usual;
@@ -54,7 +59,22 @@ final class CommandInput implements UserInput {
 
     @Override
     public Optional<List<String>> write(Draft draft) {
-        return current.write(draft);
+        texts++;
+        Optional<List<String>> lines = current.write(draft);
+        if (lines.stream().flatMap(List::stream).anyMatch(SavedText::isDamaged)) {
+            throw new CommandFailure(ExitCode.INVALID_INPUT, SavedText.DAMAGED);
+        }
+        return lines;
+    }
+
+    /// How many texts of several lines commands have read.
+    long texts() {
+        return texts;
+    }
+
+    @Override
+    public String expand(String word) {
+        return variables.expand(word);
     }
 
     @Override
@@ -68,11 +88,21 @@ final class CommandInput implements UserInput {
     }
 
     /// A file. A command reads either its lines or its bytes.
-    private record FileInput(InputStream bytes, BufferedReader lines) implements UserInput {
+    private static final class FileInput implements UserInput {
+
+        private final InputStream bytes;
+        private BufferedReader lines;
+
+        FileInput(InputStream bytes) {
+            this.bytes = bytes;
+        }
 
         @Override
         public Optional<String> line(String prompt) {
             try {
+                if (lines == null) {
+                    lines = SavedText.of(bytes);
+                }
                 return Optional.ofNullable(lines.readLine());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

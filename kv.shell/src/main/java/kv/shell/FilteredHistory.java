@@ -8,7 +8,8 @@ import org.jline.reader.impl.history.DefaultHistory;
 final class FilteredHistory extends DefaultHistory {
 
     private static final Pattern SECRET = Pattern.compile(
-            "--(user|password|new-user-password)\\b|\\buser\\b.*\\badd\\b", Pattern.DOTALL);
+            "--(dest-|new-user-)?(user|password)\\b|--auth-jwt-token|\\buser\\b.*\\badd\\b"
+                    + "|(?i:pass(word|wd)?|pw|secret|token)=", Pattern.DOTALL);
 
     /// Returns whether a text may contain a password. It may consist of several pasted lines.
     static boolean mayHavePassword(String line) {

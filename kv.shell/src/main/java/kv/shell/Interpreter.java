@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kv.client.copy.SavedText;
 import kv.shell.line.Command;
+import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine;
 
@@ -18,16 +20,19 @@ import picocli.CommandLine;
 final class Interpreter {
 
     private static final List<String> LEAVE = List.of("exit", "quit");
+    /// Commands that decide which keys the later ones change.
+    private static final List<String> MOVES = List.of("cd", "connect");
     private static final Pattern ASSIGNMENT =
             Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=(.*)", Pattern.DOTALL);
 
     private final CommandLine commands;
     private final CommandInput input;
     private final Output output;
-    private final Runnable cancel;
+    private final Connection connection;
     private final Optional<Jobs> jobs;
     private final Map<String, String> variables;
     private boolean left;
+    private boolean abandoned;
 
     /// @param session what the commands share
     /// @param input the input of the commands
@@ -37,7 +42,7 @@ final class Interpreter {
         this.commands = commands;
         this.input = input;
         this.output = output;
-        this.cancel = session.connection()::cancel;
+        this.connection = session.connection();
         this.variables = session.variables();
         this.jobs = jobs;
     }
@@ -47,19 +52,28 @@ final class Interpreter {
         return left;
     }
 
+    /// Whether the commands that were written after the last one must not run: the user has pressed
+    /// Ctrl-C, or they would have another effect than intended.
+    boolean abandoned() {
+        return abandoned || connection.interrupted();
+    }
+
     /// Runs a line.
     ///
+    /// @param failFast whether to end at the first error
     /// @return 0, or the exit code of the first command that failed
-    int run(String line) {
+    int run(String line, boolean failFast) {
+        abandoned = false;
+        connection.interrupted(false);
         int code = 0;
         int start = 0;
         try {
             do {
-                Command command = Command.at(line, start, variables);
+                Command command = Command.at(line, start, variables, jobs.isPresent());
                 int last = run(command);
                 code = code == 0 ? last : code;
                 start = command.end();
-            } while (start < line.length() && !left);
+            } while (start < line.length() && !left && !abandoned() && !(failFast && code != 0));
             return code;
         } catch (IllegalArgumentException e) {
             int wrong = refuse(e.getMessage());
@@ -73,26 +87,33 @@ final class Interpreter {
     }
 
     private int run(Command command) {
+        if (command.words().stream().anyMatch(SavedText::isDamaged)) {
+            abandoned = true;
+            return refuse(SavedText.DAMAGED);
+        }
         if (command.background()) {
             return startInBackground(command);
         }
         return command.program().isEmpty() ? runWithInput(command)
-                : output.pipe(() -> runWithInput(command), "cat " + command.program(), cancel);
+                : output.pipe(() -> runWithInput(command), "cat " + command.program(),
+                        variables, connection::cancel);
     }
 
     private int startInBackground(Command command) {
-        if (jobs.isEmpty() || command.input().isPresent()) {
-            return refuse(jobs.isEmpty() ? "only a shell at a terminal runs commands in the"
-                    + " background; put quotes around & if it is text"
-                    : "a command with < cannot run in the background");
+        if (command.input().isPresent() || command.words().indexOf("edit") == 0) {
+            return refuse("a command that reads input cannot run in the background");
         }
-        jobs.get().start(command.words());
+        jobs.orElseThrow().start(command.words());
         return 0;
     }
 
     private int runWithInput(Command command) {
         if (command.input().isEmpty()) {
-            return execute(command.words());
+            long texts = input.texts();
+            int code = execute(command.words());
+            // The operations of a transaction would run as commands, without their conditions.
+            abandoned |= code != 0 && command.words().indexOf("txn") == 0 && input.texts() == texts;
+            return code;
         }
         try {
             return input.from(Path.of(command.input().get()), () -> execute(command.words()));
@@ -118,12 +139,13 @@ final class Interpreter {
         }
         int code = commands.execute(arguments(words));
         output.endCommand();
+        abandoned |= code != 0 && MOVES.contains(words.getFirst());
         return code;
     }
 
     /// `help get` is the same as `get --help`.
-    private static String[] arguments(List<String> words) {
-        return (words.getFirst().equals("help")
+    static String[] arguments(List<String> words) {
+        return (words.indexOf("help") == 0
                 ? Stream.concat(words.stream().skip(1), Stream.of("--help"))
                 : words.stream()).toArray(String[]::new);
     }

@@ -90,9 +90,9 @@ final class Jobs implements AutoCloseable {
     boolean await(String number) {
         Optional<Job> job = find(number);
         job.ifPresent(found -> {
-            printer.accept(found.line());
             try (Interrupt _ = new Interrupt(
                     shell.connection(), found.connection()::cancel)) {
+                printer.accept(found.line());
                 found.end().join();
             }
         });

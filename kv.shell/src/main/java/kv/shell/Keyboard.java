@@ -1,5 +1,6 @@
 package kv.shell;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import kv.shell.complete.TypingAid;
 import kv.shell.line.LineParser;
 import kv.shell.line.Words;
 import kv.shell.session.Draft;
+import kv.shell.session.PrivateFile;
 import kv.shell.session.UserInput;
 import org.jline.reader.Completer;
 import org.jline.reader.EndOfFileException;
@@ -85,7 +87,17 @@ final class Keyboard implements UserInput {
     /// container.
     private static Path history() {
         String home = System.getenv("HOME");
-        return home == null || home.isEmpty() ? null : Path.of(home, HISTORY);
+        if (home == null || home.isEmpty()) {
+            return null;
+        }
+        Path file = Path.of(home, HISTORY);
+        try {
+            // It contains values.
+            PrivateFile.createEmpty(file);
+        } catch (IOException e) {
+            // It exists already, or the history lasts only until the shell ends.
+        }
+        return file;
     }
 
     /// Returns the next pasted command, or reads one from the user.
@@ -103,8 +115,12 @@ final class Keyboard implements UserInput {
     }
 
     /// Forgets the pasted lines that have not run yet.
-    void dropPasted() {
+    ///
+    /// @return whether there were any
+    boolean dropPasted() {
+        boolean any = !pasted.isEmpty();
         pasted.clear();
+        return any;
     }
 
     /// Prints a line above the one that the user types.

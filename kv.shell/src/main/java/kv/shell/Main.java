@@ -7,16 +7,17 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import kv.client.copy.SavedText;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
 import kv.shell.command.interactive.SharedFlags;
+import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Progress;
@@ -27,10 +28,6 @@ import picocli.CommandLine.ParseResult;
 /// The program. Runs the command on the command line. Without one, it starts the interactive shell,
 /// or reads commands from standard input if that is not a terminal.
 public final class Main {
-
-    /// Prefix of the environment variables that set flags, such as `ETCDCTL_ENDPOINTS` for
-    /// `--endpoints`.
-    private static final String VARIABLES = "ETCDCTL_";
 
     /// A system property to start the interactive shell without a terminal. The build sets it, so
     /// that the AOT cache has the classes of that shell.
@@ -45,7 +42,7 @@ public final class Main {
         // commands.
         LogManager.getLogManager().reset();
         Logger.getLogger("").setLevel(Level.OFF);
-        int code = run(arguments);
+        int code = run(Interpreter.arguments(List.of(arguments)));
         System.exit(code);
     }
 
@@ -58,23 +55,22 @@ public final class Main {
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         Kvsh.Streams streams = new Kvsh.Streams(Kvsh.Source.COMMAND_LINE,
                 new StandardInput(input, output.out()), output.out(), output.err(),
-                terminal ? text -> System.err.print(Shell.inPlace(text)) : Progress.NONE);
+                terminal ? text -> System.err.print(Shell.inPlace(text)) : Progress.NONE, () -> 0);
         try (Connection connection = new Connection(Clients::connect)) {
-            Map<String, String> defaults = fromEnvironment(System.getenv());
+            Map<String, String> defaults = SharedFlags.fromEnvironment(System.getenv());
             CommandLine line = CommandTree.over(connection, streams, defaults);
             if (!namesNoCommand(line, arguments, defaults)) {
                 return line.execute(arguments);
             }
             Session session = new Session(connection, defaults);
-            return run(session, line.<Kvsh>getCommand().script(), input, output);
+            return run(session, line.<Kvsh>getCommand().script(), output);
         } finally {
             output.flush();
         }
     }
 
     /// Runs the commands that the flags name, those of standard input, or an interactive shell.
-    private static int run(Session session, Kvsh.ScriptOptions options, BufferedReader input,
-            Output output) {
+    private static int run(Session session, Kvsh.ScriptOptions options, Output output) {
         session.variables().putAll(options.variables());
         try {
             Optional<BufferedReader> commands = options.open();
@@ -82,9 +78,10 @@ public final class Main {
                     && (StandardInput.isTerminal() || Boolean.getBoolean(TERMINAL))) {
                 return Shell.run(session);
             }
-            return Script.run(session, commands.orElse(input), options.failFast(), output);
+            return Script.run(session, commands.isPresent() ? commands.get()
+                    : SavedText.of(System.in), options.failFast(), output);
         } catch (IOException e) {
-            output.err().println("Error: cannot read the commands: " + e.getMessage());
+            output.err().println("Error: cannot read the commands: " + CommandFailure.describe(e));
             return ExitCode.ERROR.number();
         }
     }
@@ -103,16 +100,5 @@ public final class Main {
         } catch (ParameterException e) {
             return false;
         }
-    }
-
-    private static Map<String, String> fromEnvironment(Map<String, String> environment) {
-        Map<String, String> values = new HashMap<>();
-        environment.forEach((name, value) -> {
-            if (name.startsWith(VARIABLES)) {
-                String flag = name.substring(VARIABLES.length()).toLowerCase(Locale.ROOT);
-                values.put(flag.replace('_', '-'), value);
-            }
-        });
-        return values;
     }
 }

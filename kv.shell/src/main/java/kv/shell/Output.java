@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import kv.shell.session.ExitCode;
 import kv.shell.session.UserProgram;
@@ -59,15 +60,18 @@ final class Output {
     /// Runs a command, with its results as the standard input of a program.
     ///
     /// @param program a command line for `/bin/sh`
+    /// @param variables are added to its environment
     /// @param onClosed called once when the program ends before it has read everything, as in
     ///         `get / --prefix | head`
     /// @return the exit code of the program; if that is 0, the exit code of the command
-    int pipe(IntSupplier command, String program, Runnable onClosed) {
+    int pipe(IntSupplier command, String program, Map<String, String> variables,
+            Runnable onClosed) {
         try {
-            Process process = UserProgram.of(List.of("/bin/sh", "-c", program))
+            ProcessBuilder shell = UserProgram.of(List.of("/bin/sh", "-c", program))
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
+                    .redirectError(ProcessBuilder.Redirect.INHERIT);
+            shell.environment().putAll(variables);
+            Process process = shell.start();
             int commandCode = feed(process, command, onClosed);
             int code = process.waitFor();
             return code == 0 ? commandCode : code;

@@ -69,7 +69,7 @@ final class Pager extends OutputStream {
         } else {
             held.write(bytes, offset, length);
             count(bytes, offset, length);
-            if (rows >= size.get().getRows()) {
+            if (size.get().getRows() > 0 && rows >= size.get().getRows()) {
                 start();
             }
         }
@@ -89,7 +89,9 @@ final class Pager extends OutputStream {
     }
 
     private void start() throws IOException {
-        ProcessBuilder pager = UserProgram.of(List.of("/bin/sh", "-c", program.get()))
+        // With the trap, Ctrl-C does not end the system's shell while the pager keeps the terminal.
+        ProcessBuilder pager = UserProgram
+                .of(List.of("/bin/sh", "-c", "trap : INT; " + program.get()))
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         // The text stays on the screen when the user leaves less.
@@ -111,10 +113,17 @@ final class Pager extends OutputStream {
     @Override
     public synchronized void flush() throws IOException {
         if (process == null) {
-            direct = true;
+            // The flush before a prompt says nothing about the next command.
+            direct |= held.size() > 0;
             held.writeTo(screen);
             held.reset();
             screen.flush();
+            return;
+        }
+        try {
+            process.getOutputStream().flush();
+        } catch (IOException e) {
+            cancel.run();
         }
     }
 

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.StatusRequest;
-import kv.api.pb.etcdserverpb.StatusResponse;
-import kv.api.service.AwaitedReply;
-import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.Connection;
 import kv.shell.session.ServerState;
 
 /// The prompt of the shell, such as `127.0.0.1:2379 leader @12 /app/> `: the endpoint or the name
@@ -24,14 +22,21 @@ final class Prompt implements AutoCloseable {
     static final String NAME = "KVSH_ENVIRONMENT";
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
-    /// The part of the terminal's width that the prompt may use.
-    private static final int SHARE = 2;
+    /// The number of columns that the prompt leaves for typing.
+    private static final int ROOM = 30;
 
     private final Session session;
     private final String environment;
+    /// The first endpoints of the shell. After `connect`, the name would be wrong.
+    private volatile List<String> named;
     private final ExecutorService background = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kvsh-prompt").factory());
-    private volatile String state = "";
+    private volatile State state = new State("", "");
+
+    /// @param details the role and the revision
+    /// @param warning why commands would fail; may be empty
+    private record State(String details, String warning) {
+    }
 
     /// @param environment the name of the environment; may be empty
     Prompt(Session session, String environment) {
@@ -39,22 +44,33 @@ final class Prompt implements AutoCloseable {
         this.environment = environment;
     }
 
-    /// Returns the prompt with the state that was read last. Only the place is shown if the rest
-    /// would take more than half of the terminal.
+    /// Returns the prompt with the state that was read last. Where it would leave too little room
+    /// for typing, it has only the warnings and the place.
     ///
     /// @param width the terminal's number of columns
     String text(int width) {
-        String end = session.place().prefix() + "> ";
-        String full = where() + state
-                + (session.place().prefix().isEmpty() ? "" : " ") + end;
-        return full.length() <= width / SHARE ? full : end;
+        State now = state;
+        String place = session.place().prefix();
+        String user = session.connection().login().map(login -> login.user() + "@").orElse("");
+        return Stream.of(joined(user + where(), now.details(), now.warning(), place),
+                        joined(where(), now.warning(), place))
+                .filter(text -> width == 0 || text.length() <= width - ROOM).findFirst()
+                .orElse(joined(now.warning(), place));
+    }
+
+    private static String joined(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" ", "", "> "));
     }
 
     private String where() {
-        if (!environment.isEmpty()) {
+        List<String> endpoints = session.connection().endpoints();
+        if (named == null) {
+            named = endpoints;
+        }
+        if (!environment.isEmpty() && named.equals(endpoints)) {
             return environment;
         }
-        List<String> endpoints = session.connection().endpoints();
         return endpoints.getFirst().replaceFirst("^[a-z]+://", "")
                 + (endpoints.size() > 1 ? ",..." : "");
     }
@@ -64,7 +80,7 @@ final class Prompt implements AutoCloseable {
     /// @param onChange runs on a background thread if the prompt has changed
     void refresh(Runnable onChange) {
         background.execute(() -> {
-            String now = read();
+            State now = read();
             if (!now.equals(state)) {
                 state = now;
                 onChange.run();
@@ -72,25 +88,19 @@ final class Prompt implements AutoCloseable {
         });
     }
 
-    private String read() {
-        Connection connection = session.connection();
-        AwaitedReply<StatusResponse> reply = new AwaitedReply<>();
+    private State read() {
         try {
-            connection.service(MaintenanceService.class).status(
-                    connection.signed(ClientCall.within(LIMIT)),
-                    StatusRequest.getDefaultInstance(), reply);
-            return text(ServerState.of(reply.await()));
+            ServerState server = ServerState.of(session.connection().callAside(
+                    MaintenanceService.class, LIMIT, (service, call, reply) ->
+                            service.status(call, StatusRequest.getDefaultInstance(), reply)));
+            return new State(server.role() + " @" + server.revision(),
+                    server.readOnly() ? "read-only" : "");
         } catch (KvException refusal) {
             // Without the right to read the status, the member is still there.
-            return refusal.code().isPresent() ? "" : " offline";
+            return new State("", refusal.code().isPresent() ? "" : "offline");
         } catch (CommandFailure refused) {
-            return "";
+            return new State("", "not logged in");
         }
-    }
-
-    private static String text(ServerState server) {
-        return " " + server.role() + " @" + server.revision()
-                + (server.readOnly() ? " read-only" : "");
     }
 
     /// The name of the environment that the user has set, if any.

@@ -10,7 +10,7 @@ import kv.shell.session.ExitCode;
 import kv.shell.session.UserInput;
 
 /// Runs the commands of an input that is not a terminal, such as `kvsh < file`. A failed command
-/// does not end the script, unless the user has asked for that.
+/// does not end the script, unless the user has asked for that or the next commands depend on it.
 final class Script implements UserInput {
 
     private final BufferedReader input;
@@ -29,7 +29,7 @@ final class Script implements UserInput {
     static int run(
             Session session, BufferedReader input, boolean failFast, Output output) {
         Script script = new Script(input, failFast);
-        CommandInput asked = new CommandInput(script);
+        CommandInput asked = new CommandInput(script, session.variables());
         Kvsh.Streams streams = new Kvsh.Streams(
                 Kvsh.Source.SCRIPT, asked, output.out(), output.err());
         return script.run(new Interpreter(session.commands(streams), session, asked, output,
@@ -39,16 +39,21 @@ final class Script implements UserInput {
     private int run(Interpreter interpreter, Output output) {
         int code = 0;
         while (!interpreter.left() && !(failFast && code != 0)) {
+            int first = number + 1;
             Optional<String> command = command();
             if (command.isEmpty()) {
                 break;
             }
-            int first = number;
-            int last = Words.of(command.get()).open() == 0 ? interpreter.run(command.get())
-                    : unfinished(output);
+
+            int last = Words.of(command.get()).open() == 0
+                    ? interpreter.run(command.get(), failFast) : unfinished(output);
             if (last != 0) {
                 output.err().println("(line " + first + " of the input)");
                 code = code == 0 ? last : code;
+            }
+            if (interpreter.abandoned()) {
+                output.err().println("The rest of the input was not run.");
+                return code == 0 ? ExitCode.INTERRUPTED.number() : code;
             }
         }
         return code;

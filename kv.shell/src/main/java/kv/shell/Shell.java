@@ -1,11 +1,14 @@
 package kv.shell;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
 import kv.shell.complete.ServerNames;
 import kv.shell.complete.ShellCompleter;
+import kv.shell.session.CommandFailure;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
@@ -25,20 +28,23 @@ final class Shell implements AutoCloseable {
     private final Interpreter interpreter;
     private final ServerNames names;
     private final Jobs jobs;
+    private final CommandLine commands;
 
     private Shell(Terminal terminal, Session session) {
         this.terminal = terminal;
         this.session = session;
-        Pager pager = new Pager(terminal.output(), terminal::getSize,
+        // JLine's own stream is not thread-safe, and the prompt and jobs use it from other threads.
+        Pager pager = new Pager(new FileOutputStream(FileDescriptor.out), terminal::getSize,
                 isDumb(terminal) ? Optional.empty() : Pager.program(System.getenv()),
                 session.connection()::cancel);
         Output output = new Output(new TerminalText(pager), new TerminalText(pager.errors()),
                 session.connection()::cancel, pager::end);
         prompt = new Prompt(session, Prompt.environment());
         keyboard = new Keyboard(terminal, prompt, output::flush);
-        CommandInput input = new CommandInput(keyboard);
-        CommandLine commands = session.commands(new Kvsh.Streams(
-                Kvsh.Source.TERMINAL, input, output.out(), output.err(), this::showStatus));
+        CommandInput input = new CommandInput(keyboard, session.variables());
+        commands = session.commands(new Kvsh.Streams(
+                Kvsh.Source.TERMINAL, input, output.out(), output.err(), this::showStatus,
+                () -> terminal.getSize().getColumns()));
         names = new ServerNames(session.connection());
         keyboard.assist(new ShellCompleter(commands, names, session.place()), commands);
         jobs = new Jobs(keyboard::printAbove, session);
@@ -77,6 +83,9 @@ final class Shell implements AutoCloseable {
         } catch (IOException e) {
             System.err.println("Error: no terminal: " + e.getMessage());
             return 1;
+        } catch (CommandFailure e) {
+            System.err.println("Error: " + e.getMessage());
+            return e.code().number();
         }
     }
 
@@ -86,7 +95,7 @@ final class Shell implements AutoCloseable {
         terminal.puts(Capability.carriage_return);
         terminal.puts(Capability.clr_eol);
         terminal.handle(Signal.INT, signal -> {
-            keyboard.dropPasted();
+            session.connection().interrupted(true);
             session.connection().cancel();
         });
         return loop();
@@ -97,7 +106,8 @@ final class Shell implements AutoCloseable {
         while (!interpreter.left()) {
             prompt.refresh(keyboard::redraw);
             try {
-                int code = interpreter.run(keyboard.command());
+                int code = interpreter.run(keyboard.command(), false);
+                endLine();
                 last = interpreter.left() ? last : code;
             } catch (UserInterruptException e) {
                 // The line is cleared.
@@ -106,6 +116,17 @@ final class Shell implements AutoCloseable {
             }
         }
         return last;
+    }
+
+    private void endLine() {
+        if (session.connection().interrupted()) {
+            // Removes the ^C that the terminal has printed.
+            showStatus("");
+        }
+        if (interpreter.abandoned() && keyboard.dropPasted()) {
+            terminal.writer().println("The other pasted lines were not run.");
+        }
+        CommandTree.returnToDefaults(commands);
     }
 
     @Override

@@ -14,6 +14,9 @@ class DiscreetHistoryTest {
         "user add ann:pw, true",
         "user -w json add ann:pw, true",
         "'put a b\nuser add ann --new-user-password pw', true",
+        "diff a --dest b --dest-user ann:pw, true",
+        "get a --auth-jwt-token t, true",
+        "DB_PASSWORD=x, true",
         "put user ann, false",
         "user list, false"
     })

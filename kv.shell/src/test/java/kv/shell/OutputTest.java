@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.terminal.Terminal;
@@ -54,7 +55,7 @@ class OutputTest {
         int code = output.pipe(() -> {
             output.out().println("x".repeat(1_000_000));
             return 0;
-        }, "true", ended::incrementAndGet);
+        }, "true", Map.of(), ended::incrementAndGet);
         output.out().println("next");
         output.flush();
         assertEquals("next\n", screen.toString(StandardCharsets.UTF_8));

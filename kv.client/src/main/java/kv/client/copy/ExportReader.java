@@ -43,8 +43,8 @@ public final class ExportReader {
     /// @throws IOException if the file cannot be read or has another format
     public ExportReader(Reader file) throws IOException {
         reader = new JsonReader(file);
-        // Only this mode reads several objects in succession.
-        reader.setStrictness(Strictness.LENIENT);
+        // A value has the usual limit, and is inside an object.
+        reader.setNestingLimit(reader.getNestingLimit() + 1);
         ahead = object();
         if (ahead == null) {
             throw new IOException("the file is empty");
@@ -117,6 +117,9 @@ public final class ExportReader {
                             pair.get().getKey(), last.getKey()) <= 0) {
                         throw new IOException("the keys are not in their order" + place());
                     }
+                    if (pair.isPresent() && !pair.get().getKey().startsWith(prefix)) {
+                        throw new IOException("a key does not begin with the prefix" + place());
+                    }
                     last = pair.orElse(last);
                     return pair;
                 } catch (IOException e) {
@@ -142,7 +145,8 @@ public final class ExportReader {
         ByteString key = bytes(object, "key").orElse(ByteString.EMPTY);
         Optional<ByteString> value = object.has("value_lines") ? Optional.of(lines(object))
                 : object.has("value_json") ? Optional.of(ByteString.copyFromUtf8(
-                        CompactJson.text(object.get("value_json")))) : bytes(object, "value");
+                        intact(CompactJson.text(object.get("value_json")))))
+                : bytes(object, "value");
         if (key.isEmpty() || value.isEmpty()) {
             throw new IOException("a key needs a name and a value" + place());
         }
@@ -193,22 +197,33 @@ public final class ExportReader {
         if (!value.isJsonPrimitive()) {
             throw new IOException(name + " is not a text" + place());
         }
-        return value.getAsString();
+        return intact(value.getAsString());
+    }
+
+    private String intact(String text) throws IOException {
+        if (SavedText.isDamaged(text)) {
+            throw new IOException(SavedText.DAMAGED + place());
+        }
+        return text;
     }
 
     /// Reads an object; null at the end of the file.
     private JsonObject object() throws IOException {
         try {
+            // Only this mode reads several objects in succession. Inside one, it would guess.
+            reader.setStrictness(Strictness.LENIENT);
             if (reader.peek() == JsonToken.END_DOCUMENT) {
                 return null;
             }
+            reader.setStrictness(Strictness.STRICT);
             if (JsonParser.parseReader(reader) instanceof JsonObject object) {
                 return object;
             }
         } catch (JsonParseException | IOException e) {
             String reason = String.valueOf(e.getCause() == null ? e.getMessage()
                     : e.getCause().getMessage());
-            throw new IOException(reason.replaceFirst("(?s)\nSee .*", ""), e);
+            throw new IOException(reason.replaceFirst("(?s)\nSee .*", "")
+                    .replaceFirst("^Use JsonReader.* to accept ", ""), e);
         }
         throw new IOException("this is not an export of kvsh" + place());
     }

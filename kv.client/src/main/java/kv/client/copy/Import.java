@@ -16,9 +16,9 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 
-/// Puts the keys of a file. A value that has changed since the export is kept, unless the options
-/// say otherwise. After an interruption, the same import can be made again: it skips what is
-/// already done. Used by one thread.
+/// Puts the keys of a file. An existing value is kept, unless the caller says otherwise. After an
+/// interruption, the same import can be made again: it skips what is already done. Used by one
+/// thread.
 public final class Import {
 
     private final KeySpace keys;
@@ -42,10 +42,12 @@ public final class Import {
 
     /// Puts all keys of a file.
     ///
+    /// @param update whether to replace values that have not changed since the export. Only the
+    ///     user knows that this is the exported cluster: equal flags give the same id
     /// @throws IOException if the file cannot be read or is damaged
-    public void run(ExportReader file) throws IOException {
+    public void run(ExportReader file, boolean update) throws IOException {
         TargetWriter writer = new TargetWriter(keys, options, false, outcomes);
-        long seen = options.overwrite() ? Long.MAX_VALUE : seen(file);
+        long seen = options.overwrite() ? Long.MAX_VALUE : update ? seen(file) : 0;
         List<Target> targets = new ArrayList<>();
         Set<ByteString> names = new HashSet<>();
         for (Optional<KeyValue> next = file.next(); next.isPresent(); next = file.next()) {

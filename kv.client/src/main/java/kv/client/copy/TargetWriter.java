@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.Compare;
@@ -15,7 +14,6 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
-import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.KeySpace;
 
@@ -94,7 +92,8 @@ final class TargetWriter {
                 change(targets.get(i), now.get(i), outcome, request);
             }
         }
-        if (!options.dryRun() && request.getSuccessCount() > 0 && !commit(request.build())) {
+        if (!options.dryRun() && request.getSuccessCount() > 0
+                && !keys.txn(request.build()).getSucceeded()) {
             return false;
         }
         for (int i = 0; i < targets.size(); i++) {
@@ -127,18 +126,5 @@ final class TargetWriter {
     private static Compare unchanged(ByteString key, long revision) {
         return Compare.newBuilder().setKey(key).setTarget(CompareTarget.MOD)
                 .setModRevision(revision).build();
-    }
-
-    /// Runs a transaction. Returns false if a key has changed, or if it has expired with its lease.
-    private boolean commit(TxnRequest request) {
-        try {
-            TxnResponse answer = keys.txn(request);
-            return answer.getSucceeded();
-        } catch (KvException refusal) {
-            if (refusal.code().filter(ErrorCode.LEASE_NOT_FOUND::equals).isPresent()) {
-                return false;
-            }
-            throw refusal;
-        }
     }
 }

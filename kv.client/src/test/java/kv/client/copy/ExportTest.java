@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -14,6 +16,8 @@ import java.util.TreeMap;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExportTest {
 
@@ -56,7 +60,7 @@ class ExportTest {
     private void load(String file, CopyOptions options) throws IOException {
         new Import(keys, leases, options, false, (outcome, key) ->
                 outcomes.add(outcome + " " + key.toStringUtf8()))
-                .run(new ExportReader(new StringReader(file)));
+                .run(new ExportReader(new StringReader(file)), true);
     }
 
     @Test
@@ -172,5 +176,39 @@ class ExportTest {
                 assertFalse(expected.getMessage().isEmpty());
             }
         }
+    }
+
+    @Test
+    void doesNotGuessWhatMalformedJsonMeans() {
+        assertThrows(IOException.class,
+                () -> load("{\"key\":\"a\",\"value_json\":[1,,2]}", DEFAULT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {254, 255, 256, 100_000})
+    void deeplyNestedValuesSurvive(int depth) throws IOException {
+        ByteString value = ByteString.copyFromUtf8("[".repeat(depth) + "]".repeat(depth));
+        StringBuilder text = new StringBuilder();
+        new Export(text, leases).add(pair("a", value, 0));
+        load(text.toString(), DEFAULT);
+        assertEquals(value, keys.get("a").getValue());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsFilesAsWindowsSavesThem(String charset) throws IOException {
+        byte[] file = "\uFEFF{\"key\":\"a\",\"value\":\"é😀\"}\r\n".getBytes(charset);
+        assertEquals("é😀", saved(file).next().orElseThrow().getValue().toStringUtf8());
+    }
+
+    @Test
+    void refusesOtherEncodings() {
+        byte[] file = "\n{\"key\":\"a\",\"value\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
+        assertEquals(SavedText.DAMAGED + " (line 2)",
+                assertThrows(IOException.class, () -> saved(file).next()).getMessage());
+    }
+
+    private static ExportReader saved(byte[] file) throws IOException {
+        return new ExportReader(SavedText.of(new ByteArrayInputStream(file)));
     }
 }

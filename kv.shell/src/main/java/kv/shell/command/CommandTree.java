@@ -1,12 +1,15 @@
 package kv.shell.command;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.api.KvException;
@@ -23,8 +26,12 @@ import kv.shell.command.history.LogCommand;
 import kv.shell.command.history.RevertCommand;
 import kv.shell.command.interactive.ConnectCommand;
 import kv.shell.command.interactive.EditCommand;
+import kv.shell.command.interactive.SharedFlags;
 import kv.shell.command.tree.TreeCommands;
+import kv.shell.flags.Arguments;
+import kv.shell.flags.SharedHelp;
 import kv.shell.render.Advice;
+import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
@@ -33,11 +40,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IDefaultValueProvider;
-import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -102,11 +109,14 @@ public final class CommandTree {
                 new MaintenanceCommands.Snapshot(kvsh),
                 new MaintenanceCommands.Status(kvsh), new MaintenanceCommands.Defrag(kvsh),
                 new MaintenanceCommands.Alarm(kvsh), new MaintenanceCommands.Version(kvsh),
-                new ManualCommands.Completion(streams.out()),
+                new SharedHelp(), new ManualCommands.Completion(streams.out()),
                 new ManualCommands.Manual(MANUAL, Map.of()))
                 .forEach(line::addSubcommand);
         TreeCommands.all(kvsh).forEach(line::addSubcommand);
         AnalysisCommands.all(kvsh).forEach(line::addSubcommand);
+        Arguments.configure(line);
+        SharedHelp.shorten(line);
+        line.setExecutionStrategy(parsed -> execute(parsed, kvsh));
         line.setUsageHelpAutoWidth(true);
         // On a terminal, control characters are printed as text: the help has no colors.
         line.setColorScheme(Help.defaultColorScheme(Ansi.OFF));
@@ -126,8 +136,29 @@ public final class CommandTree {
         kvsh.connection();
     }
 
+    /// Undoes the flags of the last command, such as `--endpoints`. The prompt and the completion
+    /// must show the cluster that the next command will use.
+    public static void returnToDefaults(CommandLine line) {
+        line.parseArgs();
+        line.<Kvsh>getCommand().applyFlags();
+    }
+
+    private static int execute(ParseResult parsed, Kvsh kvsh) {
+        if (!kvsh.debug()) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        SharedFlags.describe(parsed.commandSpec()).forEach(kvsh.err()::println);
+        long startNs = System.nanoTime();
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } finally {
+            kvsh.err().println("took " + GoText.duration(System.nanoTime() - startNs));
+        }
+    }
+
     private static IDefaultValueProvider defaults(Map<String, String> defaults) {
-        return argument -> longName(argument).isEmpty() ? null : defaults.get(longName(argument));
+        return argument -> Optional.of(longName(argument)).filter(name -> !name.isEmpty())
+                .map(defaults::get).map(Arguments::literal).orElse(null);
     }
 
     private static String longName(ArgSpec argument) {
@@ -139,7 +170,7 @@ public final class CommandTree {
     /// Reports an invalid command line in etcdctl's words, and refers to the help of the command.
     private static int refuse(ParameterException failure, Kvsh.Streams streams) {
         CommandSpec command = failure.getCommandLine().getCommandSpec();
-        if (failure instanceof MissingParameterException && !command.subcommands().isEmpty()) {
+        if (failure.getMessage().startsWith("Missing required subcommand")) {
             failure.getCommandLine().usage(streams.err());
             return ExitCode.ERROR.number();
         }
@@ -167,12 +198,19 @@ public final class CommandTree {
     private static int explain(Exception failure, Kvsh kvsh) throws Exception {
         PrintStream err = kvsh.err();
         if (failure instanceof CommandFailure command) {
-            err.println("Error: " + command.getMessage());
+            err.println("Error: " + (kvsh.streams().source() == Kvsh.Source.TERMINAL
+                    ? Advice.inPlainWords(command.getMessage()) : command.getMessage()));
+            Advice.step(command.getMessage()).ifPresent(err::println);
             return command.code().number();
         }
         if (failure instanceof KvException refusal) {
             err.println("Error: " + refusal.getMessage());
             Advice.print(refusal, kvsh.connection(), kvsh.streams().program(), err);
+            return ExitCode.ERROR.number();
+        }
+        if ((failure instanceof UncheckedIOException ? failure.getCause() : failure)
+                instanceof IOException file) {
+            err.println("Error: " + CommandFailure.describe(file));
             return ExitCode.ERROR.number();
         }
         throw failure;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /// The command `compaction REVISION | now`, which deletes the versions of keys before a revision.
 @Command(name = "compaction", aliases = "compact",
         description = "Removes the history of keys before a revision,"
-                + " or with 'now' all of it. Current values stay.")
+                + " or with 'now' all of it. Current values stay. Cannot be undone.")
 final class CompactionCommand implements Callable<Integer> {
 
     private static final String NOW = "now";
@@ -37,7 +37,8 @@ final class CompactionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (arguments.size() != 1) {
-            throw Kvsh.badArguments("compaction command needs 1 argument");
+            throw Kvsh.badArguments("compaction command needs 1 argument\n"
+                    + "Name a revision, or now for the current one.");
         }
         CompactionRequest request = CompactionRequest.newBuilder()
                 .setRevision(revision(arguments.getFirst()))

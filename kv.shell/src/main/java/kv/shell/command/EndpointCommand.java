@@ -4,8 +4,11 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -66,7 +69,7 @@ final class EndpointCommand {
         return all ? 0 : ExitCode.ERROR.number();
     }
 
-    @Command(name = "health", description = "Checks each endpoint with a linearizable read.")
+    @Command(name = "health", description = "Checks each endpoint with a read, and for alarms.")
     int health() {
         List<Health> answers = MemberUrls.of(kvsh, cluster).stream().map(this::healthOf).toList();
         kvsh.format().health(answers);
@@ -84,12 +87,24 @@ final class EndpointCommand {
         try {
             kvsh.connection().<KvService, RangeResponse>callAt(endpoint, KvService.class,
                     (service, call, reply) -> service.range(call, request, reply));
-            return new Health(endpoint, true, System.nanoTime() - start, "");
+            long tookNs = System.nanoTime() - start;
+            String alarms = alarms(endpoint);
+            return new Health(endpoint, alarms.isEmpty(), tookNs, alarms);
         } catch (KvException e) {
             boolean alive = e.status() == StatusCode.PERMISSION_DENIED;
             return new Health(
                     endpoint, alive, System.nanoTime() - start, alive ? "" : e.getMessage());
         }
+    }
+
+    /// Names the active alarms in etcdctl's words; empty if there are none.
+    private String alarms(String endpoint) {
+        AlarmResponse active = kvsh.connection().callAt(endpoint, MaintenanceService.class,
+                (service, call, reply) ->
+                        service.alarm(call, AlarmRequest.getDefaultInstance(), reply));
+        return active.getAlarmsCount() == 0 ? "" : active.getAlarmsList().stream()
+                .map(alarm -> alarm.getAlarm() + " ")
+                .collect(Collectors.joining("", "Active Alarm(s): ", ""));
     }
 
     /// Queries every endpoint and reports those that fail.

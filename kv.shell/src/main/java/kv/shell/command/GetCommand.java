@@ -36,8 +36,7 @@ final class GetCommand implements Callable<Integer> {
     private boolean countOnly;
 
     @Option(names = "--print-value-only", arity = "0..1", fallbackValue = "true",
-            paramLabel = "true|false",
-            description = "print only values (with -w simple)")
+            paramLabel = "true|false", description = "print only values (with -w simple)")
     private boolean valuesAlone;
 
     @Option(names = "--consistency", paramLabel = "l|s", defaultValue = "l",

@@ -3,6 +3,7 @@ package kv.shell.command;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import kv.client.keys.KeyPrefix;
+import kv.shell.line.TypedBytes;
 import picocli.CommandLine.Option;
 
 /// The flags `--prefix` and `--from-key`, and the key range that they select.
@@ -40,9 +41,9 @@ public final class KeyScope {
             throw Kvsh.badArguments("too many arguments, only accept one argument when `--prefix`"
                     + " or `--from-key` is set");
         }
-        ByteString key = ByteString.copyFromUtf8(arguments.get(0));
+        ByteString key = TypedBytes.of(arguments.get(0));
         if (arguments.size() > 1) {
-            return new Range(key, ByteString.copyFromUtf8(arguments.get(1)));
+            return new Range(key, TypedBytes.of(arguments.get(1)));
         }
         if (!prefix && !fromKey) {
             return new Range(key, ByteString.EMPTY);

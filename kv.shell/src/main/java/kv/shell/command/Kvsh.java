@@ -1,5 +1,6 @@
 package kv.shell.command;
 
+import com.google.protobuf.MessageLite;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientTls;
+import kv.client.copy.SavedText;
 import kv.shell.command.access.Invocation;
+import kv.shell.flags.EndpointOptions;
 import kv.shell.render.Format;
 import kv.shell.render.Formats;
 import kv.shell.session.CommandFailure;
@@ -37,17 +41,16 @@ import picocli.CommandLine.ScopeType;
         synopsisSubcommandLabel = "[COMMAND]")
 public final class Kvsh implements Invocation {
 
-    private static final long RECEIVE_BYTES = Integer.MAX_VALUE;
-
     private final Connection connection;
     private final Streams streams;
     private final Place place;
 
-    @Option(names = "--endpoints", split = ",", scope = ScopeType.INHERIT, paramLabel = "URL",
-            defaultValue = "127.0.0.1:2379",
-            description = "servers; the first that responds is used"
-                    + " (default: ${DEFAULT-VALUE})")
-    private List<String> endpoints = List.of();
+    @Mixin
+    private EndpointOptions endpoints;
+
+    @Option(names = "--debug", scope = ScopeType.INHERIT, fallbackValue = "true",
+            description = "print the shared flags, without secrets, and the time of the command")
+    private boolean debug;
 
     @Option(names = {"-w", "--write-out"}, scope = ScopeType.INHERIT, paramLabel = "FORMAT",
             completionCandidates = FormatNames.class, defaultValue = "simple",
@@ -59,7 +62,7 @@ public final class Kvsh implements Invocation {
     private boolean hex;
 
     @Mixin
-    private TimeOptions time;
+    private LimitOptions limits;
 
     @Mixin
     private UserOptions user;
@@ -91,12 +94,13 @@ public final class Kvsh implements Invocation {
     /// @param out receives results
     /// @param err receives errors and warnings
     /// @param status shows the progress of a command, as for [Progress]
+    /// @param columns the width of the interactive shell's terminal; 0 elsewhere
     public record Streams(Source source, UserInput input, PrintStream out, PrintStream err,
-            Consumer<String> status) {
+            Consumer<String> status, IntSupplier columns) {
 
         /// Creates streams that show no progress.
         public Streams(Source source, UserInput input, PrintStream out, PrintStream err) {
-            this(source, input, out, err, Progress.NONE);
+            this(source, input, out, err, Progress.NONE, () -> 0);
         }
 
         /// Returns what users must type before a command: `kvsh` and a space, or nothing in the
@@ -114,11 +118,37 @@ public final class Kvsh implements Invocation {
 
     @Override
     public Connection connection() {
-        connection.target(new ClientOptions(endpoints, time.dial, time.keepAlive,
-                time.keepAliveResponse, Math.toIntExact(RECEIVE_BYTES), tls.certificates()),
-                time.command);
-        connection.logInAs(user.login(connection, streams));
+        target();
+        connection.logInAs(user.token.isEmpty() ? user.login(connection, streams)
+                : Optional.empty());
         return connection;
+    }
+
+    private void target() {
+        connection.target(new ClientOptions(endpoints(), limits.dial, limits.keepAlive,
+                limits.keepAliveResponse, limits.received > 0 ? limits.received : Integer.MAX_VALUE,
+                tls.certificates()), limits.command);
+        connection.useToken(user.token);
+    }
+
+    /// Applies the flags without asking for a password. Another user's login ends.
+    void applyFlags() {
+        target();
+        connection.logInAs(Login.of(user.name, user.password, () -> user.known(connection)
+                .orElse("")).filter(login -> !login.password().isEmpty()));
+    }
+
+    /// Refuses a request that is larger than the flags allow.
+    void checkSize(MessageLite request) {
+        if (limits.sent > 0 && request.getSerializedSize() > limits.sent) {
+            throw new CommandFailure(ExitCode.ERROR, "rpc error: code = ResourceExhausted desc ="
+                    + " trying to send message larger than max (" + request.getSerializedSize()
+                    + " vs. " + limits.sent + ")");
+        }
+    }
+
+    boolean debug() {
+        return debug;
     }
 
     @Override
@@ -132,7 +162,7 @@ public final class Kvsh implements Invocation {
     }
 
     List<String> endpoints() {
-        return endpoints;
+        return endpoints.urls();
     }
 
     @Override
@@ -144,7 +174,8 @@ public final class Kvsh implements Invocation {
     ///
     /// @param valuesAlone whether the simple format omits keys
     Format format(boolean valuesAlone) {
-        return new Formats(writeOut, hex, valuesAlone).to(streams.out(), streams.err());
+        return new Formats(writeOut, hex, valuesAlone)
+                .to(streams.out(), streams.err(), streams.columns().getAsInt());
     }
 
     String formatName() {
@@ -185,8 +216,16 @@ public final class Kvsh implements Invocation {
         return new CommandFailure(ExitCode.BAD_FEATURE, text);
     }
 
-    /// The flags for time limits, shared by all commands.
-    static final class TimeOptions {
+    /// The flags for limits of times and sizes, shared by all commands.
+    static final class LimitOptions {
+
+        @Option(names = "--max-request-bytes", scope = ScopeType.INHERIT, paramLabel = "BYTES",
+                defaultValue = "0", description = "do not send a larger put or txn")
+        private int sent;
+
+        @Option(names = "--max-recv-bytes", scope = ScopeType.INHERIT, paramLabel = "BYTES",
+                defaultValue = "0", description = "do not accept a larger response")
+        private int received;
 
         @Option(names = "--dial-timeout", scope = ScopeType.INHERIT, paramLabel = "TIME",
                 defaultValue = "1500ms",
@@ -219,12 +258,19 @@ public final class Kvsh implements Invocation {
                 description = "password of that user; then the name may contain a colon")
         private String password;
 
+        @Option(names = "--auth-jwt-token", scope = ScopeType.INHERIT, paramLabel = "TOKEN",
+                defaultValue = "", description = "send this token instead of logging in")
+        private String token = "";
+
         /// Returns the user to log in as. Prompts for the password unless it is given or the user
         /// is already logged in.
         Optional<Login> login(Connection connection, Streams streams) {
-            return Login.of(name, password, () -> connection.login()
-                    .filter(known -> known.user().equals(name)).map(Login::password)
-                    .or(() -> ask(streams)).orElse(""));
+            return Login.of(name, password,
+                    () -> known(connection).or(() -> ask(streams)).orElse(""));
+        }
+
+        private Optional<String> known(Connection connection) {
+            return connection.login().filter(last -> last.user().equals(name)).map(Login::password);
         }
 
         /// Asks for the password, except in a script, where the answer would be the next command.
@@ -284,8 +330,11 @@ public final class Kvsh implements Invocation {
         ///
         /// @throws IOException if the file cannot be read
         public Optional<BufferedReader> open() throws IOException {
+            if (file != null && commands != null && !commands.isEmpty()) {
+                throw new IOException("use either -c or -f");
+            }
             if (file != null) {
-                return Optional.of(Files.newBufferedReader(file));
+                return Optional.of(SavedText.of(Files.newInputStream(file)));
             }
             return commands == null || commands.isEmpty() ? Optional.empty()
                     : Optional.of(new BufferedReader(

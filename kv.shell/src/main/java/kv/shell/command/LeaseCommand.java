@@ -45,13 +45,19 @@ final class LeaseCommand {
     int revoke(@Parameters(arity = "0..*", paramLabel = "LEASE") List<String> arguments) {
         long id = id(arguments, "lease revoke command needs 1 argument");
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
+        LeaseRevokeResponse answer;
         try {
-            kvsh.connection().<LeaseService, LeaseRevokeResponse>call(LeaseService.class,
+            answer = kvsh.connection().call(LeaseService.class,
                     (service, call, reply) -> service.leaseRevoke(call, request, reply));
         } catch (KvException e) {
             throw failed("revoke", e);
         }
-        kvsh.streams().out().println("lease " + String.format("%016x", id) + " revoked");
+        String sentence = String.format("lease %016x revoked", id);
+        if (kvsh.formatName().equals("table")) {
+            kvsh.out().println(sentence);
+        } else {
+            kvsh.format().acknowledged(sentence, answer.getHeader(), answer);
+        }
         return 0;
     }
 

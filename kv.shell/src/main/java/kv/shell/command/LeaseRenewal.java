@@ -1,72 +1,80 @@
 package kv.shell.command;
 
+import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
-import kv.api.service.ClientCall;
-import kv.api.service.LeaseService;
-import kv.api.service.RequestSink;
 import kv.shell.render.Format;
-import kv.shell.session.AwaitedStream;
+import kv.shell.session.CommandFailure;
+import kv.shell.session.Connection;
+import kv.shell.session.KeepAlive;
 
-/// Renews a lease whenever a third of its TTL has passed, like etcd's client. Prints each response
-/// on the connection's thread. An instance renews one lease.
+/// Renews a lease whenever a third of its TTL has passed, like etcd's client, and prints each
+/// response. After the first one, it survives the loss of the server. An instance renews one lease.
 final class LeaseRenewal {
 
     private static final int SHARE = 3;
+    private static final long RETRY_MS = 500;
+    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Set<StatusCode> PASSING = Set.of(StatusCode.UNAVAILABLE,
+            StatusCode.INTERNAL, StatusCode.DEADLINE_EXCEEDED, StatusCode.UNAUTHENTICATED);
 
     private final Kvsh kvsh;
     private final Format format;
+    private final Connection connection;
     private final LeaseKeepAliveRequest request;
-    private final AwaitedStream<LeaseKeepAliveResponse> stream =
-            new AwaitedStream<>(this::take);
-    private RequestSink<LeaseKeepAliveRequest> requests;
-    private boolean once;
-    private volatile boolean gone;
 
     LeaseRenewal(Kvsh kvsh, long id) {
         this.kvsh = kvsh;
         this.format = kvsh.format();
+        this.connection = kvsh.connection();
         this.request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
     /// Renews until the lease expires or the user presses Ctrl-C.
     ///
-    /// @param onlyOnce whether to renew the lease only once
+    /// @param once whether to renew the lease only once
     /// @return false if the lease has expired
-    boolean keep(boolean onlyOnce) {
-        once = onlyOnce;
-        ClientCall call = kvsh.connection().open();
-        requests = kvsh.connection().service(LeaseService.class).leaseKeepAlive(call, stream);
-        requests.next(request);
-        try {
-            stream.await();
-        } catch (KvException e) {
-            if (e.status() != StatusCode.CANCELED) {
-                throw e;
+    boolean keep(boolean once) {
+        CompletableFuture<Boolean> goOn = new CompletableFuture<>();
+        connection.open().onCancel(() -> goOn.complete(false));
+        Duration ttl = renew();
+        long failingMs = 0;
+        long pauseMs = ttl.toMillis() / SHARE;
+        while (ttl.isPositive() && !once
+                && goOn.copy().completeOnTimeout(true, pauseMs, TimeUnit.MILLISECONDS).join()) {
+            try {
+                ttl = renew();
+                failingMs = 0;
+                pauseMs = ttl.toMillis() / SHARE;
+            } catch (KvException | CommandFailure failure) {
+                failingMs += pauseMs;
+                if (!mayPass(failure) || failingMs > ttl.toMillis()) {
+                    throw failure;
+                }
+                connection.forgetToken();
+                pauseMs = RETRY_MS;
             }
-        } finally {
-            call.cancel();
         }
-        return !gone;
+        return ttl.isPositive();
     }
 
-    private void take(LeaseKeepAliveResponse answer) {
-        if (answer.getTTL() <= 0) {
-            gone = true;
-            stream.stop();
-            return;
+    private boolean mayPass(RuntimeException failure) {
+        return failure instanceof KvException refusal ? PASSING.contains(refusal.status())
+                : connection.login().isPresent();
+    }
+
+    /// Returns the new TTL, which is not positive if the lease has expired.
+    private Duration renew() {
+        LeaseKeepAliveResponse answer = KeepAlive.once(connection, request, LIMIT);
+        if (answer.getTTL() > 0) {
+            format.keptAlive(answer);
+            kvsh.out().flush();
         }
-        format.keptAlive(answer);
-        if (once) {
-            stream.stop();
-            return;
-        }
-        long pauseMs = TimeUnit.SECONDS.toMillis(answer.getTTL()) / SHARE;
-        CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS)
-                .execute(() -> requests.next(request));
+        return Duration.ofSeconds(answer.getTTL());
     }
 }

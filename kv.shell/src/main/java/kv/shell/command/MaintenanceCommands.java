@@ -130,6 +130,10 @@ final class MaintenanceCommands {
                         .build()));
             }
             kvsh.format().alarms(cleared.build());
+            if (kvsh.streams().source() == Kvsh.Source.TERMINAL) {
+                kvsh.err().println(set.getAlarmsCount() == 0 ? "There was no alarm."
+                        : "These alarms are cleared.");
+            }
             return 0;
         }
 

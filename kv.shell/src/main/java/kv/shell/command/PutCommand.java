@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.KvService;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
@@ -44,6 +45,7 @@ final class PutCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PutRequest request = request();
+        kvsh.checkSize(request);
         kvsh.format().put(kvsh.connection().call(KvService.class,
                 (service, call, reply) -> service.put(call, request, reply)));
         return 0;
@@ -64,7 +66,7 @@ final class PutCommand implements Callable<Integer> {
             throw Kvsh.badArguments("put command needs only 1 argument when 'ignore-value' is set");
         }
         return PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(kvsh.place().key(arguments.getFirst())))
+                .setKey(TypedBytes.of(kvsh.place().key(arguments.getFirst())))
                 .setValue(ignoreValue ? ByteString.EMPTY : value())
                 .setLease(LeaseIds.parse(lease, "bad lease ID"))
                 .setPrevKv(prevKv)
@@ -75,7 +77,7 @@ final class PutCommand implements Callable<Integer> {
 
     private ByteString value() {
         if (arguments.size() > 1) {
-            return ByteString.copyFromUtf8(arguments.get(1));
+            return TypedBytes.of(arguments.get(1));
         }
         try {
             ByteString input = kvsh.streams().input().rest().orElseThrow(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -14,6 +15,7 @@ import kv.api.service.KvService;
 import kv.shell.command.txn.DryRun;
 import kv.shell.command.txn.TxnDraft;
 import kv.shell.command.txn.TxnText;
+import kv.shell.flags.Arguments;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.UserInput;
 import picocli.CommandLine;
@@ -49,9 +51,9 @@ final class TxnCommand implements Callable<Integer> {
 
     TxnCommand(Kvsh kvsh) {
         this.kvsh = kvsh;
-        put = new CommandLine(new PutCommand(kvsh));
-        get = new CommandLine(new GetCommand(kvsh));
-        del = new CommandLine(new DelCommand(kvsh));
+        put = Arguments.parser(new PutCommand(kvsh));
+        get = Arguments.parser(new GetCommand(kvsh));
+        del = Arguments.parser(new DelCommand(kvsh));
     }
 
     @Override
@@ -63,7 +65,7 @@ final class TxnCommand implements Callable<Integer> {
         List<String> comparisons = new ArrayList<>();
         TxnRequest.Builder request = TxnRequest.newBuilder();
         section("compares:", TxnDraft.PROMPTS.get(0), lines, line -> {
-            request.addCompare(TxnText.comparison(line, kvsh.place()));
+            request.addCompare(comparison(line));
             comparisons.add(line);
         });
         section("success requests (get, put, del):", TxnDraft.PROMPTS.get(1), lines,
@@ -80,26 +82,27 @@ final class TxnCommand implements Callable<Integer> {
     }
 
     private TxnResponse call(TxnRequest request) {
+        kvsh.checkSize(request);
         return kvsh.connection().call(KvService.class,
                 (service, call, reply) -> service.txn(call, request, reply));
     }
 
     /// Returns the lines of the transaction. At a terminal, the user can change all of them until
-    /// the last one is written.
+    /// the last one is written. In a shell, all are read before the first is parsed: after a
+    /// mistake, the others must not run as commands.
     private Function<String, Optional<String>> lines() {
         UserInput input = kvsh.streams().input();
-        if (kvsh.streams().source() != Kvsh.Source.TERMINAL || interactive) {
+        if (kvsh.streams().source() == Kvsh.Source.COMMAND_LINE) {
             return input::line;
         }
-        Iterator<String> written = input.write(new TxnDraft(
-                line -> TxnText.comparison(line, kvsh.place()), this::operation))
+        Iterator<String> written = input.write(new TxnDraft(this::comparison, this::operation))
                 .orElseThrow(this::unfinished).iterator();
         return prompt -> written.hasNext() ? Optional.of(written.next()) : Optional.empty();
     }
 
     private void section(String title, String prompt, Function<String, Optional<String>> lines,
             Consumer<String> taker) {
-        if (interactive) {
+        if (interactive && kvsh.streams().source() != Kvsh.Source.TERMINAL) {
             kvsh.streams().out().println(title);
         }
         while (true) {
@@ -116,12 +119,16 @@ final class TxnCommand implements Callable<Integer> {
                 ? "canceled, nothing was changed" : "EOF");
     }
 
+    private Compare comparison(String line) {
+        return TxnText.comparison(line, kvsh.place(), kvsh.streams().input()::expand);
+    }
+
     private RequestOp operation(String line) {
-        List<String> words = new ArrayList<>(TxnText.words(line));
-        String name = words.removeFirst();
-        if (words.isEmpty()) {
+        List<String> words = new ArrayList<>(TxnText.words(line, kvsh.streams().input()::expand));
+        if (words.size() < 2) {
             throw TxnText.invalid("invalid txn compare request: " + line);
         }
+        String name = words.removeFirst();
         return switch (name) {
             case "put" -> RequestOp.newBuilder()
                     .setRequestPut(parsed(put, PutCommand.class, words).request()).build();

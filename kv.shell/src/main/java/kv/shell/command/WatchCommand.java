@@ -12,13 +12,13 @@ import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.shell.command.txn.TxnText;
+import kv.shell.flags.Arguments;
 import kv.shell.render.Format;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 import kv.shell.session.UserProgram;
 import kv.shell.session.WatchSession;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -163,7 +163,7 @@ final class WatchCommand implements Callable<Integer> {
     private WatchCommand parsed(List<String> words) {
         WatchCommand command = new WatchCommand(kvsh, environment);
         try {
-            new CommandLine(command).parseArgs(words.toArray(String[]::new));
+            Arguments.parser(command).parseArgs(words.toArray(String[]::new));
         } catch (ParameterException e) {
             throw Kvsh.badArguments(e.getMessage());
         }
@@ -214,7 +214,9 @@ final class WatchCommand implements Callable<Integer> {
                     ? answer.getCancelReason() : ErrorCode.COMPACTED.text()) + ")");
             if (!interactive) {
                 throw new CommandFailure(
-                        ExitCode.INTERRUPTED, "watch is canceled by the server");
+                        ExitCode.INTERRUPTED, "watch is canceled by the server"
+                        + (answer.getCompactRevision() == 0 ? "" : "\nThe oldest revision is "
+                                + answer.getCompactRevision() + ": start there with --rev."));
             }
         }
 

@@ -18,8 +18,6 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.AuthService;
-import kv.api.service.AwaitedReply;
-import kv.api.service.ClientCall;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
@@ -116,9 +114,7 @@ public final class ServerNames implements AutoCloseable {
 
     /// Calls the server. Ctrl-C does not cancel this call but the one of the user's command.
     private <S, M extends MessageLite> M call(Class<S> type, Connection.Method<S, M> method) {
-        AwaitedReply<M> reply = new AwaitedReply<>();
-        method.start(connection.service(type), connection.signed(ClientCall.within(LIMIT)), reply);
-        return reply.await();
+        return connection.callAside(type, LIMIT, method);
     }
 
     @Override

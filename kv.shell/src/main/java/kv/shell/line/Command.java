@@ -20,8 +20,9 @@ public record Command(List<String> words, Optional<String> input, String program
     /// Reads the command that begins at an index of a line.
     ///
     /// @param variables values that replace `$name`
+    /// @param jobs whether commands can run in the background; otherwise `&` is text
     /// @throws IllegalArgumentException if operators are used in a wrong way
-    public static Command at(String line, int start, Map<String, String> variables) {
+    public static Command at(String line, int start, Map<String, String> variables, boolean jobs) {
         List<Word> all = Words.from(line, start, variables).list();
         List<String> words = new ArrayList<>();
         Optional<String> input = Optional.empty();
@@ -34,19 +35,27 @@ public record Command(List<String> words, Optional<String> input, String program
                 return new Command(
                         words, input, program(line, word, all.getLast()), false, line.length());
             }
-            if (isOne(word, ";") || isOne(word, "&")) {
+            if (isOne(word, ";") || jobs && isOne(word, "&")) {
                 return new Command(words, input, "", isOne(word, "&"), word.start() + 1);
             }
-            if (isOne(word, "<") && i + 1 < all.size()) {
+            if (isOne(word, "<") && readsInput(words) && i + 1 < all.size()
+                    && isFile(all.get(i + 1))) {
                 i++;
                 input = Optional.of(all.get(i).text());
-            } else if (word.isOperator("<")) {
-                input = Optional.of(attached(word));
             } else {
                 words.add(word.text());
             }
         }
         return new Command(words, input, "", false, line.length());
+    }
+
+    /// Whether `<` can name a file after these words. Elsewhere it is a key or a value.
+    private static boolean readsInput(List<String> words) {
+        return words.indexOf("txn") == 0 || words.indexOf("put") == 0 && words.size() > 1;
+    }
+
+    private static boolean isFile(Word word) {
+        return !word.isRedirection() && !word.isOperator("-") && !isOne(word, ";");
     }
 
     private static boolean isOne(Word word, String operator) {
@@ -60,14 +69,5 @@ public record Command(List<String> words, Optional<String> input, String program
                     "a command with | or > cannot run in the background");
         }
         return line.substring(first.start());
-    }
-
-    private static String attached(Word word) {
-        String file = word.text().substring(1);
-        if (file.isEmpty() || file.startsWith("<")) {
-            throw new IllegalArgumentException("the name of a file must follow <;"
-                    + " put quotes around < if it is text");
-        }
-        return file;
     }
 }

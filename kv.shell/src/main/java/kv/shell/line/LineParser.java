@@ -8,6 +8,7 @@ import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
+import org.jline.reader.Parser.ParseContext;
 
 /// Lets JLine read and complete command lines. As long as a quote is open, JLine continues on the
 /// next line.
@@ -77,7 +78,7 @@ public final class LineParser implements Parser {
             char quote) implements CompletingParsedLine {
 
         /// Characters that need a backslash outside quotes.
-        private static final String SPECIAL = " \t'\"\\;";
+        private static final String SPECIAL = " \t'\"\\;$";
 
         static CompletedWord at(String line, int cursor) {
             String before = line.substring(0, cursor);

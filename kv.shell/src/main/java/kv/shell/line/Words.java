@@ -3,10 +3,7 @@ package kv.shell.line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The words of one line, split with the quoting rules of a POSIX shell:
 ///
@@ -25,8 +22,6 @@ import java.util.regex.Pattern;
 public record Words(List<Word> list, int end, char open) {
 
     private static final char NONE = 0;
-    private static final Pattern VARIABLE =
-            Pattern.compile("\\$(?:([A-Za-z_][A-Za-z0-9_]*)|\\{([A-Za-z_][A-Za-z0-9_]*)})");
 
     /// One word.
     ///
@@ -85,7 +80,7 @@ public record Words(List<Word> list, int end, char open) {
     private static final class Scanner {
 
         private final String text;
-        private final Map<String, String> variables;
+        private final Variables variables;
         private final List<Word> words = new ArrayList<>();
         private final StringBuilder word = new StringBuilder();
         private int at;
@@ -96,7 +91,7 @@ public record Words(List<Word> list, int end, char open) {
 
         Scanner(String text, int start, Map<String, String> variables) {
             this.text = text;
-            this.variables = variables;
+            this.variables = new Variables(variables);
             this.at = start;
         }
 
@@ -128,26 +123,22 @@ public record Words(List<Word> list, int end, char open) {
                 quote = c;
             } else if (c == '\\' && quote != '\'') {
                 escape();
-            } else if (c == '$' && quote != '\'' && variable(at).isPresent()) {
-                begin(false);
-                MatchResult name = variable(at).get();
-                word.append(variables.get(name(name)));
-                at = name.end() - 1;
+            } else if (c == '$' && quote != '\'' && variables.at(text, at).isPresent()) {
+                expand(variables.at(text, at).get());
             } else {
                 begin(true);
                 word.append(c);
             }
         }
 
-        /// Finds the name of a variable that exists, at the index of its `$`.
-        private Optional<MatchResult> variable(int dollar) {
-            Matcher name = VARIABLE.matcher(text).region(dollar, text.length());
-            return name.lookingAt() && variables.containsKey(name(name))
-                    ? Optional.of(name.toMatchResult()) : Optional.empty();
-        }
-
-        private static String name(MatchResult found) {
-            return found.group(1) == null ? found.group(2) : found.group(1);
+        /// An empty value without quotes is no word, so `del $empty --prefix` deletes nothing.
+        private void expand(MatchResult variable) {
+            String value = variables.value(variable);
+            if (!value.isEmpty()) {
+                begin(false);
+                word.append(value);
+            }
+            at = variable.end() - 1;
         }
 
         /// Whether a word ends after the current character.
@@ -183,7 +174,7 @@ public record Words(List<Word> list, int end, char open) {
             }
             begin(false);
             if (quote == NONE || next == '"' || next == '\\'
-                    || next == '$' && variable(at + 1).isPresent()) {
+                    || next == '$' && variables.at(text, at + 1).isPresent()) {
                 word.append(next);
                 at++;
             } else {

@@ -3,6 +3,7 @@ package kv.shell.render;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -21,6 +22,10 @@ public final class Advice {
             StatusCode.UNAVAILABLE, StatusCode.RESOURCE_EXHAUSTED, StatusCode.DATA_LOSS);
     private static final Map<ErrorCode, String> STEPS = Map.of(
             ErrorCode.USER_EMPTY, "Authentication is on: log in with --user NAME.",
+            ErrorCode.AUTH_FAILED, "Check --user and the password, or ETCDCTL_USER.",
+            ErrorCode.INVALID_AUTH_TOKEN, "The token has expired or is wrong: log in with --user.",
+            ErrorCode.PERMISSION_DENIED, "No role of this user allows that: user get NAME --detail"
+                    + " shows the rights.",
             ErrorCode.COMPACTED, "This part of the history was removed: choose a later revision.",
             ErrorCode.NOT_SUPPORTED_FOR_LEARNER,
             "This member is a learner: choose another endpoint.");
@@ -30,12 +35,28 @@ public final class Advice {
     private Advice() {
     }
 
+    /// Returns the next step for a message that contains an error of the server.
+    public static Optional<String> step(String message) {
+        return STEPS.entrySet().stream().filter(step -> message.contains(step.getKey().text()))
+                .map(Map.Entry::getValue).findFirst();
+    }
+
+    /// Replaces the names of Go functions in a message of etcdctl, for people.
+    public static String inPlainWords(String message) {
+        return message.replaceFirst("strconv\\.\\w+: parsing (\".*\"): invalid syntax",
+                "$1 is not a number");
+    }
+
     /// Prints the next step for an error, or nothing if there is no advice for it.
     ///
     /// @param program what users must type before a command, such as `kvsh` and a space
     public static void print(
             KvException refusal, Connection connection, String program, PrintStream err) {
-        refusal.code().map(STEPS::get).ifPresent(err::println);
+        step(refusal.getMessage()).ifPresent(err::println);
+        if (refusal.status() == StatusCode.UNIMPLEMENTED) {
+            err.println("This server does not offer that. It may be too old: " + program
+                    + "status shows its version.");
+        }
         if (!STATE.contains(refusal.status())) {
             return;
         }

@@ -190,7 +190,7 @@ final class FieldsFormat implements Format {
     }
 
     @Override
-    public void usersChanged(String sentence, ResponseHeader header, Message answer) {
+    public void acknowledged(String sentence, ResponseHeader header, Message answer) {
         header(header);
     }
 

@@ -116,12 +116,12 @@ public interface Format {
         throw unsupported();
     }
 
-    /// Prints a change of users or roles.
+    /// Prints a response that has only a header, such as that to a change of users.
     ///
     /// @param sentence describes the change
     /// @param header the header of the response
     /// @param answer the server's response
-    default void usersChanged(String sentence, ResponseHeader header, Message answer) {
+    default void acknowledged(String sentence, ResponseHeader header, Message answer) {
         throw unsupported();
     }
 

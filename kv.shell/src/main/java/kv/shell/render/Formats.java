@@ -18,11 +18,18 @@ public record Formats(String name, boolean hex, boolean valuesAlone) {
 
     /// Creates the format. It prints to these streams.
     public Format to(PrintStream out, PrintStream err) {
+        return to(out, err, 0);
+    }
+
+    /// Creates the format for the terminal of the interactive shell.
+    ///
+    /// @param columns its width; 0 for tables exactly as etcdctl prints them
+    public Format to(PrintStream out, PrintStream err, int columns) {
         return switch (name) {
             case "simple" -> new SimpleFormat(out, err, hex, valuesAlone);
             case "fields" -> new FieldsFormat(out, hex);
             case "json" -> new JsonFormat(out, hex);
-            case "table" -> new TableFormat(out);
+            case "table" -> new TableFormat(out, columns);
             case "protobuf" -> new ProtobufFormat(out);
             case "jsonl" -> RecordFormat.jsonLines(out);
             case "yaml" -> RecordFormat.yaml(out);

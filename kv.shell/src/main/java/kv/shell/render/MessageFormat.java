@@ -45,7 +45,7 @@ abstract class MessageFormat implements Format {
     }
 
     @Override
-    public final void usersChanged(String sentence, ResponseHeader header, Message answer) {
+    public final void acknowledged(String sentence, ResponseHeader header, Message answer) {
         write(answer);
     }
 

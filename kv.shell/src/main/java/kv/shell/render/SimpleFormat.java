@@ -169,7 +169,7 @@ final class SimpleFormat implements Format {
     }
 
     @Override
-    public void usersChanged(String sentence, ResponseHeader header, Message answer) {
+    public void acknowledged(String sentence, ResponseHeader header, Message answer) {
         out.println(sentence);
     }
 

@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.util.List;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.MemberListResponse;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
 
 /// Prints responses that consist of rows as tables.
@@ -22,14 +23,28 @@ final class TableFormat implements Format {
     private static final int WIDEST = 1000;
 
     private final PrintStream out;
+    private final int width;
 
-    TableFormat(PrintStream out) {
+    /// @param width the number of columns of the interactive shell; 0 elsewhere
+    TableFormat(PrintStream out, int width) {
+        this.width = width;
         this.out = out;
     }
 
     @Override
     public String name() {
         return "table";
+    }
+
+    @Override
+    public void range(RangeResponse answer) {
+        if (width == 0) {
+            Format.super.range(answer);
+        } else {
+            list(new Listing(List.of("key", "value", "mod_revision", "version"),
+                    answer.getKvsList().stream().map(pair -> List.<Object>of(pair.getKey(),
+                            pair.getValue(), pair.getModRevision(), pair.getVersion())).toList()));
+        }
     }
 
     @Override
@@ -66,6 +81,20 @@ final class TableFormat implements Format {
                         .maxWidth(WIDEST))
                 .toArray(Column[]::new);
         Object[][] cells = rows.stream().map(List::toArray).toArray(Object[][]::new);
-        out.println(AsciiTable.getTable(BOX, columns, cells));
+        String table = AsciiTable.getTable(BOX, columns, cells);
+        if (width > 0 && table.indexOf('\n') > width) {
+            rows.forEach(row -> vertical(headers, row));
+        } else {
+            out.println(table);
+        }
+    }
+
+    /// Prints a line for each cell, because a table that the terminal wraps cannot be read.
+    private void vertical(List<String> headers, List<String> row) {
+        int longest = headers.stream().mapToInt(String::length).max().orElse(1);
+        for (int i = 0; i < headers.size(); i++) {
+            out.println(String.format("%" + longest + "s │ %s", headers.get(i), row.get(i)));
+        }
+        out.println();
     }
 }

@@ -1,5 +1,9 @@
 package kv.shell.session;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+
 /// Ends a failed command, with a message and an exit code.
 public final class CommandFailure extends RuntimeException {
 
@@ -16,5 +20,14 @@ public final class CommandFailure extends RuntimeException {
     /// The exit code of the process.
     public ExitCode code() {
         return code;
+    }
+
+    /// Describes an error. The messages of the most common ones are only the name of the file.
+    public static String describe(IOException error) {
+        return error.getMessage() + switch (error) {
+            case NoSuchFileException _ -> ": no such file or directory";
+            case AccessDeniedException _ -> ": permission denied";
+            default -> "";
+        };
     }
 }

@@ -53,9 +53,12 @@ public final class Connection implements AutoCloseable {
     private final AtomicReference<Runnable> interrupt = new AtomicReference<>();
     private volatile ClientOptions options;
     private ClientSession session;
-    private Optional<Login> login = Optional.empty();
+    private volatile boolean interrupted;
+    private volatile Optional<Login> login = Optional.empty();
     /// The token of the login; empty before the login and while the servers do not require one.
     private String token = "";
+    /// A token that the user has got elsewhere. If it is not empty, there is no login.
+    private volatile String givenToken = "";
     private Duration commandTimeout = Duration.ofSeconds(5);
 
     /// @param connect opens a session with a cluster
@@ -81,6 +84,16 @@ public final class Connection implements AutoCloseable {
         return background;
     }
 
+    /// Whether the user has pressed Ctrl-C during the current command line.
+    public boolean interrupted() {
+        return interrupted;
+    }
+
+    /// Notes Ctrl-C, or forgets it before the next command line.
+    public void interrupted(boolean pressed) {
+        interrupted = pressed;
+    }
+
     /// Sets an action that the next [#cancel()] runs instead of canceling the call, or null.
     void onCancel(Runnable action) {
         interrupt.set(action);
@@ -103,8 +116,18 @@ public final class Connection implements AutoCloseable {
         }
     }
 
+    /// Sets a token that is sent instead of that of a login; empty for none.
+    public void useToken(String given) {
+        givenToken = given;
+    }
+
+    /// Makes the next call log in again.
+    public synchronized void forgetToken() {
+        token = "";
+    }
+
     /// The last user that was set, unless the server has rejected the login.
-    public synchronized Optional<Login> login() {
+    public Optional<Login> login() {
         return login;
     }
 
@@ -140,6 +163,16 @@ public final class Connection implements AutoCloseable {
         }
     }
 
+    /// Calls any endpoint beside the user's command, from any thread. [#cancel()] has no effect.
+    public <S, M extends MessageLite> M callAside(
+            Class<S> type, Duration limit, Method<S, M> method) {
+        return withValidToken(() -> {
+            AwaitedReply<M> reply = new AwaitedReply<>();
+            method.start(service(type), signed(ClientCall.within(limit)), reply);
+            return reply.await();
+        });
+    }
+
     /// Calls one endpoint.
     ///
     /// @throws KvException if the server refuses the call or is unreachable
@@ -172,6 +205,21 @@ public final class Connection implements AutoCloseable {
         }, key, most));
     }
 
+    /// Opens a call like [#open()], for a stream that has lost its server.
+    ///
+    /// @return empty if no server can log the user in yet
+    /// @throws CommandFailure if the server rejects the login
+    public Optional<ClientCall> reopen() {
+        try {
+            return Optional.of(open());
+        } catch (CommandFailure failure) {
+            if (login.isEmpty()) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
     /// Requests a page from the first endpoint over HTTP and returns it.
     ///
     /// @throws KvException if the endpoint is unreachable or refuses the request
@@ -186,6 +234,8 @@ public final class Connection implements AutoCloseable {
 
     /// Creates the context of a call without a timeout. [#cancel()] cancels it.
     public ClientCall open() {
+        // The token may have expired, and a stream cannot be repeated like other calls.
+        forgetToken();
         ClientCall call = signed(ClientCall.unlimited());
         running.set(call);
         return call;
@@ -196,7 +246,7 @@ public final class Connection implements AutoCloseable {
     ///
     /// @throws CommandFailure if the server rejects the login
     public ClientCall signed(ClientCall call) {
-        String shown = token();
+        String shown = givenToken.isEmpty() ? token() : givenToken;
         return shown.isEmpty() ? call : call.with(Map.of("token", shown));
     }
 
@@ -221,7 +271,10 @@ public final class Connection implements AutoCloseable {
             if (refusal.status() == StatusCode.UNAVAILABLE && !isAnswer(refusal)) {
                 throw nobodyThere();
             }
-            login = Optional.empty();
+            if (refusal.status() != StatusCode.UNAVAILABLE
+                    && refusal.status() != StatusCode.DEADLINE_EXCEEDED) {
+                login = Optional.empty();
+            }
             throw new CommandFailure(ExitCode.BAD_CONNECTION,
                     (refusal.status() == StatusCode.UNKNOWN ? "rpc error: code = Unknown desc = "
                             : "") + refusal.getMessage());
@@ -252,9 +305,7 @@ public final class Connection implements AutoCloseable {
             if (refusal.code().filter(OLD_TOKEN::contains).isEmpty() || login().isEmpty()) {
                 throw refusal;
             }
-            synchronized (this) {
-                token = "";
-            }
+            forgetToken();
             return calls.get();
         }
     }

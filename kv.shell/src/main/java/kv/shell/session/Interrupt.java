@@ -16,6 +16,7 @@ public final class Interrupt implements AutoCloseable {
     public Interrupt(Connection connection, Runnable action) {
         Runnable press = () -> {
             pressed.set(true);
+            connection.interrupted(true);
             action.run();
         };
         if (connection.background()) {

@@ -1,6 +1,7 @@
 package kv.shell.session;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The place of a shell among the keys, like the current folder in a file system: keys that the
 /// user types are relative to it, unless they begin with `/`. At the top, where a shell starts,
@@ -37,20 +38,18 @@ public final class Place {
         return prefix.isEmpty() ? typed : resolve(typed);
     }
 
-    /// Returns the keys that the user means.
+    /// Returns the key and the end of a range that the user means. An empty end is no end.
     public List<String> keys(List<String> typed) {
-        return typed.stream().map(this::key).toList();
+        return Stream.concat(typed.stream().limit(1).map(this::key),
+                typed.stream().skip(1).map(end -> end.isEmpty() ? end : key(end))).toList();
     }
 
     /// Returns the beginning of all keys in a folder; empty at the top.
     ///
-    /// @param typed relative to this place; empty for this place, `/` for the top
+    /// @param typed relative to this place; empty for this place
     public String folder(String typed) {
         String path = resolve(typed);
-        if (path.isEmpty() || path.equals(SEPARATOR)) {
-            return "";
-        }
-        return path.endsWith(SEPARATOR) ? path : path + SEPARATOR;
+        return path.isEmpty() || path.endsWith(SEPARATOR) ? path : path + SEPARATOR;
     }
 
     /// Changes the place to a folder.
@@ -58,6 +57,11 @@ public final class Place {
     /// @param typed as for [#folder(String)]
     public void enter(String typed) {
         prefix = folder(typed);
+    }
+
+    /// Returns to the top.
+    public void leave() {
+        prefix = "";
     }
 
     private String resolve(String typed) {
@@ -79,7 +83,7 @@ public final class Place {
     }
 
     private static String parent(String folder) {
-        int end = folder.lastIndexOf('/', folder.length() - 2);
-        return end <= 0 ? "" : folder.substring(0, end + 1);
+        return folder.equals(SEPARATOR) ? folder
+                : folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1);
     }
 }

@@ -2,6 +2,7 @@ package kv.shell.session;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,8 +35,13 @@ public final class PrivateFile {
     /// @return the result of `content`
     /// @throws IOException if the file cannot be written; then it does not exist
     public static <T> T write(Path target, Content<T> content) throws IOException {
+        if (Files.exists(target) && !Files.isRegularFile(target)
+                || target.startsWith("/dev/stdout")) {
+            throw new FileSystemException(target.toString(), null, "not a regular file");
+        }
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
+            Files.deleteIfExists(part);
             T result;
             try (FileChannel file = create(part)) {
                 result = content.write(file);
@@ -48,11 +54,17 @@ public final class PrivateFile {
         }
     }
 
+    /// Creates an empty file.
+    ///
+    /// @throws IOException if it exists or cannot be created
+    public static void createEmpty(Path file) throws IOException {
+        create(file).close();
+    }
+
     private static FileChannel create(Path part) throws IOException {
         boolean posix = part.getFileSystem().supportedFileAttributeViews().contains("posix");
         FileAttribute<?>[] mode = posix ? new FileAttribute<?>[] {OWNER_ALONE}
                 : new FileAttribute<?>[0];
-        Files.deleteIfExists(part);
         return FileChannel.open(part,
                 Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode);
     }

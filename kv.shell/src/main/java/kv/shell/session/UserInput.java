@@ -55,4 +55,9 @@ public interface UserInput {
 
     /// Reads a password, which is not shown and not stored in the history.
     Optional<String> secret(String prompt);
+
+    /// Replaces the shell's variables in a word of the input.
+    default String expand(String word) {
+        return word;
+    }
 }

@@ -1,6 +1,7 @@
 package kv.shell.session;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -142,11 +143,15 @@ public final class WatchSession implements AutoCloseable {
     /// whether that is the failed one or the new one.
     private synchronized void resume() {
         ClientCall failed = call;
-        ClientCall next = connection.open();
-        if (failed.cancelled()) {
-            end.complete(null);
-        } else {
-            open(next);
+        try {
+            Optional<ClientCall> next = failed.cancelled() ? Optional.empty() : connection.reopen();
+            if (failed.cancelled()) {
+                end.complete(null);
+            } else {
+                next.ifPresentOrElse(this::open, this::resumeLater);
+            }
+        } catch (CommandFailure rejected) {
+            end.completeExceptionally(rejected);
         }
     }
 

@@ -2,6 +2,7 @@ package kv.shell.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -11,14 +12,21 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.AlarmMember;
+import kv.api.pb.etcdserverpb.AlarmResponse;
+import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
@@ -26,6 +34,8 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.AuthService;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
@@ -41,6 +51,7 @@ import picocli.CommandLine;
 class CommandTreeTest {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final Map<String, MessageLite> answers = new HashMap<>();
     private final List<String> methods = new ArrayList<>();
 
     private CommandLine commands(
@@ -85,6 +96,42 @@ class CommandTreeTest {
     }
 
     @Test
+    void passwordsFromTheEnvironmentStayAsTheyAre() {
+        String password = "a$$b${c}$";
+        try (Connection connection = new Connection(options -> new Session())) {
+            commands(connection, Kvsh.Source.COMMAND_LINE,
+                    Map.of("user", "ann", "password", password)).execute("get", "a", "--debug");
+            assertEquals(password, connection.login().orElseThrow().password());
+        }
+        assertTrue(printed().contains("ETCDCTL_PASSWORD=(hidden)"), printed());
+    }
+
+    @Test
+    void aStreamDoesNotUseAnOldToken() {
+        try (Connection connection = new Connection(options -> new Session())) {
+            CommandLine line = commands(connection, Kvsh.Source.SCRIPT, Map.of("user", "ann:pw"));
+            line.execute("member", "list");
+            line.execute("watch", "a");
+        }
+        assertEquals(List.of("authenticate", "memberList", "authenticate"), methods);
+    }
+
+    @Test
+    void renewalsOfALeaseSurviveTheLossOfTheServer() {
+        assertEquals(0, run(Kvsh.Source.COMMAND_LINE, "lease keep-alive 1"));
+        assertEquals(List.of("leaseKeepAlive", "leaseKeepAlive", "leaseKeepAlive"), methods);
+    }
+
+    @Test
+    void anEndpointWithAnAlarmIsNotHealthy() {
+        answers.put("range", RangeResponse.getDefaultInstance());
+        answers.put("alarm", AlarmResponse.newBuilder()
+                .addAlarms(AlarmMember.newBuilder().setAlarm(AlarmType.NOSPACE)).build());
+        assertEquals(1, run(Kvsh.Source.COMMAND_LINE, "endpoint health"));
+        assertTrue(printed().contains("Active Alarm(s): NOSPACE"), printed());
+    }
+
+    @Test
     void aNameOfTwoMembersIsRefused() {
         assertEquals(128, run(Kvsh.Source.COMMAND_LINE, "member remove twin"));
         assertEquals("Error: several members have the name twin: give an id of member list\n",
@@ -120,6 +167,8 @@ class CommandTreeTest {
         @Override
         public Services services() {
             return Services.none().with(KvService.class, service(KvService.class))
+                    .with(MaintenanceService.class, service(MaintenanceService.class))
+                    .with(LeaseService.class, service(LeaseService.class))
                     .with(AuthService.class, service(AuthService.class))
                     .with(ClusterService.class, service(ClusterService.class))
                     .with(WatchService.class, (call, replies) -> new RequestSink<>() {
@@ -133,6 +182,27 @@ class CommandTreeTest {
                             // nothing to do
                         }
                     });
+        }
+
+        /// The first renewal succeeds, the second loses its server, the third finds no lease.
+        private RequestSink<LeaseKeepAliveRequest> renewal(
+                ReplyStream<LeaseKeepAliveResponse> replies) {
+            return new RequestSink<>() {
+                @Override
+                public void next(LeaseKeepAliveRequest request) {
+                    if (methods.size() == 2) {
+                        replies.fail(new KvException(StatusCode.UNAVAILABLE, "lost"));
+                    } else {
+                        replies.next(LeaseKeepAliveResponse.newBuilder()
+                                .setTTL(methods.size() == 1 ? 1 : 0).build());
+                    }
+                }
+
+                @Override
+                public void halfClosed() {
+                    replies.complete();
+                }
+            };
         }
 
         private static void watch(ReplyStream<WatchResponse> replies) {
@@ -149,8 +219,13 @@ class CommandTreeTest {
             return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
                     (proxy, method, arguments) -> {
                         methods.add(method.getName());
+                        if (method.getName().equals("leaseKeepAlive")) {
+                            return renewal((ReplyStream<LeaseKeepAliveResponse>) arguments[1]);
+                        }
                         Reply<MessageLite> reply = (Reply<MessageLite>) arguments[2];
-                        if (method.getName().equals("authenticate")) {
+                        if (answers.containsKey(method.getName())) {
+                            reply.complete(answers.get(method.getName()));
+                        } else if (method.getName().equals("authenticate")) {
                             reply.complete(
                                     AuthenticateResponse.newBuilder().setToken("t").build());
                         } else if (method.getName().equals("memberList")) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
@@ -92,5 +94,27 @@ class WordsTest {
             text.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
         }
         return text.toString();
+    }
+
+    @Test
+    void typedBytesSurviveAfterAnyText() {
+        Random random = new Random(17);
+        for (int i = 0; i < 2_000; i++) {
+            byte[] bytes = new byte[random.nextInt(5)];
+            random.nextBytes(bytes);
+            ByteString typed = ByteString.copyFrom(bytes);
+            assertEquals(ByteString.copyFromUtf8("é💀").concat(typed),
+                    TypedBytes.of("é💀" + TypedBytes.text(typed)));
+        }
+    }
+
+    @Test
+    void theValueOfAVariableIsOneWordAndNoOperator() {
+        Random random = new Random(17);
+        for (int i = 0; i < 2_000; i++) {
+            String value = text(random) + "$v";
+            assertEquals(List.of("put", value, value, "$v"),
+                    Command.at("put $v \"${v}\" '$v'", 0, Map.of("v", value), true).words());
+        }
     }
 }

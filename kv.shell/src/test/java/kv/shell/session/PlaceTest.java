@@ -2,6 +2,7 @@ package kv.shell.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,7 +13,7 @@ class PlaceTest {
 
     @ParameterizedTest
     @CsvSource({"db,/prod/app/db", "'',/prod/app/", "/etc,/etc", "../db,/prod/db", "..,/prod/",
-        "../../../db,db", "./..,/prod/", "a/../b,/prod/app/a/../b", "..db,/prod/app/..db"})
+        "../../../db,/db", "./..,/prod/", "a/../b,/prod/app/a/../b", "..db,/prod/app/..db"})
     void keysAreRelative(String typed, String key) {
         place.enter("/prod/app");
         assertEquals(key, place.key(typed));
@@ -25,7 +26,7 @@ class PlaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"..,/prod/", "../..,''", "/,''", ".,/prod/app/", "'',/prod/app/",
+    @CsvSource({"..,/prod/", "../..,/", "/,/", ".,/prod/app/", "'',/prod/app/",
         "db,/prod/app/db/", "fruit,/prod/app/fruit/", "/etc/,/etc/"})
     void foldersEndWithASeparator(String typed, String folder) {
         place.enter("/prod/app/");
@@ -47,5 +48,11 @@ class PlaceTest {
         place.enter("b");
         assertEquals("a/", copy.prefix());
         assertEquals("a/b/", place.prefix());
+    }
+
+    @Test
+    void anEmptyEndOfARangeStaysEmpty() {
+        place.enter("/b");
+        assertEquals(List.of("/a", ""), place.keys(List.of("/a", "")));
     }
 }

@@ -21,7 +21,7 @@ public final class TlsFailures {
     /// The message of the certificate error among the causes, or else that of the root cause.
     static String text(Throwable failure) {
         if (failure instanceof NotSslRecordException) {
-            return "the client does not speak TLS"; // Netty's message contains all received bytes
+            return "the other side does not speak TLS"; // Netty's message has all received bytes
         }
         Throwable reason = causes(failure).filter(CertificateException.class::isInstance)
                 .findFirst().or(() -> causes(failure).reduce((_, last) -> last)).orElseThrow();

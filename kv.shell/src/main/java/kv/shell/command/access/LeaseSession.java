@@ -10,14 +10,12 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
-import kv.api.service.ClientCall;
 import kv.api.service.LeaseService;
-import kv.api.service.RequestSink;
-import kv.shell.session.AwaitedStream;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Interrupt;
+import kv.shell.session.KeepAlive;
 
 /// The lease of a running `lock` or `elect` command: renewed until the command ends, then revoked.
 /// Also handles Ctrl-C, so that the command can release its key before it ends.
@@ -69,15 +67,11 @@ final class LeaseSession implements AutoCloseable {
             return;
         }
         try {
-            AwaitedStream<LeaseKeepAliveResponse> answers = new AwaitedStream<>(this::renewed);
-            RequestSink<LeaseKeepAliveRequest> requests = connection.service(LeaseService.class)
-                    .leaseKeepAlive(connection.signed(ClientCall.within(ttl.dividedBy(SHARE))),
-                            answers);
-            requests.next(LeaseKeepAliveRequest.newBuilder().setID(id).build());
-            requests.halfClosed();
-            answers.await();
+            renewed(KeepAlive.once(connection,
+                    LeaseKeepAliveRequest.newBuilder().setID(id).build(), ttl.dividedBy(SHARE)));
         } catch (KvException | CommandFailure failed) {
-            // The renewal is repeated until the TTL has passed.
+            // The renewal is repeated until the TTL has passed. The token may have expired.
+            connection.forgetToken();
         }
         if (System.nanoTime() - renewedNs >= ttl.toNanos()) {
             interrupted.complete(false);

@@ -48,7 +48,7 @@ public final class RoleCommand {
         AuthRoleAddResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleAdd(
                         call, AuthRoleAddRequest.newBuilder().setName(role).build(), reply));
-        kvsh.format().usersChanged("Role " + role + " created", answer.getHeader(), answer);
+        kvsh.format().acknowledged("Role " + role + " created", answer.getHeader(), answer);
         return 0;
     }
 
@@ -58,7 +58,7 @@ public final class RoleCommand {
         AuthRoleDeleteResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleDelete(
                         call, AuthRoleDeleteRequest.newBuilder().setRole(role).build(), reply));
-        kvsh.format().usersChanged("Role " + role + " deleted", answer.getHeader(), answer);
+        kvsh.format().acknowledged("Role " + role + " deleted", answer.getHeader(), answer);
         return 0;
     }
 
@@ -100,7 +100,7 @@ public final class RoleCommand {
                         .setPermType(type).setKey(keys.key()).setRangeEnd(keys.end())).build();
         AuthRoleGrantPermissionResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleGrantPermission(call, request, reply));
-        kvsh.format().usersChanged(
+        kvsh.format().acknowledged(
                 "Role " + request.getName() + " updated", answer.getHeader(), answer);
         return 0;
     }
@@ -131,7 +131,7 @@ public final class RoleCommand {
                 .setRole(arguments.getFirst()).setKey(keys.key()).setRangeEnd(keys.end()).build();
         AuthRoleRevokePermissionResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleRevokePermission(call, request, reply));
-        kvsh.format().usersChanged("Permission of " + text(range.getFirst(), keys.end())
+        kvsh.format().acknowledged("Permission of " + text(range.getFirst(), keys.end())
                 + " is revoked from role " + request.getRole(), answer.getHeader(), answer);
         return 0;
     }

@@ -64,7 +64,7 @@ public final class UserCommand {
         }
         AuthUserAddResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userAdd(call, user.build(), reply));
-        kvsh.format().usersChanged(
+        kvsh.format().acknowledged(
                 "User " + user.getName() + " created", answer.getHeader(), answer);
         return 0;
     }
@@ -75,7 +75,7 @@ public final class UserCommand {
         AuthUserDeleteResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userDelete(
                         call, AuthUserDeleteRequest.newBuilder().setName(name).build(), reply));
-        kvsh.format().usersChanged("User " + name + " deleted", answer.getHeader(), answer);
+        kvsh.format().acknowledged("User " + name + " deleted", answer.getHeader(), answer);
         return 0;
     }
 
@@ -121,7 +121,7 @@ public final class UserCommand {
                 .setName(name).setPassword(passwords.read(name, interactive)).build();
         AuthUserChangePasswordResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userChangePassword(call, request, reply));
-        kvsh.format().usersChanged("Password updated", answer.getHeader(), answer);
+        kvsh.format().acknowledged("Password updated", answer.getHeader(), answer);
         return 0;
     }
 
@@ -133,7 +133,7 @@ public final class UserCommand {
                 .setUser(names.getFirst()).setRole(names.getLast()).build();
         AuthUserGrantRoleResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userGrantRole(call, request, reply));
-        kvsh.format().usersChanged("Role " + request.getRole() + " is granted to user "
+        kvsh.format().acknowledged("Role " + request.getRole() + " is granted to user "
                 + request.getUser(), answer.getHeader(), answer);
         return 0;
     }
@@ -146,7 +146,7 @@ public final class UserCommand {
                 .setName(names.getFirst()).setRole(names.getLast()).build();
         AuthUserRevokeRoleResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userRevokeRole(call, request, reply));
-        kvsh.format().usersChanged("Role " + request.getRole() + " is revoked from user "
+        kvsh.format().acknowledged("Role " + request.getRole() + " is revoked from user "
                 + request.getName(), answer.getHeader(), answer);
         return 0;
     }

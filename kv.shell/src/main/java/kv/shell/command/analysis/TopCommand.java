@@ -5,18 +5,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import kv.client.keys.Separator;
-import kv.client.usage.ChangeCounts.Count;
 import kv.client.usage.ChangeCounts;
+import kv.client.usage.ChangeCounts.Count;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
+import kv.shell.session.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// The command `top [PREFIX]`, which finds the keys that change most often.
-@Command(name = "top", description = {
+@Command(name = "top", aliases = "hotkeys", description = {
     "Watches all keys that start with PREFIX for some time, and prints those that changed most"
             + " often.",
     "Ctrl-C ends the watch early."},
@@ -24,6 +26,7 @@ import picocli.CommandLine.Parameters;
 public final class TopCommand implements Callable<Integer> {
 
     private static final int COUNTERS = 100_000;
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Invocation kvsh;
 
@@ -38,7 +41,7 @@ public final class TopCommand implements Callable<Integer> {
             description = "number of keys (default: ${DEFAULT-VALUE})")
     private int limit = 20;
 
-    @Option(names = {"-d", "--depth"}, paramLabel = "N",
+    @Option(names = {"-L", "--depth"}, paramLabel = "N",
             description = "add up the changes of folders N levels below PREFIX")
     private int depth;
 
@@ -61,8 +64,14 @@ public final class TopCommand implements Callable<Integer> {
         ChangeCounts counts = new ChangeCounts(COUNTERS);
         long startNs = System.nanoTime();
         try (LiveChanges changes = new LiveChanges(kvsh.connection(), prefix, events ->
-                events.forEach(event -> counts.add(name(event.getKv().getKey(), prefix))))) {
-            changes.await(time);
+                events.forEach(event -> counts.add(name(event.getKv().getKey(), prefix))));
+                Progress progress = kvsh.progress()) {
+            long passedNs = 0;
+            while (passedNs < time.toNanos() && changes.await(
+                    Duration.ofNanos(Math.min(STEP_NS, time.toNanos() - passedNs)))) {
+                passedNs = System.nanoTime() - startNs;
+                progress.show("top", passedNs, time.toNanos());
+            }
         }
         double seconds = (System.nanoTime() - startNs) / 1e9;
         try (ListingStream listing = new ListingStream(

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kv.client.keys.PagedRange;
-import kv.client.usage.LevelUsage.Usage;
 import kv.client.usage.LevelUsage;
+import kv.client.usage.LevelUsage.Usage;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.tree.LevelOptions;
 import kv.shell.render.GoText;
@@ -31,7 +31,7 @@ public final class UsageCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX]")
     private List<String> arguments = List.of();
 
-    @Option(names = {"-d", "--depth"}, paramLabel = "N", defaultValue = "1",
+    @Option(names = {"-L", "--depth"}, paramLabel = "N", defaultValue = "1",
             description = "levels of folders to print (default: ${DEFAULT-VALUE})")
     private int depth = 1;
 

@@ -44,10 +44,12 @@ public final class ConnectCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, String> before = new HashMap<>(flags);
-        SharedFlags.collect(spec.root().commandLine().getParseResult(), flags);
+        Map<String, String> given = new HashMap<>();
+        SharedFlags.collect(spec.root().commandLine().getParseResult(), given);
         if (arguments != null && !arguments.isEmpty()) {
-            flags.put(ENDPOINTS, String.join(",", arguments));
+            given.put(ENDPOINTS, String.join(",", arguments));
         }
+        replace(given);
         try {
             applyFlags();
             ServerState state = ServerState.of(kvsh.connection().<MaintenanceService,
@@ -63,6 +65,17 @@ public final class ConnectCommand implements Callable<Integer> {
             throw new CommandFailure(ExitCode.ERROR,
                     e.getMessage() + "\nThe shell stays at " + endpoints() + ".");
         }
+    }
+
+    /// Sets flags, and removes earlier ones that would override them.
+    private void replace(Map<String, String> given) {
+        if (given.containsKey("user")) {
+            flags.keySet().removeAll(SharedFlags.SECRETS);
+        }
+        if (given.containsKey(ENDPOINTS)) {
+            flags.remove("discovery-srv");
+        }
+        flags.putAll(given);
     }
 
     /// Parses an empty command line, which sets the shared flags to their new defaults.

@@ -93,12 +93,16 @@ public final class CopyCommands {
                 throw Invocation.badArguments((move ? "mv" : "cp")
                         + " needs a key and a new key, and -r or --prefix for many keys");
             }
-            // Here, / is the folder whose keys begin with /, and not the top.
-            UnaryOperator<String> resolve = !folder ? kvsh.place()::key
-                    : typed -> typed.equals("/") ? typed : kvsh.place().folder(typed);
-            return new TreeCopy(ByteString.copyFromUtf8(resolve.apply(arguments.getFirst())),
-                    ByteString.copyFromUtf8(resolve.apply(arguments.getLast())),
-                    !folder && !prefix, move);
+            UnaryOperator<String> resolve = folder ? kvsh.place()::folder : kvsh.place()::key;
+            String from = resolve.apply(arguments.getFirst());
+            String to = resolve.apply(arguments.getLast());
+            boolean single = !folder && !prefix;
+            if (single && to.endsWith("/")) {
+                // Into the folder, as with files.
+                to += from.substring(from.lastIndexOf('/') + 1);
+            }
+            return new TreeCopy(
+                    ByteString.copyFromUtf8(from), ByteString.copyFromUtf8(to), single, move);
         }
     }
 
@@ -113,7 +117,7 @@ public final class CopyCommands {
                 throw new CommandFailure(ExitCode.ERROR, missing(copy, keys));
             }
             try (OutcomeReport report = new OutcomeReport(
-                    kvsh, copy.move() ? "mv" : "cp", writes.detailed(), total)) {
+                    kvsh, copy.move() ? "mv" : "cp", writes, total)) {
                 copy.run(keys, writes.options(), report);
                 return report.end("Existing keys with other values were kept: --overwrite replaces"
                         + " them.");

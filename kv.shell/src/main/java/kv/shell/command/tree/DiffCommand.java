@@ -2,7 +2,7 @@ package kv.shell.command.tree;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.copy.ExportReader;
+import kv.client.copy.SavedText;
 import kv.client.diff.Difference;
-import kv.client.diff.TreeDiff.Tree;
 import kv.client.diff.TreeDiff;
+import kv.client.diff.TreeDiff.Tree;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
@@ -68,7 +69,7 @@ public final class DiffCommand implements Callable<Integer> {
     private record Side(KeySpace keys, String name, long revision, String title) {
 
         boolean isFolder() {
-            return name.endsWith("/");
+            return name.isEmpty() || name.endsWith("/");
         }
 
         /// Returns the folder that the user means if there is no such key.
@@ -180,8 +181,8 @@ public final class DiffCommand implements Callable<Integer> {
         if (arguments.size() > 1) {
             throw Invocation.badArguments("diff --file needs at most one prefix");
         }
-        try (Reader text = Files.newBufferedReader(file)) {
-            ExportReader export = new ExportReader(text);
+        try (InputStream text = Files.newInputStream(file)) {
+            ExportReader export = new ExportReader(SavedText.of(text));
             String name = arguments.isEmpty() ? export.prefix().toStringUtf8()
                     : kvsh.place().key(arguments.getFirst());
             Side now = new Side(keys, name, 0, name.isEmpty() ? "the cluster" : name);

@@ -3,18 +3,19 @@ package kv.shell.command.tree;
 import com.google.protobuf.ByteString;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.io.Writer;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
+import kv.client.copy.SavedText;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.shell.command.access.Invocation;
@@ -113,7 +114,7 @@ public final class FileCommands {
     /// The command `import FILE`.
     @Command(name = "import", description = {
         "Puts the keys of a file that export has written.",
-        "Keys that have changed since the export are kept. After an interruption, the same command"
+        "Existing keys with other values are kept. After an interruption, the same command"
                 + " completes the import."},
             footer = "Example: import app.jsonl --dry-run")
     public static final class Load implements Callable<Integer> {
@@ -125,6 +126,10 @@ public final class FileCommands {
 
         @Option(names = "--no-leases", description = "put all keys without a lease")
         private boolean permanent;
+
+        @Option(names = "--update", description = "in the cluster of the export: replace values"
+                + " that nobody has changed since")
+        private boolean update;
 
         @Mixin
         private WriteOptions writes = new WriteOptions();
@@ -139,24 +144,40 @@ public final class FileCommands {
             if (arguments.size() != 1) {
                 throw Invocation.badArguments("import needs one file");
             }
-            try (Reader file = Files.newBufferedReader(Path.of(arguments.getFirst()));
-                    ConnectedKeys keys = new ConnectedKeys(kvsh.connection());
-                    OutcomeReport report = new OutcomeReport(
-                            kvsh, "import", writes.detailed(), 0)) {
+            Path path = Path.of(arguments.getFirst());
+            try (OutcomeReport report = new OutcomeReport(kvsh, "import", writes, check(path));
+                    InputStream file = Files.newInputStream(path);
+                    ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
                 new Import(keys, new ConnectedLeases(kvsh.connection()), writes.options(),
-                        permanent, report).run(new ExportReader(file));
-                return report.end("Values that differ were kept, because they have changed since"
-                        + " the export or belong to another cluster: --overwrite replaces them.");
+                        permanent, report).run(new ExportReader(SavedText.of(file)), update);
+                return report.end("Existing keys with other values were kept: --overwrite replaces"
+                        + " all, --update those that have not changed since the export.");
             } catch (IOException e) {
                 throw failed(arguments.getFirst(), e);
+            }
+        }
+
+        /// Reads a file in advance, so that a damaged one changes nothing.
+        ///
+        /// @return the number of keys; 0 for a pipe, which can be read only once
+        private static long check(Path path) throws IOException {
+            if (!Files.isRegularFile(path)) {
+                return 0;
+            }
+            try (InputStream file = Files.newInputStream(path)) {
+                ExportReader export = new ExportReader(SavedText.of(file));
+                long count = 0;
+                while (export.next().isPresent()) {
+                    count++;
+                }
+                return count;
             }
         }
     }
 
     /// Creates the error for a file that cannot be read or written.
     static CommandFailure failed(String file, IOException e) {
-        return new CommandFailure(ExitCode.ERROR, file + ": "
-                + (e instanceof NoSuchFileException ? "no such file or directory"
-                : e.getMessage()));
+        return new CommandFailure(ExitCode.ERROR,
+                (e instanceof FileSystemException ? "" : file + ": ") + CommandFailure.describe(e));
     }
 }

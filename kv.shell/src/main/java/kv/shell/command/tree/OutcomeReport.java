@@ -25,6 +25,7 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     private final Invocation kvsh;
     private final String verb;
     private final boolean detailed;
+    private final boolean dryRun;
     private final long total;
     private final ListingStream listing;
     private final Progress progress;
@@ -33,12 +34,12 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     private boolean complete;
 
     /// @param verb the name of the command
-    /// @param detailed whether to print each key
     /// @param total the number of keys; 0 if it is unknown
-    OutcomeReport(Invocation kvsh, String verb, boolean detailed, long total) {
+    OutcomeReport(Invocation kvsh, String verb, WriteOptions writes, long total) {
         this.kvsh = kvsh;
         this.verb = verb;
-        this.detailed = detailed;
+        this.detailed = writes.detailed();
+        this.dryRun = writes.options().dryRun();
         this.total = total;
         listing = new ListingStream(kvsh.format(), kvsh.out(),
                 detailed ? new String[] {"key", "outcome"} : new String[] {"outcome", "keys"});
@@ -88,13 +89,14 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     private String sums() {
         return counts.isEmpty() ? "No keys." : counts.entrySet().stream()
                 .map(count -> count.getValue() + " " + WORDS.get(count.getKey()))
-                .collect(Collectors.joining(", ", "Keys: ", ""));
+                .collect(Collectors.joining(", ", "Keys: ",
+                        dryRun ? " (dry run, nothing was changed)" : ""));
     }
 
     @Override
     public void close() {
         progress.close();
-        if (!complete && done > 0) {
+        if (!complete && !dryRun && done > 0) {
             kvsh.err().println(sums() + ". The same command continues from here.");
         }
         listing.close();

@@ -3,6 +3,7 @@ package kv.shell.command.tree;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.client.keys.KeyRange;
 import kv.shell.command.access.Invocation;
@@ -19,7 +20,7 @@ public final class PlaceCommands {
     /// The command `cd [FOLDER]`.
     @Command(name = "cd", description = {
         "Changes the folder of the shell. Keys that do not begin with / are relative to it.",
-        "Without FOLDER, returns to the top."},
+        "Without FOLDER, returns to the top, where keys are used as typed."},
             footer = "Example: cd /registry/pods; ls; cd ..")
     public static final class Change implements Callable<Integer> {
 
@@ -38,7 +39,11 @@ public final class PlaceCommands {
             if (arguments.size() > 1) {
                 throw Invocation.badArguments("cd needs at most one folder");
             }
-            kvsh.place().enter(arguments.isEmpty() ? "/" : arguments.getFirst());
+            if (arguments.isEmpty()) {
+                kvsh.place().leave();
+                return 0;
+            }
+            kvsh.place().enter(arguments.getFirst());
             if (isEmpty(kvsh.place().prefix())) {
                 kvsh.err().println("There are no keys in this folder yet.");
             }
@@ -51,6 +56,9 @@ public final class PlaceCommands {
                     .setKeysOnly(true).setLimit(1).build();
             try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
                 return !folder.isEmpty() && keys.range(request).getKvsCount() == 0;
+            } catch (KvException refusal) {
+                // The user may have rights for only some of the keys.
+                return false;
             }
         }
     }
@@ -70,7 +78,7 @@ public final class PlaceCommands {
         @Override
         public Integer call() {
             String folder = kvsh.place().prefix();
-            kvsh.out().println(folder.isEmpty() ? "/" : folder);
+            kvsh.out().println(folder.isEmpty() ? "(top)" : folder);
             return 0;
         }
     }

@@ -53,7 +53,7 @@ public final class TreeCommand implements Callable<Integer> {
                 ListingStream listing = new ListingStream(
                         kvsh.format(), kvsh.out(), "key", "folder", "level", "keys")) {
             if (listing.simple()) {
-                kvsh.out().println(folder.isEmpty() ? "/" : folder);
+                kvsh.out().println(folder.isEmpty() ? "(top)" : folder);
             }
             print(ByteString.copyFromUtf8(folder), "", 1, keys, listing);
         }

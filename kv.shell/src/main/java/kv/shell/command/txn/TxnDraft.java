@@ -39,6 +39,10 @@ public record TxnDraft(Consumer<String> comparison, Consumer<String> operation) 
                 section++;
                 continue;
             }
+            if (section >= PROMPTS.size()) {
+                return Optional.of("line " + (i + 1)
+                        + ": the third empty line has ended the transaction");
+            }
             try {
                 (section == 0 ? comparison : operation).accept(line);
             } catch (CommandFailure e) {

@@ -3,11 +3,14 @@ package kv.shell.command.txn;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareResult;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
+import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -24,7 +27,8 @@ public final class TxnText {
     // each repetition of a group that it may have to backtrack into.
     private static final Pattern COMPARISON = Pattern.compile(
             "(\\w+)\\(\"((?:[^\"\\\\]|\\\\.)*+)\"\\)\\s+(\\S+)\\s+\"((?:[^\"\\\\]|\\\\.)*+)\"");
-    private static final Pattern TARGET = Pattern.compile("(\\w+)\\(.*");
+    private static final Pattern TARGET =
+            Pattern.compile("(\\w+)\\((?:\"([^\"]*)\"(?:\\) (\\S+))?)?.*");
     private static final Pattern WORD =
             Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"|'([^']*)'|(\\S+)");
     private static final int HEX = 16;
@@ -35,29 +39,24 @@ public final class TxnText {
     /// Parses a comparison.
     ///
     /// @param place the place to which the key is relative
-    public static Compare comparison(String line, Place place) {
+    /// @param expand replaces variables
+    public static Compare comparison(String line, Place place, UnaryOperator<String> expand) {
         Matcher matcher = COMPARISON.matcher(line);
         if (!matcher.matches()) {
             Matcher target = TARGET.matcher(line);
-            String kind = target.matches() ? target.group(1) : "";
             throw invalid("malformed comparison: " + line
-                    + (kind.isEmpty() ? "" : "; got " + kind + "(\"\")  \"\""));
+                    + (target.matches() ? target.replaceFirst("; got $1(\"$2\") $3 \"\"") : ""));
         }
         Compare.Builder compare = Compare.newBuilder()
-                .setKey(key(unquoted(matcher.group(2)), place))
+                .setKey(TypedBytes.of(place.key(expand.apply(unquoted(matcher.group(2))))))
                 .setResult(result(matcher.group(3), line));
-        ByteString value = unquoted(matcher.group(4));
+        ByteString value = TypedBytes.of(expand.apply(unquoted(matcher.group(4))));
         try {
             operand(compare, matcher.group(1), value, line);
         } catch (NumberFormatException e) {
             throw invalid("invalid txn compare request: " + line);
         }
         return compare.build();
-    }
-
-    private static ByteString key(ByteString typed, Place place) {
-        return typed.isValidUtf8() ? ByteString.copyFromUtf8(place.key(typed.toStringUtf8()))
-                : typed;
     }
 
     private static CompareResult result(String operator, String line) {
@@ -90,21 +89,31 @@ public final class TxnText {
 
     /// Splits an operation into words. Quotes keep spaces together.
     public static List<String> words(String line) {
+        return words(line, UnaryOperator.identity());
+    }
+
+    /// Splits an operation into words.
+    ///
+    /// @param expand replaces variables, except in single quotes
+    public static List<String> words(String line, UnaryOperator<String> expand) {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(line);
         while (matcher.find()) {
             if (matcher.group(1) != null) {
-                words.add(unquoted(matcher.group(1)).toStringUtf8());
+                words.add(expand.apply(unquoted(matcher.group(1))));
+            } else if (matcher.group(2) != null) {
+                words.add(matcher.group(2));
             } else {
-                words.add(matcher.group(2) != null ? matcher.group(2) : matcher.group(3));
+                Optional.of(expand.apply(matcher.group(3))).filter(word -> !word.isEmpty())
+                        .ifPresent(words::add);
             }
         }
         return words;
     }
 
-    private static ByteString unquoted(String text) {
+    private static String unquoted(String text) {
         try {
-            return GoText.unescaped(text);
+            return TypedBytes.text(GoText.unescaped(text));
         } catch (NumberFormatException e) {
             throw invalid("invalid syntax: \"" + text + "\"");
         }

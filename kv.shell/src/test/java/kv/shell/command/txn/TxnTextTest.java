@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareResult;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TxnTextTest {
 
     private static Compare comparison(String line) {
-        return TxnText.comparison(line, new Place());
+        return TxnText.comparison(line, new Place(), UnaryOperator.identity());
     }
 
     @Test

@@ -1,0 +1,36 @@
+package kv.shell.line;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Finds `$name` and `${name}` in a text. They are text, too, if no variable has this name.
+///
+/// @param values the values by their names
+public record Variables(Map<String, String> values) {
+
+    private static final Pattern REFERENCE =
+            Pattern.compile("\\$(?:([A-Za-z_][A-Za-z0-9_]*)|\\{([A-Za-z_][A-Za-z0-9_]*)})");
+
+    /// Replaces all variables by their values.
+    public String expand(String text) {
+        return REFERENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(value(found)));
+    }
+
+    /// Finds a variable that exists, at the index of its `$`.
+    Optional<MatchResult> at(String text, int dollar) {
+        Matcher found = REFERENCE.matcher(text).region(dollar, text.length());
+        return found.lookingAt() && values.containsKey(name(found))
+                ? Optional.of(found.toMatchResult()) : Optional.empty();
+    }
+
+    String value(MatchResult found) {
+        return values.getOrDefault(name(found), found.group());
+    }
+
+    private static String name(MatchResult found) {
+        return found.group(1) == null ? found.group(2) : found.group(1);
+    }
+}

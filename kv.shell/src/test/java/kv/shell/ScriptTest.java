@@ -1,0 +1,142 @@
+package kv.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.MessageLite;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.KvService;
+import kv.api.service.Reply;
+import kv.api.service.Services;
+import kv.api.spi.client.ClientSession;
+import kv.shell.render.GoText;
+import kv.shell.session.Connection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Which requests a script sends, above all after a mistake.
+@Timeout(60)
+class ScriptTest {
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final List<String> sent = new ArrayList<>();
+    private final Connection connection = new Connection(options -> fake(ClientSession.class,
+            (_, _, _) -> Services.none().with(KvService.class, fake(KvService.class,
+                    (_, _, arguments) -> respond(arguments)))));
+
+    @TempDir
+    private Path directory;
+
+    private static <T> T fake(Class<T> type, InvocationHandler methods) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, methods));
+    }
+
+    @SuppressWarnings("unchecked") // the response matches the request
+    private Object respond(Object[] arguments) {
+        Reply<MessageLite> reply = (Reply<MessageLite>) arguments[2];
+        switch (arguments[1]) {
+            case PutRequest put -> {
+                sent.add(put.getKey().toStringUtf8() + "=" + put.getValue().toStringUtf8());
+                connection.interrupted(put.getKey().toStringUtf8().equals("ctrl-c"));
+                reply.complete(PutResponse.getDefaultInstance());
+            }
+            case TxnRequest txn -> {
+                txn.getCompareList().forEach(one -> sent.add(GoText.quoted(one.getKey())));
+                txn.getSuccessList().forEach(one ->
+                        sent.add(GoText.quoted(one.getRequestPut().getValue())));
+                reply.complete(TxnResponse.getDefaultInstance());
+            }
+            default -> {
+                sent.add(arguments[1].getClass().getSimpleName());
+                reply.fail(new KvException(ErrorCode.PERMISSION_DENIED));
+            }
+        }
+        return null;
+    }
+
+    private int run(String script, boolean failFast) {
+        return Script.run(new Session(connection, new HashMap<>()),
+                new BufferedReader(new StringReader(script)), failFast,
+                new Output(printed, printed, () -> { }));
+    }
+
+    @Test
+    void valuesThatLookLikeOperatorsAreText() throws IOException {
+        Path file = Files.writeString(directory.resolve("value"), "content");
+        assertEquals(0, run("put a <b>; put b &; put c <; put < d; put e @@x; put f $HOME\n"
+                + "put g @" + file + "\nput h < " + file, false));
+        assertEquals(List.of("a=<b>", "b=&", "c=<", "<=d", "e=@@x", "f=$HOME", "g=@" + file,
+                "h=content"), sent);
+    }
+
+    @Test
+    void operationsOfAMalformedTransactionDoNotRun() {
+        assertEquals(3, run("txn\nvalu(\"a\") = \"1\"\n\nput a 2\n\nput a 3\n\nput b 1", false));
+        assertEquals(List.of("b=1"), sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"txn --dryrun\n\n", "connect elsewhere:1\n", "cd a b; ",
+        "put a \uDFFF\n"})
+    void endsAtAnErrorOnWhichTheRestDepends(String start) {
+        assertNotEquals(0, run(start + "put a 1\n\n\n", false));
+        assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void endsAfterCtrlC() {
+        assertEquals(5, run("put ctrl-c 1; put a 1\nput b 1", false));
+        assertEquals(List.of("ctrl-c=1"), sent);
+    }
+
+    @Test
+    void failsFastInsideALine() {
+        assertEquals(128, run("put a 1\nput; put b '1\n2'", true));
+        assertEquals(List.of("a=1"), sent);
+        assertTrue(printed.toString(StandardCharsets.UTF_8).contains("(line 2 of the input)"));
+    }
+
+    @Test
+    void anEmptyVariableDoesNotDeleteEverything() {
+        assertEquals(128, run("p=; del $p --prefix", false));
+        assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void transactionsAndRedirectionsHaveTheVariables() throws IOException {
+        assertEquals(0, run("""
+                k='a b'; out=%s
+                txn > $out
+                mod("$k") = "0"
+
+                put 1 $k
+                put 2 '$k'
+                put 3 "\\xff"\n
+
+                """.formatted(directory.resolve("out")), false));
+        assertEquals(List.of("\"a b\"", "\"a b\"", "\"$k\"", "\"\\xff\""), sent);
+        assertEquals("FAILURE\n", Files.readString(directory.resolve("out")));
+    }
+}
