@@ -14,9 +14,9 @@ import kv.integration.program.ExternalProgram;
 /// A program in a tmux terminal. Tests type keys and read the screen.
 public final class TerminalScreen implements AutoCloseable {
 
-    private static final Pattern PROMPT = Pattern.compile("\n?demo leader @\\d+>$");
+    private static final Pattern PROMPT = Pattern.compile("\n?demo leader @\\d+( /\\S*)?>$");
     private static final int LIMIT_S = 60;
-    private static final int POLL_MS = 100;
+    private static final int POLL_MS = 25;
     private static final int TURNS_PER_QUESTION = 40;
 
     private final String tmux;
@@ -33,8 +33,8 @@ public final class TerminalScreen implements AutoCloseable {
     public static TerminalScreen start(Path home, String command) throws IOException {
         String tmux = ExternalProgram.require("tmux", "tmux").toString();
         var screen = new TerminalScreen(tmux, home.resolve("tmux").toString());
-        screen.tmux("new-session", "-d", "-x", "100", "-y", "45", "env HOME=" + home + " " + command
-                + "; echo left with code $?; cat");
+        screen.tmux("new-session", "-d", "-x", "100", "-y", "45", "trap : INT; env HOME=" + home
+                + " " + command + "; echo left with code $?; cat");
         return screen;
     }
 
@@ -43,6 +43,22 @@ public final class TerminalScreen implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of("send-keys", "--"));
         arguments.addAll(List.of(keys));
         tmux(arguments.toArray(String[]::new));
+    }
+
+    /// Pastes a text, with the marks by which terminals tell it from typing.
+    public void paste(String text) throws IOException {
+        tmux("set-buffer", "--", text);
+        tmux("paste-buffer", "-p");
+    }
+
+    /// Changes the size of the terminal.
+    public void resize(int columns, int rows) throws IOException {
+        tmux("resize-window", "-x", Integer.toString(columns), "-y", Integer.toString(rows));
+    }
+
+    /// The text on the screen, with the escape sequences of its colors.
+    public String colored() throws IOException {
+        return tmux("capture-pane", "-p", "-e").stripTrailing();
     }
 
     /// The text on the screen, without trailing empty lines.
@@ -55,6 +71,19 @@ public final class TerminalScreen implements AutoCloseable {
         awaitEnd(screen -> screen.endsWith(text), text);
     }
 
+    /// Types keys again and again until the screen contains `text`.
+    public void repeatUntil(String text, String... keys) throws IOException {
+        for (int turn = 0; !text().contains(text); turn++) {
+            if (turn > LIMIT_S * 1000 / POLL_MS) {
+                throw new AssertionError("no \"" + text + "\" on\n" + text());
+            }
+            if (turn % TURNS_PER_QUESTION == 0) {
+                type(keys);
+            }
+            pause();
+        }
+    }
+
     private void awaitEnd(Predicate<String> end, String expected) throws IOException {
         for (int turn = 0; turn < LIMIT_S * 1000 / POLL_MS; turn++) {
             if (end.test(text())) {
@@ -62,7 +91,7 @@ public final class TerminalScreen implements AutoCloseable {
             }
             pause();
         }
-        throw new AssertionError("no \"" + expected + "\" at the end of\n" + text());
+        throw new AssertionError("no \"" + expected + "\" on\n" + text());
     }
 
     /// Waits until the screen ends with `text` and a prompt of kvsh in the environment `demo`.
@@ -71,30 +100,15 @@ public final class TerminalScreen implements AutoCloseable {
                 && PROMPT.matcher(screen).find(), text + " and a prompt");
     }
 
-    /// Presses the completion key until the screen ends with `text`. It may take several attempts,
+    /// Presses the completion key until the screen contains `text`. It may take several attempts,
     /// because kvsh waits at most 0.1 seconds for the server.
     public void complete(String text) throws IOException {
-        for (int turn = 0; turn < LIMIT_S * 1000 / POLL_MS; turn++) {
-            if (turn % TURNS_PER_QUESTION == 0) {
-                type("Tab");
-            }
-            pause();
-            if (text().endsWith(text)) {
-                return;
-            }
-        }
-        throw new AssertionError("not completed to \"" + text + "\":\n" + text());
+        repeatUntil(text, "Tab");
     }
 
     /// Waits until the screen contains `text`.
     public void await(String text) throws IOException {
-        for (int turn = 0; turn < LIMIT_S * 1000 / POLL_MS; turn++) {
-            if (text().contains(text)) {
-                return;
-            }
-            pause();
-        }
-        throw new AssertionError("no \"" + text + "\" on\n" + text());
+        awaitEnd(screen -> screen.contains(text), text);
     }
 
     private static void pause() throws IOException {

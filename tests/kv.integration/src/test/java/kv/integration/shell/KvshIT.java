@@ -1,36 +1,29 @@
-package kv.integration;
+package kv.integration.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kv.integration.program.RunningServer;
-import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests `bin/kvsh` of the image with `bin/kvd`. `-Dkvd.rewrite=true` writes the screen of the
-/// interactive test to `docs/kvsh-session.txt`.
+/// Tests `bin/kvsh` of the image with `bin/kvd`.
 class KvshIT {
 
     @TempDir
     private static Path directory;
 
     private static RunningServer server;
-
-    /// The result of a command.
-    ///
-    /// @param code the exit code
-    /// @param out the text on standard output
-    /// @param err the text on standard error
-    private record Ended(int code, String out, String err) { }
 
     @BeforeAll
     static void startServer() throws IOException {
@@ -109,10 +102,15 @@ class KvshIT {
 
     @Test
     void reportsAMissingServerInOneLine() throws Exception {
-        Ended ended = run("", List.of(), "--endpoints", "127.0.0.1:1", "get", "one");
+        // A port that is bound, but where nothing listens.
+        try (Socket unused = new Socket()) {
+            unused.bind(new InetSocketAddress("127.0.0.1", 0));
+            String address = "127.0.0.1:" + unused.getLocalPort();
 
-        assertEquals(new Ended(1, "", "Error: no server responds at 127.0.0.1:1: start one with"
-                + " kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"), ended);
+            assertEquals(new Ended(1, "", "Error: no server responds at " + address + ": start one"
+                    + " with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"),
+                    run("", List.of("--endpoints", address), "get", "one"));
+        }
     }
 
     @Test
@@ -177,7 +175,7 @@ class KvshIT {
                 +db3
                 Only in /app/a/: port
                 new      /app/c/host
-                Keys: 1 new
+                Keys: 1 new (dry run, nothing was changed)
                 Keys: 1 new
                 4 keys written to FILE
                 4
@@ -192,47 +190,33 @@ class KvshIT {
     }
 
     @Test
-    void completesAndCancelsInATerminal() throws Exception {
-        Path home = Files.createDirectory(directory.resolve("home"));
-        kvsh("", "put", "fruit/apple", "red");
-        try (TerminalScreen screen = TerminalScreen.start(home, "env KVSH_ENVIRONMENT=demo "
-                + RunningServer.image().resolve("bin/kvsh") + " --endpoints " + endpoint())) {
-            screen.awaitPrompt("");
-            screen.type("get fruit/ap");
-            screen.complete("> get fruit/apple [RANGE_END]");
-            screen.type("C-c");
-            screen.awaitPrompt("");
-            screen.type("pu", "Tab");
-            screen.awaitEnd("> put KEY VALUE");
-            screen.type("fruit/pear green", "Enter");
-            screen.awaitPrompt("OK");
-            screen.type("get fruit/ --prefix", "Enter");
-            screen.awaitPrompt("fruit/pear\ngreen");
-            screen.type("txn", "Enter");
-            screen.awaitEnd("compare>");
-            screen.type("value(\"fruit/pear\") = \"green\"", "Enter", "Enter",
-                    "put fruit/pear 'very ripe'", "Enter", "Enter", "Enter");
-            screen.awaitPrompt("SUCCESS\n\nOK");
-            screen.type("log fruit/pear", "Enter");
-            screen.awaitPrompt("\"green\"");
-            screen.type("del fruit/ --prefix", "Enter");
-            screen.awaitEnd("Delete 2 keys, such as \"fruit/apple\", \"fruit/pear\"? (yes/no)");
-            screen.type("no", "Enter");
-            screen.awaitPrompt("nothing was deleted");
-            screen.type("status", "Enter");
-            screen.awaitPrompt("Healthy. One member (default), no alarms.");
-            keep(screen.text());
-            screen.type("C-d");
-            screen.await("left with code 0");
-        }
-        assertTrue(Files.readString(home.resolve(".kvsh_history")).contains("put fruit/pear"));
-    }
+    void replacesValuesOnlyOnRequest() throws Exception {
+        Path damaged = Files.writeString(directory.resolve("damaged"),
+                "{\"key\":\"/safe/new\",\"value\":\"1\"}\n".repeat(3) + "{\"key\":");
+        Path script = Files.writeString(directory.resolve("script"), """
+                cd /safe
+                put a 1; put b 2; mv a b; mv a old/
+                export '' | sed 's/"2"/"edited"/' > $out
+                import $out; import $out --update
+                import $damaged
+                get '' --prefix
+                """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
 
-    private static void keep(String screen) throws IOException {
-        if (Boolean.getBoolean("kvd.rewrite")) {
-            Files.writeString(Path.of(System.getProperty("kvd.root"), "docs", "kvsh-session.txt"),
-                    screen + "\n");
-        }
+        assertEquals("""
+                OK
+                OK
+                kept     /safe/b
+                Keys: 1 kept
+                Keys: 1 new
+                kept     /safe/b
+                Keys: 1 already there, 1 kept
+                Keys: 1 changed, 1 already there
+                /safe/b
+                edited
+                /safe/old/a
+                1
+                """, kvsh("", "-f", script.toString(), "--set", "damaged=" + damaged,
+                        "--set", "out=" + directory.resolve("safe.jsonl")).out());
     }
 
     private static String endpoint() throws IOException {

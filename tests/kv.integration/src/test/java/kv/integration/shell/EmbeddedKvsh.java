@@ -1,0 +1,70 @@
+package kv.integration.shell;
+
+import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kv.plugin.protocol.grpc.GrpcClientProvider;
+import kv.shell.command.CommandTree;
+import kv.shell.command.Kvsh;
+import kv.shell.command.interactive.SharedFlags;
+import kv.shell.session.Connection;
+import kv.shell.session.UserInput;
+import picocli.CommandLine;
+
+/// The commands of kvsh in the test's process, because a process for each of hundreds of commands
+/// would take minutes.
+final class EmbeddedKvsh implements UserInput, AutoCloseable {
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final Connection connection = new Connection(new GrpcClientProvider()::connect);
+    private final Map<String, String> defaults = new HashMap<>();
+    private final CommandLine commands = CommandTree.over(connection, new Kvsh.Streams(
+            Kvsh.Source.COMMAND_LINE, this, new PrintStream(out, true, StandardCharsets.UTF_8),
+            new PrintStream(err, true, StandardCharsets.UTF_8)), defaults);
+    private String input = "";
+    private Iterator<String> lines;
+
+    /// Runs a command. Each character of the result's `out` is one byte.
+    Ended run(List<String> arguments, Map<String, String> environment, String standardInput) {
+        input = standardInput;
+        lines = input.lines().iterator();
+        defaults.clear();
+        defaults.putAll(SharedFlags.fromEnvironment(environment));
+        out.reset();
+        err.reset();
+        connection.logInAs(Optional.empty());
+        int code = commands.execute(arguments.toArray(String[]::new));
+        return new Ended(code, out.toString(StandardCharsets.ISO_8859_1),
+                err.toString(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Optional<String> line(String prompt) {
+        // The reader of the lines has buffered all of the input.
+        input = "";
+        return lines.hasNext() ? Optional.of(lines.next()) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> secret(String prompt) {
+        out.writeBytes((prompt.isEmpty() ? "" : prompt + "\n").getBytes(StandardCharsets.UTF_8));
+        return line(prompt);
+    }
+
+    @Override
+    public Optional<ByteString> rest() {
+        return Optional.of(ByteString.copyFromUtf8(input));
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}
