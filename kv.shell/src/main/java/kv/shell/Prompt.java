@@ -21,7 +21,7 @@ final class Prompt implements AutoCloseable {
     /// Names the environment, such as `production`, in place of the endpoint.
     static final String NAME = "KVSH_ENVIRONMENT";
 
-    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration LIMIT = Duration.ofSeconds(5);
     /// The number of columns that the prompt leaves for typing.
     private static final int ROOM = 30;
 

@@ -58,7 +58,7 @@ public final class ExportReader {
     private void begin(JsonObject first) throws IOException {
         String version = text(first, "kvsh_export");
         if (!version.equals(Integer.toString(Export.VERSION))) {
-            throw new IOException("the format " + version + " is newer than this kvsh");
+            throw new IOException("this kvsh reads format " + Export.VERSION + ", not " + version);
         }
         prefix = bytes(first, "prefix").orElse(ByteString.EMPTY);
         revision = number(first, "revision", 10);

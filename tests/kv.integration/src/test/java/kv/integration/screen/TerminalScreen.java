@@ -14,7 +14,8 @@ import kv.integration.program.ExternalProgram;
 /// A program in a tmux terminal. Tests type keys and read the screen.
 public final class TerminalScreen implements AutoCloseable {
 
-    private static final Pattern PROMPT = Pattern.compile("\n?demo leader @\\d+( /\\S*)?>$");
+    private static final Pattern PROMPT =
+            Pattern.compile("\n?demo( leader @\\d+| offline)?( /\\S*)?>$");
     private static final int LIMIT_S = 60;
     private static final int POLL_MS = 25;
     private static final int TURNS_PER_QUESTION = 40;

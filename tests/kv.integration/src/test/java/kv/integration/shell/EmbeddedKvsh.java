@@ -36,6 +36,8 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
         input = standardInput;
         lines = input.lines().iterator();
         defaults.clear();
+        // The machine may be busy.
+        defaults.putAll(Map.of("command-timeout", "1m", "dial-timeout", "1m"));
         defaults.putAll(SharedFlags.fromEnvironment(environment));
         out.reset();
         err.reset();

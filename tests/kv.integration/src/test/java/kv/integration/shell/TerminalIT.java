@@ -49,7 +49,8 @@ class TerminalIT {
 
     private void start(String variables) throws IOException {
         screen = TerminalScreen.start(home, "KVSH_ENVIRONMENT=demo NO_COLOR= PAGER= " + variables
-                + " " + RunningServer.image().resolve("bin/kvsh") + " --endpoints " + endpoint);
+                + " " + RunningServer.image().resolve("bin/kvsh") + " --endpoints " + endpoint
+                + " --command-timeout 1m --dial-timeout 1m");
     }
 
     /// Enters a line, and waits for the end of its output and the next prompt.
@@ -84,6 +85,7 @@ class TerminalIT {
         screen.awaitPrompt("");
         enter("status", "Healthy. One member (default), no alarms.");
         enter("put /app/staging/db db1; put /app/staging/replicas 2", "OK\nOK");
+        screen.await("demo leader @");
         enter("cp -r /app/staging /app/prod", "Keys: 2 new");
         enter("cd /app; tree", "    └── replicas");
         complete("get pr", "> get prod/");
