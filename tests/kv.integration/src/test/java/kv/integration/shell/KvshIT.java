@@ -63,8 +63,8 @@ class KvshIT {
                 kvsh("", "put", "nowhere", "--ignore-value"));
         assertEquals(new Ended(128, "", "Error: lock takes a lock name argument and an optional"
                 + " command to execute\n"), kvsh("", "lock"));
-        assertEquals(new Ended(1, "", "Error: unknown command \"nope\" for \"kvsh\"\n"
-                + "Run 'kvsh --help' for usage.\n"), kvsh("", "nope"));
+        assertEquals(new Ended(1, "", "Error: unknown command \"xyzzy\" for \"kvsh\"\n"
+                + "Run 'kvsh --help' for usage.\n"), kvsh("", "xyzzy"));
     }
 
     @Test
