@@ -442,6 +442,9 @@
         Selects an installed JDK 25. With useJdk=Never, this also applies if Maven itself runs on
         Java 25, so that the exec plugin takes jar and jlink from the same JDK as the compiler and
         not from PATH.
+
+        The plugin is not marked as thread-safe. It searches for JDKs in this project, before any
+        two modules run in parallel, so .mvn/jvm.config turns Maven's warning about it off.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -14,6 +14,7 @@
   <artifactId>kv.house</artifactId>
   <name>kv.house: checks of architecture and code conventions</name>
 
+  <!-- The checks read the classes of all modules, so these must be built first. -->
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>
@@ -73,6 +74,26 @@
     <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.metrics.prometheus</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.protocol.gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.api.v2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.proxy.tcp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.proxy.grpc</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -25,6 +25,20 @@
       <artifactId>kvd-image</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Built after all other modules, so that the servers of these tests have the machine alone. -->
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.house</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Runs several servers in one process of the image. -->
     <dependency>
       <groupId>kvd</groupId>
