@@ -12,6 +12,7 @@ import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.pb.etcdserverpb.InternalAuthenticateRequest;
 import kv.api.spi.authentication.Identity;
+import kv.server.cluster.ClusterVersions;
 import kv.server.log.Log;
 import kv.server.token.Login;
 import kv.store.auth.Account;
@@ -38,7 +39,9 @@ final class UserCommands {
                 .orElseThrow(() -> new KvException(ErrorCode.AUTH_FAILED));
         long index = state.txn().index();
         state.tokens().issue(request.getSimpleToken(), index, request.getName());
-        return new Login(request.getSimpleToken(), index,
+        // etcd members accept a token only with the number that their own version gives it.
+        boolean before35 = ClusterVersions.speaksV2(state.cluster().membership().version());
+        return new Login(request.getSimpleToken(), before35 ? index : index - 1,
                 new Identity(request.getName(), users.revision()));
     }
 

@@ -8,7 +8,8 @@ import java.util.random.RandomGenerator;
 import kv.api.spi.authentication.Identity;
 import kv.server.loop.Clock;
 
-/// Random tokens such as `gduttGdzlCWkQzho.42`: 16 letters and the index of the login's log entry.
+/// Random tokens such as `gduttGdzlCWkQzho.42`: 16 letters and a log index. That is the index
+/// before the login's entry, or in etcd 3.4 and earlier versions of kvd its own; both are accepted.
 /// Every member stores them, in memory only, so a restart invalidates them.
 ///
 /// A token expires when it has not been used on this member for `--auth-token-ttl`. [#find] takes
@@ -59,7 +60,7 @@ public final class SimpleTokens implements Tokens {
             return;
         }
         long nowNs = clock.nowNs();
-        Login login = new Login(prefix + "." + index, user, nowNs + ttlNs);
+        Login login = new Login(prefix + "." + (index - 1), user, nowNs + ttlNs);
         logins.put(login.token, login);
         byExpiry.add(login);
         removeExpired(nowNs);
@@ -87,7 +88,7 @@ public final class SimpleTokens implements Tokens {
 
     @Override
     public Optional<Identity> find(String token, long authRevision) {
-        Login login = logins.get(token);
+        Login login = login(token);
         long nowNs = clock.nowNs();
         if (login == null || login.expiresNs - nowNs <= 0) {
             return Optional.empty();
@@ -96,8 +97,19 @@ public final class SimpleTokens implements Tokens {
         return Optional.of(new Identity(login.user, authRevision));
     }
 
+    private Login login(String token) {
+        Login login = logins.get(token);
+        return login != null ? login
+                : logins.get(token.substring(0, token.indexOf('.') + 1) + (number(token) - 1));
+    }
+
     @Override
     public long madeBy(String token) {
+        long number = number(token);
+        return number == 0 || login(token) != null ? number : number + 1;
+    }
+
+    private static long number(String token) {
         try {
             return Long.parseLong(token, token.indexOf('.') + 1, token.length(), 10);
         } catch (NumberFormatException notOurs) {

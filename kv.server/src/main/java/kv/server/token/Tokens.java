@@ -21,7 +21,7 @@ public interface Tokens {
     /// must not be called on an event loop.
     ///
     /// @param prefix the random part of the token, from the log entry
-    /// @param index the index of the log entry
+    /// @param index see [Login#index]
     /// @param user the user and the auth revision of the login
     /// @throws kv.api.KvException if this member cannot issue tokens
     String text(String prefix, long index, Identity user);
@@ -32,8 +32,8 @@ public interface Tokens {
     ///     one
     Optional<Identity> find(String token, long authRevision);
 
-    /// Returns the index of the log entry that created a token, or 0 if the token can be verified
-    /// without one. A member that has not applied that entry does not have the token yet.
+    /// Returns the index up to which this member must apply the log before it can judge a token, or
+    /// 0 if the token can be verified without the log.
     long madeBy(String token);
 
     /// Called on kvd-apply when a user was deleted or got a new password. Invalidates the user's

@@ -3,9 +3,11 @@ package kv.server.token;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import kv.api.spi.authentication.Identity;
 import org.junit.jupiter.api.Test;
 
@@ -88,5 +90,13 @@ class SimpleTokensTest {
         tokens.issue("p", Long.MAX_VALUE, "bob");
         assertEquals(false, valid(first));
         assertTrue(valid(second));
+    }
+
+    @Test
+    void areAcceptedWithTheNumberOfEveryVersionOfEtcd() {
+        assertEquals(42, tokens.madeBy("p.41"));
+        tokens.issue("p", 42, "ann");
+        assertEquals(List.of("p.41", "p.42"),
+                Stream.of("p.40", "p.41", "p.42", "p.43", "p").filter(this::valid).toList());
     }
 }

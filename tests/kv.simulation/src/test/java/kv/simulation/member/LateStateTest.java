@@ -52,7 +52,7 @@ class LateStateTest {
 
     @Test
     void aTokenOfALoginThatIsNotAppliedYetIsValid() throws Exception {
-        String token = PREFIX + "." + (appliedIndex() + 1);
+        String token = PREFIX + "." + appliedIndex();
         world.member().services().context().proposer().propose(new ServedCall(world, ""),
                 InternalRaftRequest.newBuilder().setAuthenticate(InternalAuthenticateRequest
                         .newBuilder().setName("ann").setSimpleToken(PREFIX)),
@@ -73,6 +73,13 @@ class LateStateTest {
                 RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build(), read);
         assertFalse(read.ended());
         assertEquals("", users.end(read));
+    }
+
+    /// Otherwise the members of a cluster that run etcd 3.7 refuse it.
+    @Test
+    void aTokenEndsWithTheIndexBeforeItsLogin() throws Exception {
+        long before = appliedIndex();
+        assertEquals("." + before, users.logIn("ann").substring(PREFIX.length()));
     }
 
     @Test
