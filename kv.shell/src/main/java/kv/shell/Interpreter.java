@@ -22,6 +22,8 @@ final class Interpreter {
     private static final List<String> LEAVE = List.of("exit", "quit");
     /// Commands that decide which keys the later ones change.
     private static final List<String> MOVES = List.of("cd", "connect");
+    /// Commands that need the user's input.
+    private static final List<String> READERS = List.of("edit", "txn");
     private static final Pattern ASSIGNMENT =
             Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=(.*)", Pattern.DOTALL);
 
@@ -70,12 +72,13 @@ final class Interpreter {
         try {
             do {
                 Command command = Command.at(line, start, variables, jobs.isPresent());
-                int last = run(command);
+                int last = runGuarded(command);
                 code = code == 0 ? last : code;
                 start = command.end();
             } while (start < line.length() && !left && !abandoned() && !(failFast && code != 0));
             return code;
         } catch (IllegalArgumentException e) {
+            abandoned = true;
             int wrong = refuse(e.getMessage());
             return code == 0 ? wrong : code;
         }
@@ -84,6 +87,26 @@ final class Interpreter {
     private int refuse(String text) {
         output.err().println("Error: " + text);
         return ExitCode.BAD_ARGUMENTS.number();
+    }
+
+    /// Runs a command, and abandons the later ones if it fails and they depend on it.
+    private int runGuarded(Command command) {
+        long texts = input.texts();
+        int code = run(command);
+        // The operations of a transaction would run as commands, without their conditions.
+        boolean unread = name(command).equals("txn") && command.input().isEmpty()
+                && input.texts() == texts;
+        abandoned |= code != 0 && (unread || MOVES.contains(name(command)));
+        return code;
+    }
+
+    /// Returns the name of a command, which may follow flags; empty if it is unknown.
+    private String name(Command command) {
+        List<String> words = command.words();
+        boolean afterFlags = !words.isEmpty() && words.getFirst().startsWith("-");
+        return words.stream().limit(afterFlags ? words.size() : 1)
+                .filter(commands.getCommandSpec().subcommands()::containsKey)
+                .findFirst().orElse("");
     }
 
     private int run(Command command) {
@@ -100,7 +123,7 @@ final class Interpreter {
     }
 
     private int startInBackground(Command command) {
-        if (command.input().isPresent() || command.words().indexOf("edit") == 0) {
+        if (command.input().isPresent() || READERS.contains(name(command))) {
             return refuse("a command that reads input cannot run in the background");
         }
         jobs.orElseThrow().start(command.words());
@@ -109,11 +132,7 @@ final class Interpreter {
 
     private int runWithInput(Command command) {
         if (command.input().isEmpty()) {
-            long texts = input.texts();
-            int code = execute(command.words());
-            // The operations of a transaction would run as commands, without their conditions.
-            abandoned |= code != 0 && command.words().indexOf("txn") == 0 && input.texts() == texts;
-            return code;
+            return execute(command.words());
         }
         try {
             return input.from(Path.of(command.input().get()), () -> execute(command.words()));
@@ -139,7 +158,6 @@ final class Interpreter {
         }
         int code = commands.execute(arguments(words));
         output.endCommand();
-        abandoned |= code != 0 && MOVES.contains(words.getFirst());
         return code;
     }
 

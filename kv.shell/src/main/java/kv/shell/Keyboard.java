@@ -36,6 +36,7 @@ final class Keyboard implements UserInput {
 
     private final Terminal terminal;
     private final Runnable beforeReading;
+    private final Runnable onInterrupt;
     private final Prompt prompt;
     private final LineReaderImpl reader;
     private final LineParser parser = new LineParser();
@@ -47,10 +48,12 @@ final class Keyboard implements UserInput {
     private String lastCommand = "";
 
     /// @param beforeReading runs before each prompt
-    Keyboard(Terminal terminal, Prompt prompt, Runnable beforeReading) {
+    /// @param onInterrupt runs after Ctrl-C at a question, where the terminal sends no signal
+    Keyboard(Terminal terminal, Prompt prompt, Runnable beforeReading, Runnable onInterrupt) {
         this.terminal = terminal;
         this.prompt = prompt;
         this.beforeReading = beforeReading;
+        this.onInterrupt = onInterrupt;
         reader = (LineReaderImpl) LineReaderBuilder.builder()
                 .terminal(terminal)
                 .appName("kvsh")
@@ -240,7 +243,7 @@ final class Keyboard implements UserInput {
         try {
             return Optional.of(line.get());
         } catch (UserInterruptException e) {
-            dropPasted();
+            onInterrupt.run();
             return Optional.empty();
         } catch (EndOfFileException e) {
             return Optional.empty();

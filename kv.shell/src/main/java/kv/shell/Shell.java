@@ -40,7 +40,8 @@ final class Shell implements AutoCloseable {
         Output output = new Output(new TerminalText(pager), new TerminalText(pager.errors()),
                 session.connection()::cancel, pager::end);
         prompt = new Prompt(session, Prompt.environment());
-        keyboard = new Keyboard(terminal, prompt, output::flush);
+        keyboard = new Keyboard(terminal, prompt, output::flush,
+                () -> session.connection().interrupted(true));
         CommandInput input = new CommandInput(keyboard, session.variables());
         commands = session.commands(new Kvsh.Streams(
                 Kvsh.Source.TERMINAL, input, output.out(), output.err(), this::showStatus,

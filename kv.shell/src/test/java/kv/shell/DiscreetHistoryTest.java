@@ -17,6 +17,7 @@ class DiscreetHistoryTest {
         "diff a --dest b --dest-user ann:pw, true",
         "get a --auth-jwt-token t, true",
         "DB_PASSWORD=x, true",
+        "'user passwd ann\nnew\nnew', true",
         "put user ann, false",
         "user list, false"
     })

@@ -99,7 +99,8 @@ class ScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"txn --dryrun\n\n", "connect elsewhere:1\n", "cd a b; ",
-        "put a \uDFFF\n"})
+        "put a \uDFFF\n", "-w json txn --dryrun\n\n", "--user a:b connect elsewhere:1\n",
+        "txn | cat &\n\n", "folder=; cd $folder\n"})
     void endsAtAnErrorOnWhichTheRestDepends(String start) {
         assertNotEquals(0, run(start + "put a 1\n\n\n", false));
         assertEquals(List.of(), sent);
@@ -118,10 +119,18 @@ class ScriptTest {
         assertTrue(printed.toString(StandardCharsets.UTF_8).contains("(line 2 of the input)"));
     }
 
-    @Test
-    void anEmptyVariableDoesNotDeleteEverything() {
-        assertEquals(128, run("p=; del $p --prefix", false));
+    @ParameterizedTest
+    @ValueSource(strings = {"del $p --prefix", "del $p z", "txn\n\ndel $p z\n\n\n"})
+    void anEmptyVariableDeletesNothing(String command) {
+        assertNotEquals(0, run("p=; " + command, false));
+        assertTrue(printed.toString(StandardCharsets.UTF_8).contains("a variable is empty"));
         assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void anEmptyVariableInQuotesOrInAWordIsText() {
+        assertEquals(0, run("p=\nput a$p \"$p\"; p=1; put b $p", false));
+        assertEquals(List.of("a=", "b=1"), sent);
     }
 
     @Test

@@ -21,7 +21,7 @@ public record Command(List<String> words, Optional<String> input, String program
     ///
     /// @param variables values that replace `$name`
     /// @param jobs whether commands can run in the background; otherwise `&` is text
-    /// @throws IllegalArgumentException if operators are used in a wrong way
+    /// @throws IllegalArgumentException if an operator is misused or a variable is empty
     public static Command at(String line, int start, Map<String, String> variables, boolean jobs) {
         List<Word> all = Words.from(line, start, variables).list();
         List<String> words = new ArrayList<>();
@@ -30,6 +30,9 @@ public record Command(List<String> words, Optional<String> input, String program
             Word word = all.get(i);
             if (words.isEmpty() && word.isOperator("#")) {
                 break;
+            }
+            if (word.isMissing()) {
+                throw new IllegalArgumentException(Variables.EMPTY);
             }
             if (word.isRedirection()) {
                 return new Command(

@@ -11,6 +11,11 @@ import java.util.regex.Pattern;
 /// @param values the values by their names
 public record Variables(Map<String, String> values) {
 
+    /// The error for an argument that is an empty variable without quotes. With an empty argument,
+    /// `del $p --prefix` would delete all keys; without it, `del $from $to` another key.
+    public static final String EMPTY =
+            "a variable is empty: give it a value, or put double quotes around it";
+
     private static final Pattern REFERENCE =
             Pattern.compile("\\$(?:([A-Za-z_][A-Za-z0-9_]*)|\\{([A-Za-z_][A-Za-z0-9_]*)})");
 

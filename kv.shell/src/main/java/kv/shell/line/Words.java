@@ -30,6 +30,11 @@ public record Words(List<Word> list, int end, char open) {
     /// @param plain whether it has neither quotes nor escapes; only then it can be an operator
     public record Word(String text, int start, boolean plain) {
 
+        /// Whether the word consists of empty variables without quotes.
+        boolean isMissing() {
+            return plain && text.isEmpty();
+        }
+
         /// Whether the word is an operator, or begins with one.
         public boolean isOperator(String operator) {
             return plain && text.startsWith(operator);
@@ -131,13 +136,10 @@ public record Words(List<Word> list, int end, char open) {
             }
         }
 
-        /// An empty value without quotes is no word, so `del $empty --prefix` deletes nothing.
         private void expand(MatchResult variable) {
             String value = variables.value(variable);
-            if (!value.isEmpty()) {
-                begin(false);
-                word.append(value);
-            }
+            begin(value.isEmpty());
+            word.append(value);
             at = variable.end() - 1;
         }
 

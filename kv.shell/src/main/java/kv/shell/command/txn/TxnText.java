@@ -11,6 +11,7 @@ import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareResult;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
 import kv.shell.line.TypedBytes;
+import kv.shell.line.Variables;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -104,8 +105,9 @@ public final class TxnText {
             } else if (matcher.group(2) != null) {
                 words.add(matcher.group(2));
             } else {
-                Optional.of(expand.apply(matcher.group(3))).filter(word -> !word.isEmpty())
-                        .ifPresent(words::add);
+                words.add(Optional.of(expand.apply(matcher.group(3)))
+                        .filter(word -> !word.isEmpty())
+                        .orElseThrow(() -> invalid(Variables.EMPTY)));
             }
         }
         return words;

@@ -18,7 +18,8 @@ public final class TerminalScreen implements AutoCloseable {
             Pattern.compile("\n?demo( leader @\\d+| offline)?( /\\S*)?>$");
     private static final int LIMIT_S = 60;
     private static final int POLL_MS = 25;
-    private static final int TURNS_PER_QUESTION = 40;
+    /// Keys are repeated rarely: a slow program would get several Tabs and open its menu.
+    private static final int TURNS_PER_QUESTION = 100;
 
     private final String tmux;
     private final String socket;

@@ -174,11 +174,13 @@ class TerminalIT {
         screen.awaitEnd("else>");
         screen.type("Up", "Up", "Up", "Up", "C-a", "v");
         enter("", "nothing was changed)\ndel \"draft\": 1 deleted: \"draft\"");
-        ask("txn", "compare>");
+        ask("txn; del draft", "compare>");
         ask("", "then>");
         ask("del draft", "del draft\nthen>");
         screen.type("C-c");
         screen.awaitPrompt("canceled, nothing was changed");
+        screen.paste("txn &\n\ndel draft\n\n");
+        enter("", "The other pasted lines were not run.");
         enter("get draft", "draft\nnew");
     }
 
