@@ -258,6 +258,8 @@ class AdminConsoleTest {
         String deletion = api.getAsJsonObject("paths").get("/keys/delete-all").toString();
         assertTrue(deletion.contains("\"name\":\"Confirmation\",\"in\":\"header\""), deletion);
         assertTrue(deletion.contains("\"prefix64\":"), deletion);
+        assertTrue(api.getAsJsonObject("paths").get("/status").toString().contains("$ref"));
+        assertTrue(answer.contains("appliedIndex") && !answer.contains("Status.Report"));
         assertEquals(api.getAsJsonObject("components").getAsJsonObject("schemas").keySet(),
                 Pattern.compile("#/components/schemas/([^\"]+)").matcher(answer).results()
                         .map(reference -> reference.group(1)).collect(Collectors.toSet()));
@@ -266,5 +268,11 @@ class AdminConsoleTest {
     @Test
     void refusesAWrongEscape() throws IOException {
         assertTrue(get("/api/v1/keys/value?key=%zz").startsWith("HTTP/1.1 400 "));
+    }
+
+    @Test
+    void ignoresUnknownParametersOnlyAtTheEarlierPaths() throws IOException {
+        assertTrue(get("/api/status?_=1&flag").startsWith("HTTP/1.1 200 "));
+        assertTrue(get("/api/v1/status?_=1").startsWith("HTTP/1.1 400 "));
     }
 }

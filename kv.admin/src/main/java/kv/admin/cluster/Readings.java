@@ -19,8 +19,8 @@ public final class Readings {
     /// Short, because members that are down must not delay a page.
     private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
-    /// The minimum time between the two readings that are compared.
-    private static final long SPAN_NS = TimeUnit.SECONDS.toNanos(30);
+    /// The time after which the earlier of the two compared readings is replaced.
+    private static final long SPAN_NS = TimeUnit.MINUTES.toNanos(1);
 
     private Map<Long, Scrape> before = Map.of();
     private long beforeNs;
@@ -73,7 +73,7 @@ public final class Readings {
     private synchronized Reading withMetrics(ClusterView view, Visit visit) {
         long nowNs = System.nanoTime();
         if (latest.isEmpty() || nowNs - latestNs > FRESH_NS) {
-            if (before.isEmpty() || nowNs - beforeNs > 2 * SPAN_NS) {
+            if (before.isEmpty() || nowNs - beforeNs > SPAN_NS) {
                 before = latest;
                 beforeNs = nowNs;
             }

@@ -1,6 +1,7 @@
 package kv.admin.guard;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,9 @@ public final class Sessions {
         long nowNs = clockNs.getAsLong();
         sessions.values().removeIf(entry -> entry.isOver(nowNs));
         if (sessions.size() >= MOST) {
-            sessions.remove(sessions.keySet().iterator().next());
+            // Guests first: they get a session without a password, and must not log users out.
+            end(sessions.values().stream().map(Entry::session)
+                    .min(Comparator.comparing(old -> !old.token().isEmpty())).orElseThrow());
         }
         sessions.put(session.id(), new Entry(session, nowNs, nowNs));
         return session;

@@ -114,8 +114,7 @@ record KeyChanges(Masks masks) {
     /// compaction.
     private static Optional<KeyValue> at(Visit visit, ByteString key, long revision) {
         try {
-            return KeySpace.of(visit.cluster()).range(KeyRange.key(key).request()
-                    .setRevision(revision).build()).getKvsList().stream().findFirst();
+            return ValueAtRevision.read(KeySpace.of(visit.cluster()), key, revision);
         } catch (KvException refusal) {
             if (refusal.code().equals(Optional.of(ErrorCode.COMPACTED))) {
                 return Optional.empty();

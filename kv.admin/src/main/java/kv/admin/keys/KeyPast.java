@@ -11,7 +11,6 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.client.history.Change;
 import kv.client.history.KeyHistory;
 import kv.client.history.KeyVersions;
-import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 
 /// Reads values of a key, today's and earlier ones.
@@ -62,8 +61,8 @@ record KeyPast(Masks masks) {
     }
 
     private static Optional<KeyValue> find(Visit visit, long revision) {
-        return KeySpace.of(visit.cluster()).range(KeyRange.key(visit.values().bytes("key"))
-                .request().setRevision(revision).build()).getKvsList().stream().findFirst();
+        return ValueAtRevision.read(
+                KeySpace.of(visit.cluster()), visit.values().bytes("key"), revision);
     }
 
     History history(Visit visit) {

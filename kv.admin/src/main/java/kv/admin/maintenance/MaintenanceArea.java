@@ -13,8 +13,8 @@ import kv.admin.frame.Download;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Visit;
+import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.AlarmRequest;
-import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.DefragmentRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
@@ -147,11 +147,13 @@ public record MaintenanceArea(OwnMember own) {
     }
 
     private static Done disarm(Visit visit) {
-        for (ClusterView.Alarm alarm : Readings.view(visit).alarms()) {
+        // A view of the cluster would list no alarms if they cannot be read.
+        for (AlarmMember alarm : visit.ask(MaintenanceService.class, MaintenanceService::alarm,
+                AlarmRequest.getDefaultInstance()).getAlarmsList()) {
             visit.ask(MaintenanceService.class, MaintenanceService::alarm, AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                    .setMemberID(alarm.memberId())
-                    .setAlarm(AlarmType.valueOf(alarm.kind())).build());
+                    .setMemberID(alarm.getMemberID())
+                    .setAlarm(alarm.getAlarm()).build());
         }
         return new Done("All alarms are cleared.");
     }

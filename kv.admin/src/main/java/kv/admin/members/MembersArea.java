@@ -53,6 +53,7 @@ public record MembersArea(Readings readings) {
                         .needs("name", Type.STRING, "Name of the new member.")
                         .needs("peerUrls", Type.STRING, "Its peer URLs, separated by commas.")
                         .takes("learner", Type.BOOLEAN, "Whether it has no vote at first.")
+                        .confirmedBy(Membership::confirmAddition)
                         .returns(Membership.Added.class, Membership::add),
                 Call.change("members/promote", "Gives a learner a vote.")
                         .needs("id", Type.STRING, ID)

@@ -37,6 +37,21 @@ final class Membership {
     private Membership() {
     }
 
+    /// A member with a vote counts for the quorum before it has started. Without a quorum, a wrong
+    /// URL cannot be corrected.
+    static Confirmation confirmAddition(Visit visit) {
+        String name = visit.values().text("name");
+        if (visit.values().flag("learner")) {
+            return Confirmation.of("Add " + name + " as a learner?");
+        }
+        ClusterView view = Readings.view(visit);
+        long voters = view.members().stream().filter(member -> !member.learner()).count() + 1;
+        return new Confirmation("Add " + name + " with a vote? "
+                + (view.respondingVoters() > voters / 2
+                        ? "It counts as a failed member" : "The cluster stops")
+                + " until it has started. A learner is safer.", name, List.of());
+    }
+
     static Added add(Visit visit) {
         String name = visit.values().text("name");
         if (!name.matches("[\\w.-]+")) {

@@ -1,6 +1,5 @@
 package kv.admin.overview;
 
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.util.function.Supplier;
 import kv.admin.frame.Area;
@@ -25,14 +24,14 @@ public final class OverviewArea implements AutoCloseable {
                 Call.read("status", "Returns verdict, cluster, members, alarms, figures and calls."
                         + " Counters are cumulative; unknown values are omitted.")
                         .withoutLogin()
-                        .returns(JsonObject.class, feed::document),
+                        .returns(Status.class, feed::document),
                 Call.read("status/hour", "Returns requests, latencies, size and leader changes of"
                         + " the last hour.")
                         .withoutLogin()
                         .returns(LastHour.Charts.class, _ -> feed.charts()),
                 Call.live("status/live", "Sends the state of the cluster every two seconds.")
                         .withoutLogin()
-                        .returns(JsonObject.class,
+                        .returns(Status.class,
                                 visit -> Live.every(INTERVAL, () -> feed.document(visit))));
     }
 

@@ -1,18 +1,18 @@
 package kv.admin.overview;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
+import java.util.Optional;
+import java.util.TreeMap;
+import kv.admin.cluster.Ids;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
 
-/// The JSON document at `/api/status`. Ids are hex strings, because numbers in browsers are exact
-/// only up to 2^53. Counters are cumulative; the page computes rates. Unknown values are omitted.
+/// Creates the [Status] from what was read.
 ///
 /// @param view the state of the cluster
 /// @param measured one scrape of the metrics
@@ -34,141 +34,81 @@ record StatusDocument(ClusterView view, Measurements measured, List<Double> rate
             "fsyncSeconds", "etcd_disk_wal_fsync_duration_seconds_sum",
             "fsyncs", "etcd_disk_wal_fsync_duration_seconds_count");
 
-    JsonObject document() {
-        var document = new JsonObject();
-        document.addProperty("atMs", atMs);
-        document.add("verdict", verdict());
-        if (view.silence().isEmpty()) {
-            document.add("cluster", cluster());
-            document.add("members", members());
-            document.add("alarms", alarms());
-        }
-        document.add("figures", figures());
-        document.add("calls", calls());
-        var recorded = new JsonArray();
-        rates.forEach(recorded::add);
-        document.add("rates", recorded);
-        document.add("missing", missing());
-        return document;
+    Status document() {
+        return new Status(atMs, verdict(), ifResponded(cluster()),
+                ifResponded(view.members().stream().map(this::member).toList()),
+                ifResponded(view.alarms().stream().map(this::alarm).toList()),
+                figures(), calls(), rates, missing());
+    }
+
+    private <T> Optional<T> ifResponded(T part) {
+        return view.silence().isEmpty() ? Optional.of(part) : Optional.empty();
     }
 
     /// What the server does not report, such as an old etcd.
-    private JsonArray missing() {
-        var json = new JsonArray();
+    private List<String> missing() {
+        List<String> missing = new ArrayList<>();
         if (view.member(view.answeringId()).flatMap(MemberView::status)
                 .filter(status -> status.getDbSizeQuota() == 0).isPresent()) {
-            json.add("its quota");
+            missing.add("its quota");
         }
         if (measured.scrape().isEmpty()) {
-            json.add("metrics");
+            missing.add("metrics");
         } else if (measured.value(FIGURES.get("leases")).isEmpty()) {
             if (measured.value(Sample.DURATION + "_count").isEmpty()) {
-                json.add("latencies");
+                missing.add("latencies");
             }
-            json.add("the number of leases");
+            missing.add("the number of leases");
         }
-        return json;
+        return missing;
     }
 
-    private JsonObject verdict() {
+    private Status.Summary verdict() {
         Verdict verdict = Verdict.of(view);
-        var json = new JsonObject();
-        json.addProperty("level", verdict.level().name().toLowerCase(Locale.ROOT));
-        json.addProperty("sentence", verdict.sentence());
-        json.addProperty("advice", verdict.advice());
-        var commands = new JsonArray();
-        verdict.commands().forEach(commands::add);
-        json.add("commands", commands);
-        return json;
+        return new Status.Summary(verdict.level().name().toLowerCase(Locale.ROOT),
+                verdict.sentence(), verdict.advice(), verdict.commands());
     }
 
-    private JsonObject cluster() {
-        var json = new JsonObject();
-        json.addProperty("id", Long.toHexString(view.clusterId()));
-        json.addProperty("answering", Long.toHexString(view.answeringId()));
-        view.member(view.answeringId()).ifPresent(
-                member -> json.addProperty("answeringName", member.shownName()));
-        if (view.leaderId() != 0) {
-            json.addProperty("leader", view.member(view.leaderId()).map(MemberView::shownName)
-                    .orElse(Long.toHexString(view.leaderId())));
-        }
-        json.addProperty("term", view.term());
-        json.addProperty("revision", view.revision());
-        if (view.read().failure().isEmpty()) {
-            json.addProperty("readMicros", view.read().micros());
-        }
-        return json;
+    private Status.Cluster cluster() {
+        return new Status.Cluster(Long.toHexString(view.clusterId()),
+                Long.toHexString(view.answeringId()),
+                view.member(view.answeringId()).map(MemberView::shownName),
+                Optional.of(view.leaderId()).filter(id -> id != 0).map(id -> Ids.name(view, id)),
+                view.term(), view.revision(),
+                Optional.of(view.read().micros()).filter(_ -> view.read().failure().isEmpty()));
     }
 
-    private JsonArray members() {
-        var json = new JsonArray();
-        view.members().forEach(member -> json.add(member(member)));
-        return json;
+    private Status.Member member(MemberView member) {
+        Optional<Double> trips = Optional.ofNullable(measured.trips().get(member.hexId()));
+        return new Status.Member(member.hexId(), member.name(), view.role(member),
+                member.clientUrls(), member.silence(), report(member.status()),
+                view.lag(member).stream().boxed().findFirst(), trips,
+                trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)));
     }
 
-    private JsonObject member(MemberView member) {
-        var json = new JsonObject();
-        json.addProperty("id", member.hexId());
-        json.addProperty("name", member.name());
-        json.addProperty("role", view.role(member));
-        var urls = new JsonArray();
-        member.clientUrls().forEach(urls::add);
-        json.add("clientUrls", urls);
-        member.silence().ifPresent(silence -> json.addProperty("silence", silence));
-        member.status().ifPresent(status -> addStatus(status, json));
-        addDistance(member, json);
-        return json;
+    private static Status.Report report(Optional<StatusResponse> status) {
+        return new Status.Report(status.map(StatusResponse::getVersion),
+                status.map(StatusResponse::getDbSize), status.map(StatusResponse::getDbSizeInUse),
+                status.map(StatusResponse::getDbSizeQuota).filter(quota -> quota > 0),
+                status.map(StatusResponse::getRaftIndex),
+                status.map(StatusResponse::getRaftAppliedIndex),
+                status.map(known -> List.copyOf(known.getErrorsList())));
     }
 
-    /// Adds how far a member is behind the leader's index, and the round-trip time to it.
-    private void addDistance(MemberView member, JsonObject json) {
-        view.lag(member).ifPresent(lag -> json.addProperty("lag", lag));
-        if (measured.trips().containsKey(member.hexId())) {
-            json.addProperty("trips", measured.trips().get(member.hexId()));
-            json.addProperty("tripSeconds",
-                    measured.tripSeconds().getOrDefault(member.hexId(), 0.0));
-        }
+    private Status.Alarm alarm(ClusterView.Alarm alarm) {
+        return new Status.Alarm(alarm.kind(), Ids.name(view, alarm.memberId()));
     }
 
-    private static void addStatus(StatusResponse status, JsonObject json) {
-        json.addProperty("version", status.getVersion());
-        json.addProperty("dbBytes", status.getDbSize());
-        json.addProperty("dbUsedBytes", status.getDbSizeInUse());
-        if (status.getDbSizeQuota() > 0) {
-            json.addProperty("quotaBytes", status.getDbSizeQuota());
-        }
-        json.addProperty("raftIndex", status.getRaftIndex());
-        json.addProperty("appliedIndex", status.getRaftAppliedIndex());
-        var errors = new JsonArray();
-        status.getErrorsList().forEach(errors::add);
-        json.add("errors", errors);
+    private Map<String, Double> figures() {
+        Map<String, Double> figures = new TreeMap<>();
+        FIGURES.forEach((name, series) -> measured.value(series).stream()
+                .filter(Double::isFinite).forEach(number -> figures.put(name, number)));
+        return figures;
     }
 
-    private JsonArray alarms() {
-        var json = new JsonArray();
-        for (ClusterView.Alarm alarm : view.alarms()) {
-            var entry = new JsonObject();
-            entry.addProperty("kind", alarm.kind());
-            entry.addProperty("member", view.member(alarm.memberId())
-                    .map(MemberView::shownName).orElse(Long.toHexString(alarm.memberId())));
-            json.add(entry);
-        }
-        return json;
-    }
-
-    private JsonObject figures() {
-        var json = new JsonObject();
-        FIGURES.forEach((name, series) -> {
-            OptionalDouble value = measured.value(series);
-            value.ifPresent(number -> json.addProperty(name, number));
-        });
-        return json;
-    }
-
-    private JsonObject calls() {
-        var json = new JsonObject();
-        measured.calls().forEach((method, count) -> json.addProperty(method,
-                method.equals("Range") ? Math.max(0, count - ownReads) : count));
-        return json;
+    private Map<String, Double> calls() {
+        Map<String, Double> calls = new TreeMap<>(measured.calls());
+        calls.computeIfPresent("Range", (_, count) -> Math.max(0, count - ownReads));
+        return calls;
     }
 }

@@ -1,7 +1,7 @@
 package kv.admin.overview;
 
-import com.google.gson.JsonObject;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -19,7 +19,7 @@ final class StatusFeed implements AutoCloseable {
     private final AtomicLong ownReads = new AtomicLong();
     private final Supplier<String> metrics;
     private final LastHour history;
-    private JsonObject document = new JsonObject();
+    private Optional<Status> document = Optional.empty();
     private long madeNs;
     private Map<String, String> madeFor = Map.of();
 
@@ -39,18 +39,18 @@ final class StatusFeed implements AutoCloseable {
     }
 
     /// Returns the document. It is less than a second old, and was read with the visitor's rights.
-    synchronized JsonObject document(Visit visit) {
+    synchronized Status document(Visit visit) {
         long nowNs = System.nanoTime();
-        if (document.size() == 0 || nowNs - madeNs > FRESH_NS
+        if (document.isEmpty() || nowNs - madeNs > FRESH_NS
                 || !madeFor.equals(visit.credentials())) {
             ownReads.incrementAndGet();
             ClusterView view = Readings.anyView(visit);
             madeFor = visit.credentials();
             madeNs = System.nanoTime();
-            document = new StatusDocument(view, measurements(), history.rates(), ownReads.get(),
-                    TimeUnit.NANOSECONDS.toMillis(madeNs)).document();
+            document = Optional.of(new StatusDocument(view, measurements(), history.rates(),
+                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document());
         }
-        return document;
+        return document.orElseThrow();
     }
 
     private Measurements measurements() {

@@ -7,6 +7,8 @@ import java.util.Optional;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
+import kv.admin.frame.Refusal;
+import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
@@ -46,6 +48,7 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
 
     /// Finds out what a transaction would do.
     static DryRun of(Draft draft, KeySpace keys, Masks masks) {
+        draft.conditions().forEach(condition -> checkNotRevealing(condition, masks));
         TxnResponse found = keys.txn(TxnRequest.newBuilder().addAllCompare(draft.conditions())
                 .addAllSuccess(draft.then().stream().map(DryRun::look).toList())
                 .addAllFailure(draft.otherwise().stream().map(DryRun::look).toList()).build());
@@ -56,6 +59,16 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
         }
         return new DryRun(found.getSucceeded(), found.getHeader().getRevision(),
                 List.copyOf(effects));
+    }
+
+    /// Comparisons with `<` and `>` would reveal a value byte by byte, without an audit record.
+    private static void checkNotRevealing(Compare condition, Masks masks) {
+        boolean orders = condition.getResult() == Compare.CompareResult.LESS
+                || condition.getResult() == Compare.CompareResult.GREATER;
+        if (orders && condition.getTarget() == Compare.CompareTarget.VALUE
+                && masks.hide(condition.getKey())) {
+            throw new Refusal(403, "A hidden value can be compared only with = and !=.");
+        }
     }
 
     /// Returns an operation that reads the keys of another one.

@@ -42,6 +42,7 @@ final class Answers {
             .registerTypeHierarchyAdapter(Optional.class, (JsonSerializer<Optional<?>>)
                     (value, type, json) -> value.<JsonElement>map(json::serialize)
                             .orElse(JsonNull.INSTANCE))
+            .registerTypeAdapterFactory(new InlineRecords())
             .create();
 
     /// @param error what is wrong, for users

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kv.admin.frame.Inline;
 import kv.admin.frame.Parameter;
 import kv.admin.frame.Signature;
 
@@ -189,7 +190,7 @@ final class OpenApi {
             schemas.add(name, schema);
             var properties = new JsonObject();
             var required = new JsonArray();
-            for (RecordComponent component : record.getRecordComponents()) {
+            for (RecordComponent component : components(record).toList()) {
                 properties.add(component.getName(), schema(component.getGenericType()));
                 if (component.getType() != Optional.class) {
                     required.add(component.getName());
@@ -199,6 +200,12 @@ final class OpenApi {
             schema.add("required", required);
         }
         return object("$ref", REFERENCE + name);
+    }
+
+    private static Stream<RecordComponent> components(Class<?> record) {
+        return Stream.of(record.getRecordComponents()).flatMap(part ->
+                part.isAnnotationPresent(Inline.class)
+                        ? components(part.getType()) : Stream.of(part));
     }
 
     private static JsonObject object(String... properties) {

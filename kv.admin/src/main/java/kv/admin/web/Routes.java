@@ -2,7 +2,6 @@ package kv.admin.web;
 
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
-import io.javalin.http.Handler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,11 +71,12 @@ public final class Routes implements AutoCloseable {
         return endpoints.stream().map(Endpoint::signature).toList();
     }
 
-    /// Serves a call at another path too, where earlier versions have it.
+    /// Serves a call at another path too, where earlier versions have it. As in those versions,
+    /// unknown parameters are ignored there.
     public void alias(JavalinConfig config, String path, String call) {
-        Handler endpoint = endpoints.stream()
+        Endpoint endpoint = endpoints.stream()
                 .filter(one -> one.signature().path().equals(call)).findFirst().orElseThrow();
-        config.routes.get(path, endpoint);
+        config.routes.get(path, endpoint::handleLeniently);
     }
 
     private static void notFound(Context context) {

@@ -11,6 +11,8 @@ import { parameter, shown } from "../frame/key.js";
 
 /** What is being edited. @type {{key: Blob, modified: number}} */
 let target = { key: {}, modified: 0 };
+/** The key that was deleted last, and the revision before that. @type {{key: Blob, revision: number} | undefined} */
+export let deleted;
 
 /** Opens the editor. @param {Blob} key @param {any} value undefined for a new key */
 export async function edit(key, value) {
@@ -59,6 +61,8 @@ export async function save(path, key, parameters, modified) {
     return;
   }
   report("Done at revision " + result.revision + ".");
+  // After a conflict, the deleted value is not the one that the page has shown.
+  if (path === "keys/delete") deleted = { key, revision: result.revision - 1 };
   window.dispatchEvent(new CustomEvent("changed", { detail: { key } }));
 }
 

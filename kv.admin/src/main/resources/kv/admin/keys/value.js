@@ -6,14 +6,12 @@ import { at, button, element, say } from "../frame/dom.js";
 import { bytes } from "../frame/format.js";
 import { parameter, same, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
-import { closeEditor, edit, save } from "./editor.js";
+import { closeEditor, deleted, edit, save } from "./editor.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 
 /** The form that the user has chosen last, such as "JSON". */
 let form = "";
-/** The key that was deleted last. @type {{key: Blob, revision: number} | undefined} */
-let deleted;
 /** Counts the keys shown. The response for an earlier one is ignored. */
 let turn = 0;
 
@@ -72,7 +70,7 @@ function actions(key, value) {
   const buttons = [
     button("Edit", () => edit(key, value), { class: "writes",
       ...(!editable && { disabled: "", title: "Only visible text of up to 200 kB without carriage returns can be edited here." }) }),
-    button("Delete", () => remove(key, value), { class: "danger writes" }),
+    button("Delete", () => save("keys/delete", key, {}, value.modified), { class: "danger writes" }),
     element("a", { href: "watch?" + new URLSearchParams(parameter("key", key)), class: "button" }, "Watch")];
   if (value.masked) buttons.unshift(revealButton(key, value, shown => showValue(key, shown, shown)));
   return buttons;
@@ -93,12 +91,6 @@ function revealButton(key, value, show) {
   return button("Reveal", async () =>
     show(await change("keys/reveal", { ...parameter("key", key), revision: value.modified })),
   { title: "The log records who reveals a value." });
-}
-
-/** @param {Blob} key @param {any} value */
-async function remove(key, value) {
-  deleted = { key, revision: value.modified };
-  await save("keys/delete", key, {}, value.modified);
 }
 
 /** @param {Blob} key @param {any} current @param {() => boolean} wanted whether the key is still shown */

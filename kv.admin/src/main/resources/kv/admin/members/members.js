@@ -80,9 +80,10 @@ const refresh = keepFresh(async () => {
 });
 
 onSubmit("add", async () => {
-  const added = await change("members/add", {
+  const added = await changeIfConfirmed("members/add", {
     name: input("name").value, peerUrls: input("urls").value, learner: input("learner").checked
   });
+  if (!added) return;
   at("added").hidden = false;
   say("command", added.command);
   await refresh();

@@ -64,4 +64,15 @@ class TimeLimitsTest {
         pass(1);
         assertEquals(Optional.empty(), tokens.redeem(late, session, "request"));
     }
+
+    @Test
+    void guestsDoNotEndTheSessionOfAUser() {
+        String user = sessions.start("a", "token").id();
+        String guest = sessions.start("", "").id();
+        for (int i = 0; i < 1000; i++) {
+            sessions.start("", "");
+        }
+        assertTrue(sessions.find(user).isPresent());
+        assertEquals(Optional.empty(), sessions.find(guest));
+    }
 }

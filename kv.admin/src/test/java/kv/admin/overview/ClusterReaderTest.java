@@ -1,11 +1,8 @@
 package kv.admin.overview;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import com.google.protobuf.MessageLite;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
@@ -167,15 +164,13 @@ class ClusterReaderTest {
         Measurements measured = Measurements.of("""
                 grpc_server_started_total{grpc_method="Range",grpc_service="etcdserverpb.KV"} 5
                 """);
-        JsonObject document =
-                new StatusDocument(reader.read(), measured, List.of(), 3, 1).document();
-        JsonObject first = document.getAsJsonArray("members").get(0).getAsJsonObject();
-        assertEquals("886b03c4ae679a15", first.get("id").getAsString());
-        assertEquals("leader", first.get("role").getAsString());
-        assertFalse(first.has("quotaBytes"));
-        assertEquals("b", document.getAsJsonArray("alarms").get(0).getAsJsonObject()
-                .get("member").getAsString());
-        assertEquals(2, document.getAsJsonObject("calls").get("Range").getAsInt());
+        Status status = new StatusDocument(reader.read(), measured, List.of(), 3, 1).document();
+        Status.Member first = status.members().orElseThrow().getFirst();
+        assertEquals("886b03c4ae679a15", first.id());
+        assertEquals("leader", first.role());
+        assertEquals(Optional.empty(), first.report().quotaBytes());
+        assertEquals(Optional.of(List.of(new Status.Alarm("NOSPACE", "b"))), status.alarms());
+        assertEquals(2.0, status.calls().get("Range"));
     }
 
     @Test
@@ -189,13 +184,13 @@ class ClusterReaderTest {
         Measurements measured = Measurements.of(
                 "etcd_network_peer_round_trip_time_seconds_sum" + peer + "0.5\n"
                 + "etcd_network_peer_round_trip_time_seconds_count" + peer + "10\n");
-        JsonArray members = new StatusDocument(view, measured, List.of(2.0), 0, 1).document()
-                .getAsJsonArray("members");
-        assertEquals(0, members.get(0).getAsJsonObject().get("lag").getAsInt());
-        assertFalse(members.get(0).getAsJsonObject().has("trips"));
-        assertEquals(7, members.get(1).getAsJsonObject().get("lag").getAsInt());
-        assertEquals(10, members.get(1).getAsJsonObject().get("trips").getAsInt());
-        assertEquals(0.5, members.get(1).getAsJsonObject().get("tripSeconds").getAsDouble());
+        List<Status.Member> members = new StatusDocument(view, measured, List.of(2.0), 0, 1)
+                .document().members().orElseThrow();
+        assertEquals(Optional.of(0L), members.getFirst().lag());
+        assertEquals(Optional.empty(), members.getFirst().trips());
+        assertEquals(Optional.of(7L), members.getLast().lag());
+        assertEquals(Optional.of(10.0), members.getLast().trips());
+        assertEquals(Optional.of(0.5), members.getLast().tripSeconds());
     }
 
     private static MemberView member(long id, StatusResponse status) {

@@ -61,7 +61,7 @@ public record KeyVersions(List<KeyValue> values, End end) {
     }
 
     /// Reads the key at a revision; empty if the revision is compacted.
-    private static Optional<RangeResponse> at(KeySpace keys, ByteString key, long revision) {
+    public static Optional<RangeResponse> at(KeySpace keys, ByteString key, long revision) {
         try {
             return Optional.of(
                     keys.range(KeyRange.key(key).request().setRevision(revision).build()));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -49,7 +50,7 @@ class ConsoleGuardsIT {
                 "--listen-client-urls", ANY_PORT, "--advertise-client-urls", ANY_PORT,
                 "--cert-file", own.certificate().toString(), "--key-file", own.key().toString(),
                 "--client-cert-auth", "--trusted-ca-file", own.certificate().toString(),
-                "--bcrypt-cost", "4");
+                "--bcrypt-cost", "4", "--warning-apply-duration", "1ns");
         http = HttpClient.newBuilder().sslContext(own.context()).build();
         console = server.consoleUrl();
         ConsoleClient guest = with("");
@@ -117,6 +118,9 @@ class ConsoleGuardsIT {
         Await.until("the member is healthy", () -> root.get("status").body().contains("Healthy"));
         Await.until("its metrics are read",
                 () -> root.get("members").body().contains("certificateExpiry"));
+        JsonObject member = ConsoleClient.json(root.get("/api/status"))
+                .getAsJsonArray("members").get(0).getAsJsonObject();
+        assertTrue(member.has("dbBytes") && !member.has("silence"), member.toString());
         assertContains("root may read and change", root.get("access/test?user=root&key=a").body());
         assertContains("There is no lease 1", root.get("leases/keys?id=1").body());
     }
@@ -189,6 +193,8 @@ class ConsoleGuardsIT {
                 events("watch?revision=" + revision, 2))
                 .forEach(answer -> assertFalse(answer.toString().contains("hush"), "" + answer));
         assertContains("\"keys\":[]", root.get("keys/search?values=true&text=hush").body());
+        assertStatus(403, root.post("transactions/try",
+                "{'if':[{'key':'" + key + "','target':'value','is':'<','value':'i'}]}"));
         assertContains("hush", root.post("keys/reveal", "{'key':'" + key + "'}").body());
     }
 
@@ -216,12 +222,34 @@ class ConsoleGuardsIT {
     @Test
     void theEarlierPathOfTheHistoryListsDeletions() {
         root.change("keys/delete", "{'key':'gone','modified':" + root.put("gone", "") + "}");
-        assertContains("\"deleted\":true", root.get("/api/history?key=gone").body());
+        assertContains("\"deleted\":true", root.get("/api/history?key=gone&unknown=1").body());
     }
 
     @Test
     void decodesAValueThatIsTooLargeToShow() {
         root.put("large", "[\\'" + "€".repeat(70_000) + "\\']");
         assertTrue(root.value("large").getAsJsonObject("forms").has("JSON"));
+    }
+
+    @Test
+    void revealsAndRestoresAValueThatACompactionHasKept() {
+        long removed = root.put("aged", "removed");
+        long kept = root.put("aged", "kept");
+        String compaction = "{'revision':" + root.put("newer", "") + "}";
+        root.change("maintenance/compact", compaction,
+                "Confirmation", root.token("maintenance/compact", compaction));
+        String value = "{'key':'aged','revision':" + kept;
+        assertContains("kept", root.post("keys/reveal", value + "}").body());
+        root.change("keys/delete", "{'key':'aged','modified':" + root.put("aged", "last") + "}");
+        root.change("keys/restore", value + ",'modified':0}");
+        assertEquals("kept", root.value("aged").get("text").getAsString());
+        assertStatus(400, root.get("keys/value?key=aged&revision=" + removed));
+    }
+
+    @Test
+    void warnsBeforeAddingAMemberWithAVote() {
+        String member = "{'name':'second','peerUrls':'" + console + "'}";
+        assertContains("The cluster stops until it has started", root.post("confirmations",
+                "{'call':'members/add','request':" + member + "}").body());
     }
 }

@@ -3,6 +3,7 @@ package kv.integration.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
@@ -105,6 +106,8 @@ class ConsoleIT {
         open("members");
         tab.fill("#name", "second");
         tab.enter("#urls", console.toString());
+        tab.shows("dialog", "Add second as a learner?");
+        tab.click("Confirm");
         tab.shows("#command", "--name second --initial-advertise-peer-urls " + console);
         String id = at("tr:has([data-role='not started'])").getAttribute("data-key");
         tab.assertAdapts();
@@ -140,10 +143,13 @@ class ConsoleIT {
         oldest.getByText("Show").click();
         tab.click("Restore this value");
         tab.shows("#facts", "version 4");
+        assertEquals("[1]", api.value("/edit/a").get("text").getAsString());
+        api.put("/edit/a", "unseen");
         tab.click("Delete");
+        tab.click("Make my change anyway");
         tab.click("Undo the deletion");
         tab.shows("#facts", "version 1");
-        assertEquals("[1]", api.value("/edit/a").get("text").getAsString());
+        assertEquals("unseen", api.value("/edit/a").get("text").getAsString());
     }
 
     @Test
@@ -273,6 +279,18 @@ class ConsoleIT {
         int end = file.length - 32;
         assertArrayEquals(MessageDigest.getInstance("SHA-256").digest(Arrays.copyOf(file, end)),
                 Arrays.copyOfRange(file, end, file.length));
+    }
+
+    @Test
+    void clearsAnAlarm() throws IOException {
+        String alarms = server.clientUrl().resolve("/v3/maintenance/alarm").toString();
+        api.change(alarms, "{'action':'ACTIVATE','memberID':1,'alarm':'NOSPACE'}");
+        open("maintenance");
+        tab.shows("#alarms", "NOSPACE");
+        at("#disarm").click();
+        tab.click("Confirm");
+        tab.shows("#done", "All alarms are cleared.");
+        assertFalse(api.change(alarms, "{}").has("alarms"));
     }
 
     @Test
