@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -37,6 +38,21 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         this.ctx = ctx;
+        ctx.pipeline().addBefore(ctx.name(), null, new ReadRequests());
+    }
+
+    /// Drops requests to read while reading is paused. Netty's decoders and aggregators make them
+    /// as long as their message is incomplete.
+    private final class ReadRequests extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void read(ChannelHandlerContext ctx) {
+            if (full || held) {
+                // If another handler has switched auto-read on, resuming would not start a read.
+                apply(ctx.channel());
+            } else {
+                ctx.read();
+            }
+        }
     }
 
     /// Passes bytes that were read during protocol detection to the protocol's handlers. They do
