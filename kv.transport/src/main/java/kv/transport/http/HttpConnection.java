@@ -146,7 +146,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /// Changes the connection to a WebSocket. Each message has the limits of a request.
+    /// Changes the connection to a WebSocket. Each message has the limits of a request. The time
+    /// for the first one begins now.
     ///
     /// @return empty if the request is not a valid handshake, or if other requests follow it
     Optional<WebSocket> webSocket(HttpRequest request, String subprotocol) {
@@ -155,7 +156,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         return Handshake.accept(request, subprotocol).map(headers -> {
             var socket = new SocketConnection(ctx.channel(), clock::awaitMessage);
-            clock.awaitMessage();
+            clock.requestBegan();
             change(headers, () -> socket.install(site.maxBodyBytes()));
             return socket;
         });

@@ -36,10 +36,15 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         if (phase == Phase.IDLE) {
-            phase = Phase.RECEIVING;
-            arm(config.requestMs(), counts::requestExpired);
+            requestBegan();
         }
         ctx.fireChannelRead(message);
+    }
+
+    /// Starts the time limit of a request, or of a message of a WebSocket.
+    void requestBegan() {
+        phase = Phase.RECEIVING;
+        arm(config.requestMs(), counts::requestExpired);
     }
 
     /// Called when a complete request has arrived. Stops the time limit, which does not apply to

@@ -90,9 +90,13 @@ class WebSocketTest {
     @Test
     void closesAConnectionWhoseMessageNeverEnds() throws IOException {
         try (TestPort port = port(CONFIG.withTimeouts(60_000, 200, 500));
-                RawClient idle = connect(port, "");
-                RawClient slow = connect(port, "")) {
+                RawClient idle = connect(port, frame(LAST | TEXT, "a"));
+                RawClient silent = connect(port, "");
+                RawClient slow = connect(port, frame(LAST | TEXT, "a"))) {
+            idle.hearUntil("!");
+            slow.hearUntil("!");
             assertEquals("", slow.say(frame(TEXT, "a")).hearAll());
+            assertEquals("", silent.hearAll());
             assertEquals("\u008a\1p", idle.say(frame(LAST | PING, "p")).hearUntil("p"));
         }
     }

@@ -24,7 +24,8 @@ public interface WebSocket {
 
     /// Closes the connection after the messages that were sent. Any thread.
     ///
-    /// @param normal false if an error of the server is the reason
+    /// @param normal false if an error of the server is the reason; the client then has five
+    ///     seconds to receive those messages
     void close(boolean normal);
 
     /// Runs `action` when the connection is closed.

@@ -23,6 +23,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kv.api.spi.http.WebSocket;
 import kv.transport.netty.LingeringClose;
@@ -36,6 +38,8 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
 
     /// Number of queued bytes above which the sender must pause.
     private static final int AHEAD_BYTES = 256 * 1024;
+    /// Time for the client to receive the close frame of a connection that is broken off.
+    private static final long BREAK_OFF_SECONDS = 5;
 
     private final Channel channel;
     private final Runnable arrived;
@@ -43,9 +47,11 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     private final Queue<byte[]> unread = new ArrayDeque<>();
     private Consumer<byte[]> receiver;
     private boolean midMessage;
+    /// Whether the client has yet to send its first message, or the rest of a later one.
+    private boolean messageDue = true;
     private boolean closing;
 
-    /// @param arrived called for each complete message and each control frame
+    /// @param arrived called for each complete message, and each control frame between messages
     public SocketConnection(Channel channel, Runnable arrived) {
         this.channel = channel;
         this.arrived = arrived;
@@ -58,7 +64,22 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
                 new WebSocket13FrameDecoder(WebSocketDecoderConfig.newBuilder()
                         .maxFramePayloadLength(maxMessageBytes)
                         .closeOnProtocolViolation(false).build()),
-                new WebSocketFrameAggregator(maxMessageBytes), this);
+                new Fragments(maxMessageBytes), this);
+    }
+
+    /// Joins the frames of a message.
+    private final class Fragments extends WebSocketFrameAggregator {
+
+        Fragments(int maxMessageBytes) {
+            super(maxMessageBytes);
+        }
+
+        @Override
+        protected WebSocketFrame beginAggregation(WebSocketFrame first, ByteBuf content)
+                throws Exception {
+            messageDue = true;
+            return super.beginAggregation(first, content);
+        }
     }
 
     @Override
@@ -66,16 +87,19 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
         if (closing) {
             return;
         }
-        arrived.run();
         switch (frame) {
-            case CloseWebSocketFrame _ -> closeNow(WebSocketCloseStatus.NORMAL_CLOSURE);
+            case CloseWebSocketFrame _ -> breakOff(WebSocketCloseStatus.NORMAL_CLOSURE);
             case PingWebSocketFrame _ ->
                     ctx.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
             case PongWebSocketFrame _ -> { }
             default -> {
+                messageDue = false;
                 unread.add(ByteBufUtil.getBytes(frame.content()));
                 deliver();
             }
+        }
+        if (!messageDue) {
+            arrived.run();
         }
     }
 
@@ -126,13 +150,24 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
 
     @Override
     public void close(boolean normal) {
-        channel.eventLoop().execute(() -> closeNow(normal ? WebSocketCloseStatus.NORMAL_CLOSURE
-                : WebSocketCloseStatus.INTERNAL_SERVER_ERROR));
+        channel.eventLoop().execute(normal ? () -> closeNow(WebSocketCloseStatus.NORMAL_CLOSURE)
+                : () -> breakOff(WebSocketCloseStatus.INTERNAL_SERVER_ERROR));
     }
 
     /// Closes the connection because the server stops. Called on the event loop.
     public void drain() {
         closeNow(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE);
+    }
+
+    /// Closes with a deadline, because the close frame waits behind data that the client may never
+    /// read.
+    private void breakOff(WebSocketCloseStatus status) {
+        if (!closing) {
+            Future<?> deadline = channel.eventLoop()
+                    .schedule(() -> channel.close(), BREAK_OFF_SECONDS, TimeUnit.SECONDS);
+            onClose(() -> deadline.cancel(false));
+            closeNow(status);
+        }
     }
 
     private void closeNow(WebSocketCloseStatus status) {
@@ -152,8 +187,8 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         switch (cause) {
-            case CorruptedWebSocketFrameException invalid -> closeNow(invalid.closeStatus());
-            case TooLongFrameException _ -> closeNow(WebSocketCloseStatus.MESSAGE_TOO_BIG);
+            case CorruptedWebSocketFrameException invalid -> breakOff(invalid.closeStatus());
+            case TooLongFrameException _ -> breakOff(WebSocketCloseStatus.MESSAGE_TOO_BIG);
             case IOException _, CodecException _ -> ctx.close();
             default -> ctx.fireExceptionCaught(cause).close();
         }
