@@ -50,6 +50,13 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
         guarded(service);
     }
 
+    /// Discards the further messages of a WebSocket, for a call that has only one request.
+    final void ignoreMessages() {
+        if (exchange instanceof SocketExchange messages) {
+            messages.ignoreMessages();
+        }
+    }
+
     /// Runs code of the service. An exception ends the call with an error response.
     final void guarded(Runnable step) {
         try {

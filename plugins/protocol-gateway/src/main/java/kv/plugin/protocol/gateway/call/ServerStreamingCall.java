@@ -22,9 +22,7 @@ public final class ServerStreamingCall<R extends MessageLite> extends StreamingC
             HttpExchange exchange, Route.OfServerStreaming<?, Q, R> route) {
         var call = new ServerStreamingCall<R>(exchange);
         Q request = RequestReader.only(route.method().requests(), exchange.body());
-        if (exchange instanceof SocketExchange messages) {
-            messages.ignoreMessages();
-        }
+        call.ignoreMessages();
         call.serve(() -> route.call(call, request, call));
     }
 }

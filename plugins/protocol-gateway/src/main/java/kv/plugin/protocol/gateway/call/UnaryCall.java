@@ -34,6 +34,7 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
             HttpExchange exchange, Route.OfUnary<?, Q, R> route, LargeResponses memory) {
         var call = new UnaryCall<R>(exchange, memory);
         Q request = RequestReader.only(route.method().requests(), exchange.body());
+        call.ignoreMessages();
         call.serve(() -> route.call(call, request, call));
     }
 
