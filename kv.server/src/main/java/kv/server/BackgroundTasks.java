@@ -13,7 +13,8 @@ import kv.server.service.Publication;
 import kv.server.service.ServiceContext;
 
 /// Periodic tasks of a member besides its main loops: watching for a leader, agreeing on the
-/// cluster version, comparing data with other members, and automatic compaction.
+/// cluster version, comparing data with other members, ending stalled responses, and automatic
+/// compaction.
 public final class BackgroundTasks {
 
     private final Publication publication;
@@ -29,6 +30,7 @@ public final class BackgroundTasks {
                         .map(Object::toString).toList());
         checks = new MemberChecks(member);
         loops.add(services.gate());
+        loops.add(context.pool().stalls());
         loops.add(services.versions());
         loops.add(new VersionMetric(member.world().metrics(),
                 () -> context.cluster().membership().version()));

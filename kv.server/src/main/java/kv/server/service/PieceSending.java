@@ -10,19 +10,21 @@ import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
+import kv.server.loop.StallCheck;
 
 /// Sends a response in pieces. Reads them on kvd-read while the stream is ready, and continues when
 /// it is ready again, so no thread waits for a slow client. One thread at a time holds the
 /// `producing` flag; only that thread reads pieces or ends the call.
 ///
 /// @param <M> the message of a piece
-final class PieceSending<M extends MessageLite> {
+final class PieceSending<M extends MessageLite> implements StallCheck.Response {
 
     private final CallContext call;
     private final ReplyStream<M> reply;
     private final ReadPool pool;
     private final Pieces<M> pieces;
     private final AtomicBoolean producing = new AtomicBoolean();
+    private volatile long sentPieces;
     private boolean ended;
 
     /// @param pieces closed at the end
@@ -54,9 +56,26 @@ final class PieceSending<M extends MessageLite> {
 
     /// Begins to send. Any thread.
     void start() {
+        pool.stalls().add(this);
         call.onCancel(this::resume);
         reply.onReady(this::resume);
         resume();
+    }
+
+    @Override
+    public long sentPieces() {
+        return sentPieces;
+    }
+
+    /// Ends the call if it waits for its client, because the pieces may hold memory that other
+    /// reads need.
+    @Override
+    public void stalled() {
+        if (!reply.ready() && producing.compareAndSet(false, true)) {
+            pool.run(() -> fail(new KvException(StatusCode.DEADLINE_EXCEEDED,
+                    "kvd: the client has read nothing of the response for a minute;"
+                            + " read faster, or request fewer keys")), this::fail);
+        }
     }
 
     /// Continues if the stream is ready. Called when it becomes ready again, when the call is
@@ -88,6 +107,7 @@ final class PieceSending<M extends MessageLite> {
                     + " received their responses; try again, or request fewer keys");
         }
         reply.nextEncoded(pieces.next(roomBytes));
+        sentPieces++;
         if (pieces.done()) {
             end();
             reply.complete();
@@ -104,6 +124,7 @@ final class PieceSending<M extends MessageLite> {
     private void end() {
         if (!ended) {
             ended = true;
+            pool.stalls().remove(this);
             pieces.close();
         }
     }

@@ -6,12 +6,14 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.storage.StorageException;
+import kv.server.loop.StallCheck;
 
 /// Runs reads that may block or take long outside the event loops, and reports their errors to the
 /// caller. Any thread.
 public final class ReadPool {
 
     private final Executor threads;
+    private final StallCheck stalls = new StallCheck();
 
     /// @param threads the executor that runs the reads; may reject them
     public ReadPool(Executor threads) {
@@ -42,6 +44,11 @@ public final class ReadPool {
     /// Returns the threads of a lane, for tasks that report their errors themselves.
     public Executor threads(ReadLane lane) {
         return lane.over(threads);
+    }
+
+    /// The task that ends reads whose client does not take the response.
+    public StallCheck stalls() {
+        return stalls;
     }
 
     private static void guard(Runnable task, Reads.Refusal refusal) {
