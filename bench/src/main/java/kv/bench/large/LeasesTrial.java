@@ -1,6 +1,7 @@
 package kv.bench.large;
 
 import java.io.IOException;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.MaintenanceService;
@@ -13,6 +14,8 @@ import kv.bench.load.Clients;
 
 /// Measures a cluster with many leases that have one key each. Used by one thread.
 record LeasesTrial(Sizes sizes, Contest.Turn turn) {
+
+    private static final int ATTEMPTS = 10;
 
     void run() throws IOException, InterruptedException {
         try (ServerCluster cluster = ServerCluster.start(turn.binary(), turn.directory())) {
@@ -31,6 +34,20 @@ record LeasesTrial(Sizes sizes, Contest.Turn turn) {
         }
     }
 
+    /// Repeats a refused renewal: with a million leases, it may time out at a new etcd leader.
+    private static void renewFirstLease(Clients clients) throws InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                new LeaseRun(clients, new LeaseRun.Plan(1, 1, 0, 0, true, 1, 1)).renew();
+                return;
+            } catch (KvException refusal) {
+                if (attempt == ATTEMPTS) {
+                    throw refusal;
+                }
+            }
+        }
+    }
+
     /// Transfers leadership.
     ///
     /// @return the seconds until the new leader has renewed a lease
@@ -38,12 +55,11 @@ record LeasesTrial(Sizes sizes, Contest.Turn turn) {
         try (Clients leader = Clients.connect(from, 1); Clients next = Clients.connect(to, 1)) {
             long id = next.caller(0).ask(MaintenanceService.class, MaintenanceService::status,
                     StatusRequest.getDefaultInstance()).getHeader().getMemberId();
-            LeaseRun firstLease = new LeaseRun(next, new LeaseRun.Plan(1, 1, 0, 0, true, 1, 1));
-            firstLease.renew();
+            renewFirstLease(next);
             long fromNs = System.nanoTime();
             leader.caller(0).ask(MaintenanceService.class, MaintenanceService::moveLeader,
                     MoveLeaderRequest.newBuilder().setTargetID(id).build());
-            firstLease.renew();
+            renewFirstLease(next);
             return (System.nanoTime() - fromNs) / 1e9;
         }
     }
