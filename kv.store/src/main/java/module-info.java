@@ -12,6 +12,8 @@ module kv.store {
 
     // `kv.server` uses it to send and load snapshots.
     exports kv.store.bolt to kv.server;
+    // `kv.server` uses it for the deadlines of leases.
+    exports kv.store.column to kv.server;
     // `kv.server` uses them on the threads that own the log and the engine.
     exports kv.store.file to kv.server;
     exports kv.store.engine to kv.server;

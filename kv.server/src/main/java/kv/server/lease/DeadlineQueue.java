@@ -1,7 +1,7 @@
 package kv.server.lease;
 
 import java.util.Arrays;
-import kv.store.lease.LongColumn;
+import kv.store.column.LongColumn;
 
 /// A priority queue with a deadline for each slot of the lease table. Confined to kvd-lease.
 ///

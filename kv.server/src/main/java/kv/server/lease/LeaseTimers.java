@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
+import kv.store.column.LongColumn;
 import kv.store.lease.Lease;
 import kv.store.lease.Lessor;
-import kv.store.lease.LongColumn;
 
 /// The remaining time of all leases while this member leads. Confined to kvd-lease, except for
 /// [#deadlineNs(Lease)]; the instance's lock protects the two columns that it reads.

@@ -17,7 +17,7 @@ import kv.store.schema.BigEndian;
 final class Attachments {
 
     /// Number of removals after which one leaf of the index is compacted.
-    private static final int REMOVALS = 64;
+    private static final int REMOVALS = 128;
 
     private final KeyIndex index;
     private long revision;

@@ -7,7 +7,7 @@ import kv.store.schema.LeaseRow;
 /// @param id never 0; may be negative
 /// @param grantedTtlSeconds the granted time to live, at least the member's minimum
 /// @param checkpointSeconds the remaining time at the last checkpoint; 0 if there is none
-/// @param slot the lease's position in a [LongColumn]; local to this member
+/// @param slot the lease's position in a [kv.store.column.LongColumn]; local to this member
 /// @param serial a positive number that is higher than that of all earlier leases in the same slot;
 ///     local to this member
 public record Lease(

@@ -1,12 +1,14 @@
 package kv.store.lease;
 
+import kv.store.column.LongColumn;
+import kv.store.column.Slots;
 import kv.store.schema.LeaseRow;
 
 /// The fields of all leases, in columns instead of an object for each lease. Not thread-safe:
 /// [Lessor] guards it.
 public final class LeaseTable {
 
-    final LeaseSlots slots = new LeaseSlots();
+    final Slots slots = new Slots();
     final LongColumn ttlSeconds = new LongColumn(0);
     final LongColumn checkpointSeconds = new LongColumn(0);
     /// See [Lease#serial()]. Restored leases have 0 here, which stands for [#restoredSerial].
@@ -20,7 +22,7 @@ public final class LeaseTable {
 
     /// Whether a lease exists. Several threads may call it while the table does not change.
     public boolean contains(long id) {
-        return slots.find(id) != LeaseSlots.NONE;
+        return slots.find(id) != Slots.NONE;
     }
 
     /// Adds a lease, and returns its slot.

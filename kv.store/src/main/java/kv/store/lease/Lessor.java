@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.store.column.Slots;
 import kv.store.index.KeyIndex;
 import kv.store.schema.LeaseRow;
 
@@ -55,7 +56,7 @@ public final class Lessor {
     /// Finds a lease by its id.
     public synchronized Optional<Lease> find(long id) {
         int slot = table.slots.find(id);
-        return slot == LeaseSlots.NONE ? Optional.empty() : inSlot(slot);
+        return slot == Slots.NONE ? Optional.empty() : inSlot(slot);
     }
 
     /// Finds the lease in a slot.

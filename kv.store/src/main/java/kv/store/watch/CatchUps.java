@@ -6,12 +6,14 @@ import java.util.List;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
+import kv.store.watch.Watcher.Flag;
 import kv.store.watch.event.EventBatch;
 import kv.store.watch.event.EventCollector;
 import kv.store.watch.event.EventFilter;
 import kv.store.watch.event.HistoryScan;
 import kv.store.watch.event.KeySet;
 import kv.store.watch.event.PrevValues;
+import kv.store.watch.ranges.RangeIndex;
 
 /// Delivers missed events to watchers that are behind. Reads these events from the ring of recent
 /// batches if it still contains them, otherwise from storage on kvd-watch. Confined to the hub's
@@ -29,12 +31,15 @@ final class CatchUps {
     private final WatchHub hub;
     private final WatchFeed feed;
     private final ArrayDeque<WatchStream> queue = new ArrayDeque<>();
+    /// The watchers of the pass whose events are being delivered.
+    private final RangeIndex index;
     private boolean reading;
     private boolean gathering;
 
     CatchUps(WatchHub hub, WatchFeed feed) {
         this.hub = hub;
         this.feed = feed;
+        index = new RangeIndex(hub.table().keys);
     }
 
     /// Queues a stream whose watchers are behind, and schedules a run if none is scheduled.
@@ -47,6 +52,11 @@ final class CatchUps {
 
     void remove(WatchStream stream) {
         queue.remove(stream);
+    }
+
+    /// Called when a watcher leaves its pass.
+    void withdraw(Watcher watcher) {
+        index.remove(watcher.slot());
     }
 
     /// Runs some passes. While one reads from storage, others may read from the ring.
@@ -103,7 +113,7 @@ final class CatchUps {
     /// caught up one by one, because the events of each may fit.
     private void tooLarge(List<Watcher> watchers, long revision) {
         if (watchers.size() > 1) {
-            watchers.forEach(watcher -> watcher.alone(true));
+            watchers.forEach(watcher -> watcher.set(Flag.ALONE, true));
             watchers.forEach(this::retry);
         } else if (watchers.getFirst().state() == Watcher.State.CATCHING_UP) {
             hub.cancel(watchers.getFirst(), WatchResponse.newBuilder()
@@ -156,10 +166,9 @@ final class CatchUps {
 
     private void deliver(List<Watcher> watchers, EventBatch batch, PrevValues prevs) {
         hub.deliverAll();
-        RangeIndex index = new RangeIndex();
         for (Watcher watcher : watchers) {
             if (watcher.state() == Watcher.State.CATCHING_UP) {
-                index.add(watcher);
+                index.add(watcher.slot());
             }
         }
         // The scan may have read a newer state, whose events kvd-apply is still encoding.
@@ -167,9 +176,9 @@ final class CatchUps {
                 index, batch, prevs, Math.max(hub.revision(), batch.lastRevision()));
         for (Watcher watcher : watchers) {
             if (watcher.state() == Watcher.State.CATCHING_UP) {
-                watcher.placed(null, 0);
+                withdraw(watcher);
                 watcher.skipTo(batch.lastRevision() + 1);
-                watcher.alone(false);
+                watcher.set(Flag.ALONE, false);
                 hub.place(watcher);
             }
         }
@@ -185,7 +194,7 @@ final class CatchUps {
         KeySet keys(boolean onlyWithPrev) {
             List<Interval> intervals = new ArrayList<>(watchers.size());
             for (Watcher watcher : watchers) {
-                if (!onlyWithPrev || watcher.options().prevKv()) {
+                if (!onlyWithPrev || watcher.has(Flag.PREV_KV)) {
                     intervals.add(watcher.interval());
                 }
             }
@@ -194,8 +203,8 @@ final class CatchUps {
 
         EventFilter filter() {
             return new EventFilter(keys(false), keys(true),
-                    watchers.stream().anyMatch(watcher -> watcher.options().puts()),
-                    watchers.stream().anyMatch(watcher -> watcher.options().deletions()));
+                    watchers.stream().anyMatch(watcher -> watcher.has(Flag.PUTS)),
+                    watchers.stream().anyMatch(watcher -> watcher.has(Flag.DELETIONS)));
         }
 
         long first() {
@@ -222,6 +231,7 @@ final class CatchUps {
                 }
                 stream.requestCatchUp();
             }
+            watchers.removeIf(Watcher::gone); // a response may have ended their stream
             kept.forEach(watcher -> watcher.stream().fallBehind(watcher));
         }
 
@@ -242,14 +252,14 @@ final class CatchUps {
         /// Whether the watcher can join the group. The first watcher decides whether the pass reads
         /// from the ring or from storage.
         private boolean fits(Watcher watcher) {
-            boolean isRecent = !watcher.fromDisk()
+            boolean isRecent = !watcher.has(Flag.FROM_DISK)
                     && feed.ring().lastRevision() >= hub.revision()
                     && feed.ring().find(watcher.next()) != null;
             if (watchers.isEmpty()) {
                 recent = isRecent;
                 return isRecent || !reading;
             }
-            if (watcher.alone() || watchers.getFirst().alone()) {
+            if (watcher.has(Flag.ALONE) || watchers.getFirst().has(Flag.ALONE)) {
                 return false;
             }
             return recent ? isRecent : near(watcher);

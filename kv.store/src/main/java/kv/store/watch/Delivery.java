@@ -1,13 +1,17 @@
 package kv.store.watch;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongFunction;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.store.column.IntColumn;
+import kv.store.column.Slots;
 import kv.store.watch.event.EventBatch;
 import kv.store.watch.event.PrevValues;
 import kv.store.watch.event.Selection;
+import kv.store.watch.ranges.RangeIndex;
 
 /// Splits a batch of events among the watchers in a [RangeIndex]: looks up each event once, and
 /// lets all watchers of the same range share one selection of events. Confined to a hub's event
@@ -15,13 +19,18 @@ import kv.store.watch.event.Selection;
 final class Delivery {
 
     private final LongFunction<ResponseHeader> headers;
-    private final List<WatchedRange> touched = new ArrayList<>();
-    private final Consumer<WatchedRange> note = this::note;
+    private final List<Touched> touched = new ArrayList<>();
+    /// For each range with events in the current batch, its position in `touched`.
+    private final IntColumn positions = new IntColumn(Slots.NONE);
+    private final IntConsumer note = this::note;
+    private final List<Watcher> receivers = new ArrayList<>();
+    private final IntConsumer addReceiver;
     private int event;
 
     /// @param headers creates response headers
-    Delivery(LongFunction<ResponseHeader> headers) {
+    Delivery(WatcherTable table, LongFunction<ResponseHeader> headers) {
         this.headers = headers;
+        addReceiver = slot -> receivers.add(table.at(slot));
     }
 
     /// Delivers a batch of events.
@@ -30,30 +39,48 @@ final class Delivery {
     ///     response's last event
     void deliver(RangeIndex index, EventBatch batch, PrevValues prevs, long headerRevision) {
         for (event = 0; event < batch.size(); event++) {
-            index.find(batch, event, note);
+            index.find(batch.key(event), note);
         }
         EncodedHeaders encoded = new EncodedHeaders(headers, headerRevision);
-        for (WatchedRange range : touched) {
-            int[] events = range.takeEvents();
-            offer(range, new Selection(batch, events, null, 0, events.length), prevs, encoded);
+        for (Touched range : touched) {
+            positions.set(range.slot, Slots.NONE);
+            Selection events = new Selection(batch, range.events, null, 0, range.count);
+            // A copy, because watchers leave the index when they fall behind or their stream ends.
+            index.forEachWatcher(range.slot, addReceiver);
+            for (Watcher watcher : receivers.reversed()) {
+                if (!watcher.gone()) {
+                    watcher.offer(events, prevs, encoded);
+                }
+            }
+            receivers.clear();
         }
         touched.clear();
     }
 
-    private void note(WatchedRange range) {
-        if (range.note(event)) {
-            touched.add(range);
+    private void note(int range) {
+        if (positions.get(range) == Slots.NONE) {
+            positions.set(range, touched.size());
+            touched.add(new Touched(range));
         }
+        touched.get(positions.get(range)).add(event);
     }
 
-    /// Passes the events to the watchers of a range. Iterates backwards, because a watcher that
-    /// falls behind is removed from the range.
-    private static void offer(
-            WatchedRange range, Selection events, PrevValues prevs, EncodedHeaders headers) {
-        for (int i = range.count() - 1; i >= 0; i--) {
-            if (i < range.count()) {
-                range.watcher(i).offer(events, prevs, headers);
+    /// A range, and the events of the current batch in it.
+    private static final class Touched {
+
+        private final int slot;
+        private int[] events = new int[1];
+        private int count;
+
+        Touched(int slot) {
+            this.slot = slot;
+        }
+
+        void add(int event) {
+            if (count == events.length) {
+                events = Arrays.copyOf(events, 2 * count);
             }
+            events[count++] = event;
         }
     }
 }

@@ -31,7 +31,7 @@ public final class WatchHub {
     private final Executor loop;
     private final Shared shared;
     private final AtomicBoolean called = new AtomicBoolean();
-    private final RangeIndex synced = new RangeIndex();
+    private final WatcherTable table = new WatcherTable();
     private final Delivery delivery;
     private final CatchUps catchUps;
     private final Timers timers;
@@ -67,7 +67,7 @@ public final class WatchHub {
         this.feed = feed;
         this.loop = loop;
         this.shared = shared;
-        delivery = new Delivery(feed.headers());
+        delivery = new Delivery(table, feed.headers());
         catchUps = new CatchUps(this, feed);
         timers = new Timers(feed::timerSet);
     }
@@ -122,7 +122,8 @@ public final class WatchHub {
             if (batch == null) {
                 skipLost(ring.lastRevision());
             } else {
-                delivery.deliver(synced, batch, new PrevValues(batch, feed.reads(), false), 0);
+                PrevValues prevs = new PrevValues(batch, feed.reads(), false);
+                delivery.deliver(table.synced, batch, prevs, 0);
                 revision = batch.lastRevision();
             }
         }
@@ -134,7 +135,11 @@ public final class WatchHub {
 
     /// Called when the ring no longer contains the next batch. All synced watchers fall behind.
     private void skipLost(long last) {
-        for (Watcher watcher : synced.all()) {
+        for (int slot = 0; slot < table.end(); slot++) {
+            if (!table.synced.contains(slot)) {
+                continue;
+            }
+            Watcher watcher = table.at(slot);
             watcher.skipTo(revision + 1);
             if (watcher.next() <= last) {
                 fallBehind(watcher);
@@ -159,7 +164,7 @@ public final class WatchHub {
         }
     }
 
-    /// Adds a watcher.
+    /// Called before a watcher is added to the table.
     ///
     /// @return the revision after which the watcher receives all events
     long register(WatchOptions options) {
@@ -181,7 +186,7 @@ public final class WatchHub {
     void place(Watcher watcher) {
         if (watcher.next() > revision) {
             watcher.enter(Watcher.State.SYNCED);
-            synced.add(watcher);
+            table.synced.add(watcher.slot());
             counts().settled(1);
         } else {
             watcher.enter(Watcher.State.BEHIND);
@@ -198,12 +203,12 @@ public final class WatchHub {
 
     private void withdraw(Watcher watcher) {
         if (watcher.state() == Watcher.State.SYNCED) {
-            synced.remove(watcher);
+            table.synced.remove(watcher.slot());
             counts().settled(-1);
         } else if (watcher.state() == Watcher.State.CANCELED) {
             counts().settled(-1);
-        } else if (watcher.range() != null) {
-            watcher.range().remove(watcher);
+        } else if (watcher.state() == Watcher.State.CATCHING_UP) {
+            catchUps.withdraw(watcher);
         }
     }
 
@@ -217,12 +222,11 @@ public final class WatchHub {
         watcher.stream().canceled(watcher, reason);
     }
 
-    /// Removes a watcher.
+    /// Called before a watcher is removed from the table.
     void unregister(Watcher watcher) {
         withdraw(watcher);
-        watcher.enter(Watcher.State.GONE);
         counts().watchers(-1);
-        if (watcher.options().prevKv() && --watchersWithPrev == 0) {
+        if (watcher.has(Watcher.Flag.PREV_KV) && --watchersWithPrev == 0) {
             pin.end();
             pin = null;
         }
@@ -264,6 +268,10 @@ public final class WatchHub {
     /// The time of the next timer; [Long#MAX_VALUE] if a turn is already scheduled. Any thread.
     long dueNs() {
         return called.get() ? Long.MAX_VALUE : timers.dueNs();
+    }
+
+    WatcherTable table() {
+        return table;
     }
 
     Timers timers() {

@@ -13,9 +13,4 @@ import kv.store.range.Interval;
 /// @param fragment whether a large response may be split into fragments
 public record WatchOptions(Interval interval, long startRevision, boolean puts,
         boolean deletions, boolean prevKv, boolean progress, boolean fragment) {
-
-    /// Whether puts or deletions are filtered out.
-    boolean filtered() {
-        return !puts || !deletions;
-    }
 }

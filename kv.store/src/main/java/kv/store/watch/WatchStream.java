@@ -2,10 +2,6 @@ package kv.store.watch;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.ReplyStream;
@@ -33,9 +29,8 @@ public final class WatchStream {
     private final WatchHub hub;
     private final ReplyStream<WatchResponse> reply;
     private final WatchLimits limits;
-    private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+    private final StreamWatchers watchers;
     private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
-    private final Set<Watcher> behind = new LinkedHashSet<>();
     private long waitingBytes;
     private long nextId;
     private boolean catchUpQueued;
@@ -46,6 +41,7 @@ public final class WatchStream {
         this.hub = hub;
         this.reply = reply;
         this.limits = limits;
+        watchers = new StreamWatchers(hub.table(), this, number);
         times = new StreamTimes(hub, this, limits.progressNs(), number);
         reply.onReady(this::drain);
     }
@@ -61,7 +57,7 @@ public final class WatchStream {
             refuse(ErrorCode.COMPACTED.text());
         } else if (options.interval().empty()) {
             refuse(EMPTY_RANGE);
-        } else if (wantedId != 0 && watchers.containsKey(wantedId)) {
+        } else if (wantedId != 0 && watchers.find(wantedId) != null) {
             refuse(DUPLICATE_ID);
         } else {
             add(wantedId == 0 ? freeId() : wantedId, options);
@@ -69,7 +65,7 @@ public final class WatchStream {
     }
 
     private long freeId() {
-        while (watchers.containsKey(nextId)) {
+        while (watchers.find(nextId) != null) {
             nextId++;
         }
         return nextId++;
@@ -87,9 +83,11 @@ public final class WatchStream {
     private void add(long id, WatchOptions options) {
         long revision = hub.register(options);
         long start = options.startRevision() == 0 ? revision + 1 : options.startRevision();
-        Watcher watcher = new Watcher(this, id, options, start);
-        watchers.put(id, watcher);
+        Watcher watcher = watchers.add(id, options, start);
         respond(hub.responseAtHubRevision().setWatchId(id).setCreated(true));
+        if (watcher.gone()) {
+            return; // the response has ended the stream
+        }
         hub.place(watcher);
         if (options.progress()) {
             times.reportProgress();
@@ -98,22 +96,25 @@ public final class WatchStream {
 
     /// Cancels a watcher. An unknown id gets no response.
     public void cancel(long id) {
-        Watcher watcher = watchers.remove(id);
-        if (watcher == null || closed) {
-            return;
+        Watcher watcher = watchers.find(id);
+        if (watcher != null) {
+            remove(watcher);
+            respond(hub.response().setWatchId(id).setCanceled(true));
         }
-        behind.remove(watcher);
+    }
+
+    private void remove(Watcher watcher) {
         hub.unregister(watcher);
-        respond(hub.response().setWatchId(id).setCanceled(true));
+        watchers.remove(watcher);
     }
 
     /// Responds with the store's revision if every watcher has received all events up to it.
     public void progress() {
-        if (closed || watchers.isEmpty()) {
+        if (closed || watchers.size() == 0) {
             return;
         }
         hub.deliverAll();
-        for (Watcher watcher : watchers.values()) {
+        for (var watcher = watchers.first(); watcher != null; watcher = watchers.after(watcher)) {
             if (!upToDate(watcher)) {
                 return;
             }
@@ -125,8 +126,8 @@ public final class WatchStream {
     /// nothing since the last one.
     void reportQuiet() {
         hub.deliverAll();
-        for (Watcher watcher : watchers.values()) {
-            if (watcher.options().progress() && watcher.takeQuiet() && upToDate(watcher)) {
+        for (var watcher = watchers.first(); watcher != null; watcher = watchers.after(watcher)) {
+            if (watcher.has(Watcher.Flag.PROGRESS) && watcher.takeQuiet() && upToDate(watcher)) {
                 respond(hub.responseAtHubRevision().setWatchId(watcher.id()));
             }
         }
@@ -134,7 +135,7 @@ public final class WatchStream {
 
     private boolean upToDate(Watcher watcher) {
         return watcher.state() == Watcher.State.SYNCED
-                && watcher.options().startRevision() <= hub.revision();
+                && watcher.startRevision() <= hub.revision();
     }
 
     /// Ends the stream and its watchers. Nothing more is sent.
@@ -144,11 +145,11 @@ public final class WatchStream {
         }
         closed = true;
         times.stop();
-        watchers.values().forEach(hub::unregister);
-        watchers.clear();
+        while (watchers.size() > 0) {
+            remove(watchers.first());
+        }
         waiting.forEach(response -> account(response, -1));
         waiting.clear();
-        behind.clear();
         hub.closed(this);
     }
 
@@ -204,7 +205,7 @@ public final class WatchStream {
     /// Sends one response. If it is large and the watcher allows it, it is split into fragments.
     private void sendWhole(Watcher watcher, Selection events, byte[] header) {
         int head = EventsResponse.headBytes(header, watcher.id());
-        if (!watcher.options().fragment() || events.size() < 2
+        if (!watcher.has(Watcher.Flag.FRAGMENT) || events.size() < 2
                 || head + events.sizeBytes() < limits.fragmentBytes()) {
             push(new Outgoing(
                     null, EventsResponse.of(header, watcher.id(), false, events), watcher, true));
@@ -284,8 +285,7 @@ public final class WatchStream {
 
     private void dropped(Outgoing response) {
         Watcher watcher = response.watcher();
-        if (watcher != null && watchers.get(watcher.id()) == watcher
-                && watcher.state() != Watcher.State.CANCELED) {
+        if (watcher != null && !watcher.gone() && watcher.state() != Watcher.State.CANCELED) {
             watcher.returnTo(response.events().events().firstRevision());
             hub.fallBehind(watcher);
         }
@@ -298,25 +298,20 @@ public final class WatchStream {
 
     /// Queues a watcher that has to catch up.
     void fallBehind(Watcher watcher) {
-        behind.add(watcher);
+        watchers.addBehind(watcher);
         requestCatchUp();
     }
 
     /// Removes and returns the next watcher that has to catch up; null if there is none.
     Watcher pollBehind() {
-        if (behind.isEmpty()) {
-            return null;
-        }
-        Watcher first = behind.iterator().next();
-        behind.remove(first);
-        return first;
+        return watchers.pollBehind();
     }
 
     /// Queues the stream for a catch-up if watchers are behind and the client is ready.
     ///
     /// @return whether it is queued
     boolean requestCatchUp() {
-        if (catchUpQueued || closed || behind.isEmpty() || !canCatchUp()) {
+        if (catchUpQueued || closed || !watchers.anyBehind() || !canCatchUp()) {
             return catchUpQueued;
         }
         catchUpQueued = true;

@@ -8,7 +8,18 @@ import kv.store.watch.event.Selection;
 ///
 /// A synced watcher is in the hub's index and has received everything up to the hub's revision. For
 /// a watcher that is behind, only the next revision is stored.
-final class Watcher {
+///
+/// The object only refers to a row of the [WatcherTable], and is created when it is needed. It may
+/// outlive the row, for example in a queued response. Then the watcher is [#gone]: it ignores
+/// changes, and only its stream and id are still valid.
+///
+/// @param generation distinguishes the watchers that have the slot one after the other
+record Watcher(WatcherTable table, int slot, int generation, WatchStream stream, long id) {
+
+    private static final State[] STATES = State.values();
+    /// The state is in the lowest bits, below the flags.
+    private static final int STATE_BITS = 3;
+    private static final int STATE_MASK = (1 << STATE_BITS) - 1;
 
     /// The state of a watcher.
     enum State {
@@ -25,97 +36,94 @@ final class Watcher {
         GONE
     }
 
-    private final WatchStream stream;
-    private final long id;
-    private final WatchOptions options;
-    private State state = State.BEHIND;
-    private long next;
-    private boolean quiet = true;
-    private boolean fromDisk;
-    private boolean alone;
-    private WatchedRange range;
-    private int place;
+    /// What is true or false for a watcher. The first five are its [WatchOptions].
+    enum Flag {
+        PUTS, DELETIONS, PREV_KV, PROGRESS, FRAGMENT,
+        /// It has received events since the last time for progress notifications.
+        ACTIVE,
+        /// It needs previous key-value pairs that are not in memory.
+        FROM_DISK,
+        /// It must catch up separately, because the events of its group were too large.
+        ALONE;
 
-    Watcher(WatchStream stream, long id, WatchOptions options, long next) {
-        this.stream = stream;
-        this.id = id;
-        this.options = options;
-        this.next = next;
+        private int bit(boolean set) {
+            return set ? 1 << STATE_BITS + ordinal() : 0;
+        }
     }
 
-    WatchStream stream() {
-        return stream;
+    /// Fills a new row. The watcher is behind until the hub places it.
+    void initialize(WatchOptions options, long next) {
+        table.keys.add(slot, options.interval());
+        table.startRevisions.set(slot, options.startRevision());
+        table.nextRevisions.set(slot, next);
+        table.bits.set(slot, State.BEHIND.ordinal() | Flag.PUTS.bit(options.puts())
+                | Flag.DELETIONS.bit(options.deletions()) | Flag.PREV_KV.bit(options.prevKv())
+                | Flag.PROGRESS.bit(options.progress()) | Flag.FRAGMENT.bit(options.fragment()));
     }
 
-    long id() {
-        return id;
-    }
-
-    WatchOptions options() {
-        return options;
+    boolean gone() {
+        return !table.contains(this);
     }
 
     Interval interval() {
-        return options.interval();
+        return table.keys.interval(slot);
+    }
+
+    /// See [WatchOptions#startRevision].
+    long startRevision() {
+        return table.startRevisions.get(slot);
     }
 
     State state() {
-        return state;
+        return gone() ? State.GONE : STATES[table.bits.get(slot) & STATE_MASK];
     }
 
-    void enter(State newState) {
-        state = newState;
+    void enter(State state) {
+        setBits(STATE_MASK, state.ordinal());
+    }
+
+    boolean has(Flag flag) {
+        return (table.bits.get(slot) & flag.bit(true)) != 0;
+    }
+
+    void set(Flag flag, boolean value) {
+        setBits(flag.bit(true), flag.bit(value));
+    }
+
+    private void setBits(int mask, int values) {
+        int bits = table.bits.get(slot);
+        if ((bits & mask) != values && !gone()) {
+            table.bits.set(slot, bits & ~mask | values);
+        }
     }
 
     /// The first revision whose events the watcher has not received. For a synced watcher this is a
     /// lower bound.
     long next() {
-        return next;
+        return table.nextRevisions.get(slot);
     }
 
     void skipTo(long revision) {
-        next = Math.max(next, revision);
+        moveTo(Math.max(next(), revision));
     }
 
     /// Called when queued events were dropped. The watcher continues from `revision`, the first
     /// dropped one.
     void returnTo(long revision) {
-        next = Math.min(next, revision);
+        moveTo(Math.min(next(), revision));
     }
 
-    /// Whether the watcher needs previous key-value pairs that are not in memory.
-    boolean fromDisk() {
-        return fromDisk;
-    }
-
-    /// Whether the watcher must catch up separately, because the events of its group were too
-    /// large.
-    boolean alone() {
-        return alone;
-    }
-
-    void alone(boolean now) {
-        alone = now;
+    private void moveTo(long revision) {
+        if (!gone()) {
+            table.nextRevisions.set(slot, revision);
+        }
     }
 
     /// Whether the watcher has received no events since the last call of this method.
     boolean takeQuiet() {
-        boolean was = quiet;
-        quiet = true;
-        return was;
-    }
-
-    WatchedRange range() {
-        return range;
-    }
-
-    int place() {
-        return place;
-    }
-
-    void placed(WatchedRange newRange, int newPlace) {
-        range = newRange;
-        place = newPlace;
+        boolean quiet = !has(Flag.ACTIVE);
+        set(Flag.ACTIVE, false);
+        return quiet;
     }
 
     /// Sends the watcher's events of a batch. If the stream's queue is full or a previous key-value
@@ -125,23 +133,23 @@ final class Watcher {
     /// @param prevs the previous key-value pairs of the events
     /// @param headers encodes the headers of the responses
     void offer(Selection events, PrevValues prevs, EncodedHeaders headers) {
-        Selection mine = events.since(next);
-        if (options.filtered()) {
-            mine = mine.only(options.puts(), options.deletions());
+        Selection mine = events.since(next());
+        if (!has(Flag.PUTS) || !has(Flag.DELETIONS)) {
+            mine = mine.only(has(Flag.PUTS), has(Flag.DELETIONS));
         }
         if (!mine.isEmpty()) {
             boolean room = stream.hasRoom();
-            mine = room && options.prevKv() ? mine.with(prevs) : mine;
+            mine = room && has(Flag.PREV_KV) ? mine.with(prevs) : mine;
             if (!room || mine == null) {
-                fromDisk = room;
+                set(Flag.FROM_DISK, room);
                 skipTo(events.batch().firstRevision());
                 stream.hub().fallBehind(this);
                 return;
             }
-            quiet = false;
+            set(Flag.ACTIVE, true);
             stream.send(this, mine, headers);
         }
-        fromDisk = false;
+        set(Flag.FROM_DISK, false);
         skipTo(events.batch().lastRevision() + 1);
     }
 }

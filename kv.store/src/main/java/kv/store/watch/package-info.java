@@ -12,6 +12,8 @@
 /// next revision is kept; [CatchUps] reads the missed events later. So no event is lost, and a slow
 /// client does not delay others. [kv.store.watch.event] encodes events.
 ///
+/// Watchers are rows of a [WatcherTable], not objects. [kv.store.watch.ranges] finds them by key.
+///
 /// Memory limits for users' data on the heap:
 /// - the newest events: `MvccOptions.watchRingBytes` ([kv.store.watch.event.EventRing]);
 /// - a catch-up, with previous pairs: 8 MB or one revision ([kv.store.watch.event.HistoryScan]);

@@ -208,7 +208,8 @@ class RandomWatchTest {
             canceled |= answer.getCanceled();
             boolean report = answer.getEventsCount() == 0 && !answer.getCreated()
                     && !answer.getCanceled();
-            if (report && !canceled && !asked.options.filtered() && created(client, id, answer)) {
+            boolean unfiltered = asked.options.puts() && asked.options.deletions();
+            if (report && !canceled && unfiltered && created(client, id, answer)) {
                 assertEquals(expected(asked, answer.getHeader().getRevision()), got,
                         where + ": a report of progress is ahead of an event");
             }

@@ -1,7 +1,5 @@
 package kv.store.watch.event;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
@@ -114,13 +112,6 @@ public final class EventBatch {
     public Slice key(int event) {
         int at = event * WIDTH;
         return new Slice(bytes, places[at + KEY],
-                places[at + KEY_SIZE_AND_MARKS] >>> MARK_BITS);
-    }
-
-    /// The key of an event as a key for maps. Shares the batch's bytes.
-    public ByteString keyString(int event) {
-        int at = event * WIDTH;
-        return UnsafeByteOperations.unsafeWrap(bytes, places[at + KEY],
                 places[at + KEY_SIZE_AND_MARKS] >>> MARK_BITS);
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
@@ -66,7 +67,7 @@ class EventBatchTest {
     @Test
     void knowsKeysKindsAndRevisions() {
         EventBatch batch = batch();
-        assertEquals("gone", batch.keyString(2).toStringUtf8());
+        assertEquals("gone", new String(batch.key(2).toBytes(), StandardCharsets.UTF_8));
         assertTrue(batch.created(0));
         assertFalse(batch.created(1));
         assertTrue(batch.deleted(2));
@@ -80,8 +81,8 @@ class EventBatchTest {
         builder.add(batch(), 2);
         builder.add(batch(), 1);
         EventBatch copy = builder.build(5, 301);
-        assertEquals("gone", copy.keyString(0).toStringUtf8());
-        assertEquals("old", copy.keyString(1).toStringUtf8());
+        assertEquals("gone", new String(copy.key(0).toBytes(), StandardCharsets.UTF_8));
+        assertEquals("old", new String(copy.key(1).toBytes(), StandardCharsets.UTF_8));
         WatchResponse decoded = EventsResponse.of(new byte[0], 0, false,
                 new Selection(copy, new int[] {1}, null, 0, 1)).decode();
         assertEquals(pair("old", 4, 300), decoded.getEvents(0).getKv());

@@ -1,60 +1,73 @@
-package kv.store.lease;
+package kv.store.column;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import kv.api.spi.storage.Slice;
+import kv.store.schema.BigEndian;
 
-/// Gives each lease id a slot, a small number that indexes the columns of the lease's fields. The
-/// slots of removed leases are used again. Not thread-safe.
+/// Gives each row of a table a slot, and finds the slot by the row's id. The slots of removed rows
+/// are used again. Not thread-safe.
 ///
-/// It is a hash table whose chains consist of slots instead of objects.
-final class LeaseSlots {
+/// It is a hash table whose chains consist of slots instead of objects. If rows are identified by
+/// more than a number, their ids are hashes, which several rows may share.
+public final class Slots {
 
     /// Stands for no slot.
-    static final int NONE = -1;
+    public static final int NONE = -1;
 
     private static final int FIRST_BUCKETS = 16;
 
     /// Random, so that clients cannot choose ids that collide. It does not affect which slot a
-    /// lease gets, so runs stay repeatable.
+    /// row gets, so runs stay repeatable.
     private final long salt = new SplittableRandom().nextLong();
     private final LongColumn ids = new LongColumn(0);
     /// The next slot in the chain of the same bucket, or in the chain of free slots.
-    private final LongColumn next = new LongColumn(NONE);
+    private final IntColumn next = new IntColumn(NONE);
     private int[] buckets;
     private int free = NONE;
     private int end;
     private int count;
 
-    LeaseSlots() {
+    /// Creates a table without rows.
+    public Slots() {
         rehash(FIRST_BUCKETS);
     }
 
-    /// Number of leases.
-    int count() {
+    /// Number of rows.
+    public int count() {
         return count;
     }
 
     /// A number above all slots.
-    int end() {
+    public int end() {
         return end;
     }
 
     /// The id in a slot; 0 if the slot is free.
-    long id(int slot) {
+    public long id(int slot) {
         return ids.get(slot);
     }
 
     /// Finds the slot of an id, or returns [#NONE].
-    int find(long id) {
-        int slot = buckets[bucket(id)];
+    public int find(long id) {
+        return findFrom(buckets[bucket(id)], id);
+    }
+
+    /// Finds another slot with the id of a found one, or returns [#NONE].
+    public int findNext(int found) {
+        return findFrom(after(found), ids.get(found));
+    }
+
+    private int findFrom(int first, long id) {
+        int slot = first;
         while (slot != NONE && ids.get(slot) != id) {
             slot = after(slot);
         }
         return slot;
     }
 
-    /// Adds an id that is not 0 and has no slot yet, and returns its slot.
-    int add(long id) {
+    /// Adds a row, and returns its slot.
+    public int add(long id) {
         if (count == buckets.length) {
             rehash(2 * count);
         }
@@ -67,7 +80,7 @@ final class LeaseSlots {
     }
 
     /// Frees a slot that is in use.
-    void remove(int slot) {
+    public void remove(int slot) {
         int bucket = bucket(ids.get(slot));
         if (buckets[bucket] == slot) {
             buckets[bucket] = after(slot);
@@ -84,7 +97,7 @@ final class LeaseSlots {
         count--;
     }
 
-    /// Builds new chains. There are more leases than ever before, so no slot is free.
+    /// Builds new chains. There are more rows than ever before, so no slot is free.
     private void rehash(int size) {
         buckets = new int[size];
         Arrays.fill(buckets, NONE);
@@ -100,14 +113,35 @@ final class LeaseSlots {
     }
 
     private int after(int slot) {
-        return (int) next.get(slot);
+        return next.get(slot);
     }
 
-    /// Mixes all bits of an id, with the constants of SplitMix64.
     private int bucket(long id) {
-        long hash = id + salt;
+        return (int) hash(id) & buckets.length - 1;
+    }
+
+    /// Mixes the salt and all bits of a number, with the constants of SplitMix64.
+    public long hash(long number) {
+        long hash = number + salt;
         hash = (hash ^ hash >>> 30) * 0xbf58476d1ce4e5b9L;
         hash = (hash ^ hash >>> 27) * 0x94d049bb133111ebL;
-        return (int) (hash >>> Integer.SIZE) & buckets.length - 1;
+        return hash ^ hash >>> 31;
+    }
+
+    /// Computes an id from a byte string.
+    ///
+    /// @param before the hash of the strings before this one; 0 for the first
+    public long hash(long before, Slice string) {
+        long hash = hash(before ^ string.length());
+        int at = string.offset();
+        int end = at + string.length();
+        for (; at + Long.BYTES <= end; at += Long.BYTES) {
+            hash = hash(hash ^ BigEndian.get(string.array(), at));
+        }
+        long rest = 0;
+        for (; at < end; at++) {
+            rest = rest << Byte.SIZE | string.array()[at] & 0xff;
+        }
+        return hash(hash ^ rest);
     }
 }

@@ -1,9 +1,9 @@
-package kv.store.lease;
+package kv.store.column;
 
 import java.util.Arrays;
 
-/// A number for each slot of the lease table, in pages. The garbage collector sees one object for a
-/// thousand leases, and growing copies no numbers. Not thread-safe.
+/// A `long` for each slot, in pages. The garbage collector sees one object for a thousand rows, and
+/// growing copies no numbers. Not thread-safe.
 public final class LongColumn {
 
     private static final int PAGE_BITS = 10;
