@@ -1,25 +1,33 @@
 package kv.store.index;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import kv.store.schema.BigEndian;
 
 /// The lower bounds of a branch's children, in order. The first child needs none. Immutable.
 ///
 /// Comparing full keys would cost two cache misses in each step of a search. So the *heads* of all
-/// bounds are kept in one array: the eight bytes after the prefix that all bounds share. Only
-/// bounds with equal heads are compared in full.
+/// bounds are kept in one array: the seven bytes after the prefix that all bounds share, and how
+/// many there are. Most bounds are so short that they need no array of their own.
 final class Bounds {
 
-    private final byte[][] lows;
+    private static final int HEAD_BYTES = 7;
+    /// The size in the head of every key that has more bytes than the head.
+    private static final int LONGER = HEAD_BYTES + 1;
+
+    private final byte[] prefix;
     private final long[] heads;
-    private final int shared;
+    /// The bounds that are longer than their heads; null for the others.
+    private final byte[][] longer;
 
     Bounds(byte[]... lows) {
-        this.lows = lows;
-        shared = lows.length == 0 ? 0 : commonPrefix(lows[0], lows[lows.length - 1]);
+        prefix = lows.length == 0 ? new byte[0]
+                : Arrays.copyOf(lows[0], commonPrefix(lows[0], lows[lows.length - 1]));
         heads = new long[lows.length];
+        longer = new byte[lows.length][];
         for (int i = 0; i < lows.length; i++) {
             heads[i] = head(lows[i]);
+            longer[i] = (byte) heads[i] == LONGER ? lows[i] : null;
         }
     }
 
@@ -40,22 +48,19 @@ final class Bounds {
 
     /// The index of the child whose range contains the key.
     int childOf(byte[] key) {
-        if (lows.length == 0) {
-            return 0;
-        }
         int prefixed = Arrays.compareUnsigned(
-                key, 0, Math.min(key.length, shared), lows[0], 0, shared);
+                key, 0, Math.min(key.length, prefix.length), prefix, 0, prefix.length);
         if (prefixed != 0) {
-            return prefixed < 0 ? 0 : lows.length;
+            return prefixed < 0 ? 0 : heads.length;
         }
         long head = head(key);
         int low = 0;
-        int high = lows.length;
+        int high = heads.length;
         while (low < high) {
             int middle = (low + high) >>> 1;
             long other = heads[middle];
-            if (other < head
-                    || other == head && Arrays.compareUnsigned(lows[middle], key) <= 0) {
+            if (other < head || other == head && ((byte) head != LONGER
+                    || Arrays.compareUnsigned(longer[middle], key) <= 0)) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -66,7 +71,13 @@ final class Bounds {
 
     /// The lower bound of a child, which must not be the first.
     byte[] low(int child) {
-        return lows[child - 1];
+        long head = heads[child - 1];
+        if ((byte) head == LONGER) {
+            return longer[child - 1];
+        }
+        byte[] low = Arrays.copyOf(prefix, prefix.length + (byte) head);
+        System.arraycopy(BigEndian.of(head ^ Long.MIN_VALUE), 0, low, prefix.length, (byte) head);
+        return low;
     }
 
     /// Returns a copy in which `others` replace some bounds.
@@ -74,27 +85,35 @@ final class Bounds {
     /// @param from first child whose bound is removed
     /// @param to the child after the last one whose bound is removed
     Bounds with(int from, int to, Bounds others) {
-        byte[][] all = new byte[lows.length - (to - from) + others.lows.length][];
-        System.arraycopy(lows, 0, all, 0, from - 1);
-        System.arraycopy(others.lows, 0, all, from - 1, others.lows.length);
-        System.arraycopy(lows, to - 1, all, from - 1 + others.lows.length, lows.length - to + 1);
-        return new Bounds(all);
+        if (from == to && others.heads.length == 0) {
+            return this;
+        }
+        int next = from + others.heads.length;
+        return of(heads.length - to + next, child -> child < from ? low(child)
+                : child < next ? others.low(child - from + 1) : low(child - next + to));
     }
 
     /// Returns a copy with the bounds of some of the children.
     Bounds part(int from, int to) {
-        return new Bounds(Arrays.copyOfRange(lows, from, Math.max(from, to - 1)));
+        return of(Math.max(0, to - from - 1), child -> low(from + child));
     }
 
-    /// Converts eight bytes of a key to a number that sorts like the key. Short keys are padded
-    /// with zeros.
+    private static Bounds of(int count, IntFunction<byte[]> lowOfChild) {
+        byte[][] lows = new byte[count][];
+        Arrays.setAll(lows, at -> lowOfChild.apply(at + 1));
+        return new Bounds(lows);
+    }
+
+    /// Converts a key that starts with the prefix to a number that sorts like the key. Short keys
+    /// are padded with zeros.
     private long head(byte[] key) {
-        if (key.length - shared >= Long.BYTES) {
-            return BigEndian.get(key, shared) ^ Long.MIN_VALUE;
+        int size = key.length - prefix.length;
+        if (size >= LONGER) {
+            return (BigEndian.get(key, prefix.length) & ~0xffL | LONGER) ^ Long.MIN_VALUE;
         }
-        long head = 0;
-        for (int at = shared; at < shared + Long.BYTES; at++) {
-            head = head << Byte.SIZE | (at < key.length ? key[at] & 0xff : 0);
+        long head = size;
+        for (int at = 0; at < size; at++) {
+            head |= (key[prefix.length + at] & 0xffL) << (HEAD_BYTES - at) * Byte.SIZE;
         }
         return head ^ Long.MIN_VALUE;
     }

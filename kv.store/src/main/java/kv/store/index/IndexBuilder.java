@@ -16,6 +16,7 @@ final class IndexBuilder implements SortedVersions {
     private static final int CHILDREN = Branch.MAX_CHILDREN / 8 * 7;
     private static final int MAX_BUFFER_BYTES = 8 << 20;
 
+    private final Pages pages;
     private final List<Child> leaves = new ArrayList<>();
     /// The next leaf: each whole key, followed by its versions. Versions refer to each other by
     /// distances, so they can be copied into the leaf unchanged.
@@ -35,6 +36,10 @@ final class IndexBuilder implements SortedVersions {
     private record Child(Node node, byte[] low, int live) {
     }
 
+    IndexBuilder(Pages pages) {
+        this.pages = pages;
+    }
+
     /// Adds a version. The first version of a key may be a tombstone that a compaction has kept.
     @Override
     public void add(byte[] from, int key, int version, int end) {
@@ -48,7 +53,7 @@ final class IndexBuilder implements SortedVersions {
 
     KeyIndex finish() {
         if (count == 0) {
-            return new KeyIndex();
+            return new KeyIndex(pages);
         }
         finishLeaf();
         List<Child> level = leaves;
@@ -56,7 +61,7 @@ final class IndexBuilder implements SortedVersions {
             level = level.stream()
                     .gather(Gatherers.windowFixed(CHILDREN)).map(IndexBuilder::branch).toList();
         }
-        return new KeyIndex(level.getFirst().node(), level.getFirst().live());
+        return new KeyIndex(level.getFirst().node(), level.getFirst().live(), pages);
     }
 
     private void addKey(byte[] from, int key, int version, int end) {
@@ -95,7 +100,7 @@ final class IndexBuilder implements SortedVersions {
     }
 
     private void finishLeaf() {
-        Leaf leaf = leaf();
+        Leaf leaf = pages.loaded(leaf());
         byte[] low = lastKey == null ? null : Bounds.between(lastKey, leaf.key(0));
         leaves.add(new Child(leaf, low, leaf.live()));
         lastKey = leaf.key(count - 1);
@@ -109,21 +114,19 @@ final class IndexBuilder implements SortedVersions {
         for (int i = 0; i < count; i++) {
             size += Varints.size(keyEnds[i] - keyStarts[i] - prefix);
         }
-        byte[] packed = new byte[Math.addExact(size, LeafPacker.MIN_SPARE_BYTES)];
-        System.arraycopy(bytes, 0, packed, 0, prefix);
-        int room = count + Leaf.UNSORTED;
-        int[] slots = new int[3 * room];
+        Leaf leaf = new Leaf(new Leaf.Shape(prefix,
+                Math.addExact(size, LeafPacker.MIN_SPARE_BYTES), count + Leaf.UNSORTED), -1);
+        leaf.append(bytes, 0, prefix);
         keyStarts[count] = used;
-        for (int i = 0, at = prefix; i < count; i++) {
+        for (int i = 0; i < count; i++) {
             int rest = keyStarts[i] + prefix;
-            slots[i] = Leaf.head(bytes, rest, keyEnds[i]);
-            slots[room + i] = at;
-            at = Varints.write(packed, at, keyEnds[i] - rest);
-            slots[2 * room + i] = at + newest[i] - rest;
-            System.arraycopy(bytes, rest, packed, at, keyStarts[i + 1] - rest);
-            at += keyStarts[i + 1] - rest;
+            int key = leaf.end;
+            leaf.end = Varints.write(leaf.bytes, key, keyEnds[i] - rest);
+            int version = leaf.end + newest[i] - rest;
+            leaf.append(bytes, rest, keyStarts[i + 1] - rest);
+            leaf.setSlot(i, key, version);
         }
-        return new Leaf(packed, size, slots, prefix, count, -1);
+        return leaf.filled(count);
     }
 
     private static Child branch(List<Child> children) {

@@ -4,12 +4,12 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/// The key index as bytes: its nodes depth first, each leaf with its arrays as they are in memory.
+/// The key index as bytes: its nodes depth first, each leaf with its bytes as they are in memory.
 /// Stateless.
 public final class IndexFormat {
 
-    /// Must be raised with every change of this class, or of the layout of [Leaf] or [Versions].
-    public static final int VERSION = 1;
+    /// Must be raised with every change of this class, of [LeafLayout] or of [Versions].
+    public static final int VERSION = 2;
 
     private IndexFormat() {
     }
@@ -22,8 +22,12 @@ public final class IndexFormat {
 
     /// Reads an index. The bytes must be exactly those that [#write] has written.
     public static KeyIndex read(DataInput in) throws IOException {
+        return read(in, new Pages());
+    }
+
+    static KeyIndex read(DataInput in, Pages pages) throws IOException {
         int live = in.readInt();
-        return new KeyIndex(node(in), live);
+        return new KeyIndex(node(in, pages), live, pages);
     }
 
     /// Writes the number of children, 0 for a leaf, and then the node.
@@ -44,10 +48,10 @@ public final class IndexFormat {
         }
     }
 
-    private static Node node(DataInput in) throws IOException {
+    private static Node node(DataInput in, Pages pages) throws IOException {
         int size = in.readInt();
         if (size == 0) {
-            return Leaf.load(in);
+            return pages.loaded(Leaf.load(in));
         }
         byte[][] lows = new byte[size - 1][];
         for (int i = 0; i < lows.length; i++) {
@@ -58,7 +62,7 @@ public final class IndexFormat {
         int[] live = new int[size];
         for (int child = 0; child < size; child++) {
             live[child] = in.readInt();
-            children[child] = node(in);
+            children[child] = node(in, pages);
         }
         return new Branch(0, children, live, new Bounds(lows));
     }

@@ -15,16 +15,18 @@ public final class IndexLoader {
     private static final int HEAP_SHARE = 16;
 
     private final long maxUnmergedBytes;
+    private final Pages pages;
     private final List<SortedRun> runs = new ArrayList<>();
     private long unmergedBytes;
 
     /// Creates a loader without versions.
     public IndexLoader() {
-        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE, new Pages());
     }
 
-    IndexLoader(long maxUnmergedBytes) {
+    IndexLoader(long maxUnmergedBytes, Pages pages) {
         this.maxUnmergedBytes = maxUnmergedBytes;
+        this.pages = pages;
     }
 
     /// Creates the sorter for one thread.
@@ -34,7 +36,7 @@ public final class IndexLoader {
 
     /// Returns the index of all versions. Every sorter must have been flushed.
     public synchronized KeyIndex finish() {
-        IndexBuilder builder = new IndexBuilder();
+        IndexBuilder builder = new IndexBuilder(pages);
         merge(builder);
         return builder.finish();
     }

@@ -43,13 +43,15 @@ public final class IndexRoot {
 
     private int below(byte[] bound, long revision) {
         int count = 0;
+        int liveInNode = live;
         Node node = root;
         while (node instanceof Branch branch) {
             int child = branch.bounds.childOf(bound);
             count += branch.liveBefore(child);
+            liveInNode = branch.live[child];
             node = branch.children[child];
         }
-        return count + ((Leaf) node).liveBelow(bound, revision);
+        return count + ((Leaf) node).liveBelow(bound, revision, liveInNode);
     }
 
     /// Iterates over the keys in `from <= key < to`.

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /// use an [IndexRoot].
 ///
 /// - The keys are packed into leaves, see [Leaf]. Most changes append to one and change no other
-///   node.
+///   node. The bytes of the leaves are in a few large [Pages].
 /// - A branch counts the existing keys of each child, so counting a range takes two descents. Only
 ///   creating and deleting a key changes these counts.
 /// - Each branch carries an edit token. [#publish] changes the current token, so a branch is copied
@@ -33,6 +33,7 @@ public final class KeyIndex {
     private int live;
     private long edit = 1;
     private long floor = -1;
+    private final Pages pages;
     private final LeafPacker packer = new LeafPacker();
     /// The path from the root to the key that was searched last, and the key's slot in its leaf.
     /// The key is null if the slot may have changed.
@@ -42,10 +43,15 @@ public final class KeyIndex {
 
     /// Creates an index without keys. [IndexLoader] creates one with many.
     public KeyIndex() {
-        this(LeafPacker.empty(), 0);
+        this(new Pages());
     }
 
-    KeyIndex(Node root, int live) {
+    KeyIndex(Pages pages) {
+        this(LeafPacker.empty(), 0, pages);
+    }
+
+    KeyIndex(Node root, int live, Pages pages) {
+        this.pages = pages;
         this.root = root;
         this.live = live;
     }
@@ -92,7 +98,15 @@ public final class KeyIndex {
         }
         boolean lived = slot >= 0 && path.leaf.exists(slot);
         while (!(slot < 0 ? path.leaf.add(version) : path.leaf.add(slot, version))) {
-            replace(1, packer.makeRoom(path.leaf, slot, version, floor));
+            Leaf larger = slot < 0 ? null : LeafPacker.enlarged(path.leaf, floor);
+            if (larger == null) {
+                replace(1, packer.makeRoom(path.leaf, slot, version, floor));
+            } else {
+                pages.removed(path.leaf);
+                pages.added(larger);
+                setLeaf(larger);
+            }
+            moveLeaves();
             seek(version.key());
         }
         sought = null;
@@ -118,7 +132,7 @@ public final class KeyIndex {
         } else if (leaf.wasteful(compacted)) {
             replace(1, packer.compact(compacted, leaf));
         }
-        sought = null;
+        moveLeaves();
         return end;
     }
 
@@ -134,9 +148,15 @@ public final class KeyIndex {
         }
     }
 
-    /// Replaces the last leaf of the path, and if `count` is more than one, also the leaves that
-    /// follow it in the same branch.
+    /// Replaces the last leaf of the path, and if `count` is 2, also its sibling.
     private void replace(int count, Branch leaves) {
+        pages.removed(path.leaf);
+        if (count == 2) {
+            pages.removed(path.sibling());
+        }
+        for (Node leaf : leaves.children) {
+            pages.added((Leaf) leaf);
+        }
         Branch others = leaves;
         int replaced = count;
         for (int level = path.depth - 1; level >= 0; level--) {
@@ -148,24 +168,47 @@ public final class KeyIndex {
         while (root instanceof Branch branch && branch.size() == 1) {
             root = branch.children[0];
         }
+    }
+
+    /// Replaces the last leaf of the path by one with the same keys.
+    private void setLeaf(Leaf leaf) {
+        copyPublishedBranches();
+        setNode(path.depth, leaf);
+    }
+
+    /// Moves leaves to other pages after a change of the tree.
+    private void moveLeaves() {
+        for (Leaf moved = pages.moveNext(); moved != null; moved = pages.moveNext()) {
+            path.descend(root, moved.key(0));
+            setLeaf(moved);
+        }
         sought = null;
     }
 
     /// Adds `change` to the number of existing keys in each branch of the path.
     private void countLive(int change) {
         live += change;
+        copyPublishedBranches();
         for (int level = 0; level < path.depth; level++) {
-            Branch branch = path.branches[level];
-            if (branch.edit != edit) {
-                branch = branch.copy(edit);
-                path.branches[level] = branch;
-                if (level == 0) {
-                    root = branch;
-                } else {
-                    path.branches[level - 1].children[path.places[level - 1]] = branch;
-                }
+            path.branches[level].live[path.places[level]] += change;
+        }
+    }
+
+    /// Replaces the branches of the path that readers may see by copies.
+    private void copyPublishedBranches() {
+        for (int level = 0; level < path.depth; level++) {
+            if (path.branches[level].edit != edit) {
+                path.branches[level] = path.branches[level].copy(edit);
+                setNode(level, path.branches[level]);
             }
-            branch.live[path.places[level]] += change;
+        }
+    }
+
+    private void setNode(int level, Node node) {
+        if (level == 0) {
+            root = node;
+        } else {
+            path.branches[level - 1].children[path.places[level - 1]] = node;
         }
     }
 }

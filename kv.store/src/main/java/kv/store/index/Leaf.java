@@ -3,41 +3,26 @@ package kv.store.index;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import kv.store.schema.Varints;
 
-/// A leaf of the tree: some hundred keys with their versions, in two arrays. So the garbage
-/// collector sees a few objects, not one for each key.
-///
-/// ```
-/// bytes   prefix shared by all keys | key and version records, in the order in which they came
-/// slots   heads of the keys         | offsets of the keys  | offsets of their newest versions
-/// ```
-///
-/// The *head* of a key is its first four bytes after the prefix. Most searches compare only heads.
+/// A leaf of the tree: some hundred keys with their versions, as bytes in the [LeafLayout].
 ///
 /// **Sharing.** The writer only appends, while readers use the leaf: a key gets the next free slot,
 /// and a version becomes visible when its offset is written to the slot of its key. A reader
 /// ignores all versions above its revision, and so all keys that were added later. The first keys,
 /// up to [#sorted], are in order; the few after them are not. When there is no more room, a new
 /// leaf replaces this one, see [LeafPacker]. Published trees keep the old one.
-final class Leaf implements Node {
+final class Leaf extends LeafLayout implements Node {
 
     /// Maximum number of keys.
-    static final int MAX_KEYS = 256;
+    static final int MAX_KEYS = 512;
     /// Number of keys that may be added before the leaf is sorted again.
-    static final int UNSORTED = 24;
+    static final int UNSORTED = 48;
 
     /// A leaf is packed again when obsolete versions are more than one in this many.
     private static final int WASTE_SHARE = 8;
 
-    private static final VarHandle INT =
-            MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(int[].class);
     private static final int COUNT_BITS = 16;
     private static final int ALL = (1 << COUNT_BITS) - 1;
     private static final int[] IN_ORDER = new int[MAX_KEYS];
@@ -46,41 +31,33 @@ final class Leaf implements Node {
         Arrays.setAll(IN_ORDER, slot -> slot);
     }
 
-    private final byte[] bytes;
-    private final int[] slots;
-    private final int room;
-    private final int prefix;
     /// The compact revision for which the leaf was last packed.
     private final long floor;
     /// Two numbers in one, so that they change together. Upper half: the number of keys that are in
     /// order. Lower half: the number of all keys.
     private volatile int counts;
-    private int used;
 
-    /// @param bytes begins with the shared prefix and the records of the keys
-    /// @param used number of bytes that these take
-    /// @param slots the three parts described above, each a third of the array
-    /// @param prefix size of the shared prefix in bytes
-    /// @param sorted number of keys, which are all in order
+    /// Creates an empty leaf with an array of its own.
+    ///
     /// @param floor revision of the newest compaction
-    Leaf(byte[] bytes, int used, int[] slots, int prefix, int sorted, long floor) {
-        this.bytes = bytes;
-        this.slots = slots;
-        this.prefix = prefix;
+    Leaf(Shape shape, long floor) {
+        this(new byte[shape.sizeBytes()], 0, shape, floor);
+    }
+
+    private Leaf(byte[] bytes, int start, Shape shape, long floor) {
+        super(bytes, start, shape);
         this.floor = floor;
-        this.used = used;
-        room = slots.length / 3;
-        counts = sorted << COUNT_BITS | sorted;
+    }
+
+    /// Completes a new leaf whose first `size` slots are set and in order, and returns it.
+    Leaf filled(int size) {
+        counts = size << COUNT_BITS | size;
+        return this;
     }
 
     /// Number of keys, including deleted ones.
     int size() {
         return counts & ALL;
-    }
-
-    /// Number of bytes in use. Only for the writer.
-    int used() {
-        return used;
     }
 
     long floor() {
@@ -99,9 +76,9 @@ final class Leaf implements Node {
         int all = now & ALL;
         int[] order = Arrays.copyOf(IN_ORDER, all);
         for (int slot = now >>> COUNT_BITS; slot < all; slot++) {
-            int at = slots[room + slot];
+            int at = keyAt(slot);
             int from = Varints.end(bytes, at);
-            int place = place(order, slot, slots[slot],
+            int place = place(order, slot, headAt(slot),
                     bytes, from, from + (int) Varints.read(bytes, at));
             System.arraycopy(order, place, order, place + 1, slot - place);
             order[place] = slot;
@@ -149,7 +126,7 @@ final class Leaf implements Node {
         while (low < high) {
             int middle = (low + high) >>> 1;
             int slot = order[middle];
-            int other = slots[slot];
+            int other = headAt(slot);
             if (other < head || other == head && compareRest(slot, rest, from, to) < 0) {
                 low = middle + 1;
             } else {
@@ -160,23 +137,18 @@ final class Leaf implements Node {
     }
 
     private boolean equal(int slot, int head, byte[] key) {
-        return slots[slot] == head && compareRest(slot, key, prefix, key.length) == 0;
+        return headAt(slot) == head && compareRest(slot, key, prefix, key.length) == 0;
     }
 
     /// Returns a copy of a key.
     byte[] key(int slot) {
-        int at = slots[room + slot];
+        int at = keyAt(slot);
         int size = (int) Varints.read(bytes, at);
         int from = Varints.end(bytes, at);
         byte[] key = new byte[prefix + size];
-        System.arraycopy(bytes, 0, key, 0, prefix);
+        System.arraycopy(bytes, start, key, 0, prefix);
         System.arraycopy(bytes, from, key, prefix, size);
         return key;
-    }
-
-    /// Offset of the newest version of a key.
-    int newest(int slot) {
-        return (int) SLOT.getAcquire(slots, 2 * room + slot);
     }
 
     /// Offset of a key's newest version at or before a revision, or [Versions#NONE].
@@ -202,11 +174,7 @@ final class Leaf implements Node {
 
     /// Number of keys that exist at the newest revision. Only for the writer.
     int live() {
-        int live = 0;
-        for (int slot = 0; slot < size(); slot++) {
-            live += exists(slot) ? 1 : 0;
-        }
-        return live;
+        return existing(0, size(), Long.MAX_VALUE);
     }
 
     /// Whether a compaction removes so many versions that the leaf should be packed again.
@@ -226,17 +194,26 @@ final class Leaf implements Node {
     }
 
     /// Number of keys below a bound that exist at a revision.
-    int liveBelow(byte[] bound, long revision) {
+    ///
+    /// @param live number of all keys of the leaf that exist at that revision
+    int liveBelow(byte[] bound, long revision, int live) {
         int now = counts;
         int sorted = now >>> COUNT_BITS;
         int all = now & ALL;
-        int count = 0;
         int below = place(IN_ORDER, sorted, bound);
-        for (int slot = 0; slot < below; slot++) {
-            count += existsAt(slot, revision) ? 1 : 0;
-        }
+        // Reads the versions of as few keys as possible.
+        int count = live == all ? below : below < sorted / 2 ? existing(0, below, revision)
+                : live - existing(below, all, revision);
         for (int slot = sorted; slot < all; slot++) {
             count += compare(slot, bound) < 0 && existsAt(slot, revision) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private int existing(int fromSlot, int toSlot, long revision) {
+        int count = 0;
+        for (int slot = fromSlot; slot < toSlot; slot++) {
+            count += existsAt(slot, revision) ? 1 : 0;
         }
         return count;
     }
@@ -245,12 +222,12 @@ final class Leaf implements Node {
     ///
     /// @return false if the leaf has no room for it
     boolean add(int slot, Hit version) {
-        if (bytes.length - used < Versions.MAX_BYTES) {
+        if (free() < Versions.MAX_BYTES) {
             return false;
         }
-        int at = used;
-        used = Versions.write(bytes, at, version, newest(slot));
-        SLOT.setRelease(slots, 2 * room + slot, at);
+        int at = end;
+        end = Versions.write(bytes, at, version, newest(slot));
+        setNewest(slot, at);
         return true;
     }
 
@@ -261,53 +238,53 @@ final class Leaf implements Node {
     boolean add(Hit version) {
         byte[] key = version.key();
         int slot = size();
-        if (slot == room || comparePrefix(key) != 0 || bytes.length - used - Versions.MAX_BYTES
-                < key.length - prefix + Varints.MAX) {
+        int rest = key.length - prefix;
+        if (slot == slots() || comparePrefix(key) != 0
+                || free() - Versions.MAX_BYTES < rest + Varints.MAX) {
             return false;
         }
         boolean inOrder = sorted() && (slot == 0 || compare(slot - 1, key) < 0);
-        int rest = key.length - prefix;
-        slots[slot] = head(key, prefix, key.length);
-        slots[room + slot] = used;
-        int from = Varints.write(bytes, used, rest);
-        System.arraycopy(key, prefix, bytes, from, rest);
-        slots[2 * room + slot] = from + rest;
-        used = Versions.write(bytes, from + rest, version, Versions.NONE);
+        if (!inOrder && slot - (counts >>> COUNT_BITS) == UNSORTED) {
+            return false;
+        }
+        int at = end;
+        end = Varints.write(bytes, at, rest);
+        append(key, prefix, rest);
+        setSlot(slot, at, end);
+        end = Versions.write(bytes, end, version, Versions.NONE);
         counts += inOrder ? (1 << COUNT_BITS) + 1 : 1;
         return true;
     }
 
     /// Returns a copy with room for more versions. Only for the writer.
     Leaf larger(int by) {
-        Leaf copy = new Leaf(Arrays.copyOf(bytes, Math.addExact(used, by)), used, slots.clone(),
-                prefix, 0, floor);
-        copy.counts = counts;
-        return copy;
+        return new Leaf(new Shape(prefix, Math.addExact(used(), by), slots()), floor).copyOf(this);
+    }
+
+    /// Returns a copy in a part of a page. Only for the writer.
+    Leaf copyTo(byte[] page, int offset) {
+        return new Leaf(page, offset, shape(), floor).copyOf(this);
+    }
+
+    private Leaf copyOf(Leaf original) {
+        copyBytes(original);
+        counts = original.counts;
+        return this;
     }
 
     /// Writes the leaf in the [IndexFormat]. Only for the writer.
     void save(DataOutput out) throws IOException {
-        for (int number : new int[] {bytes.length, slots.length, used, prefix, counts}) {
+        for (int number : new int[] {prefix, shape().capacity(), slots(), counts}) {
             out.writeInt(number);
         }
-        ByteBuffer encoded = ByteBuffer.allocate(slots.length * Integer.BYTES);
-        encoded.asIntBuffer().put(slots);
-        out.write(encoded.array());
-        out.write(bytes, 0, used);
+        writeBytes(out);
     }
 
     /// Reads a leaf that [#save] has written.
     static Leaf load(DataInput in) throws IOException {
-        byte[] bytes = new byte[in.readInt()];
-        int[] slots = new int[in.readInt()];
-        int used = in.readInt();
-        int prefix = in.readInt();
-        Leaf leaf = new Leaf(bytes, used, slots, prefix, 0, -1);
+        Leaf leaf = new Leaf(new Shape(in.readInt(), in.readInt(), in.readInt()), -1);
         leaf.counts = in.readInt();
-        byte[] encoded = new byte[slots.length * Integer.BYTES];
-        in.readFully(encoded);
-        ByteBuffer.wrap(encoded).asIntBuffer().get(slots);
-        in.readFully(bytes, 0, used);
+        leaf.readBytes(in);
         return leaf;
     }
 
@@ -325,38 +302,25 @@ final class Leaf implements Node {
 
     /// Size of a key in bytes.
     int keySize(int slot) {
-        return prefix + (int) Varints.read(bytes, slots[room + slot]);
+        return prefix + (int) Varints.read(bytes, keyAt(slot));
     }
 
     /// Copies the end of a key.
     ///
     /// @param skipped number of bytes at the start of the key that are not copied
     void copyKey(int slot, int skipped, byte[] to, int offset) {
-        int at = slots[room + slot];
+        int at = keyAt(slot);
         int from = Varints.end(bytes, at);
         int size = (int) Varints.read(bytes, at);
         int fromPrefix = Math.max(0, prefix - skipped);
         int skippedRest = Math.max(0, skipped - prefix);
-        System.arraycopy(bytes, Math.min(skipped, prefix), to, offset, fromPrefix);
+        System.arraycopy(bytes, start + Math.min(skipped, prefix), to, offset, fromPrefix);
         System.arraycopy(bytes, from + skippedRest, to, offset + fromPrefix, size - skippedRest);
     }
 
     /// Offset of the version before the one at `version`.
     int previous(int version) {
         return Versions.previous(bytes, version);
-    }
-
-    /// Converts the first four bytes of a key after the prefix to a number that sorts like the key.
-    /// Short keys are padded with zeros.
-    static int head(byte[] key, int from, int to) {
-        if (to - from >= Integer.BYTES) {
-            return (int) INT.get(key, from) ^ Integer.MIN_VALUE;
-        }
-        int head = 0;
-        for (int at = from; at < from + Integer.BYTES; at++) {
-            head = head << Byte.SIZE | (at < to ? key[at] & 0xff : 0);
-        }
-        return head ^ Integer.MIN_VALUE;
     }
 
     /// Compares the key in a slot with another key.
@@ -368,11 +332,12 @@ final class Leaf implements Node {
     /// Compares a key with the shared prefix: zero if the key starts with it, negative if the key
     /// is lower than all keys that do.
     private int comparePrefix(byte[] key) {
-        return Arrays.compareUnsigned(key, 0, Math.min(key.length, prefix), bytes, 0, prefix);
+        return Arrays.compareUnsigned(
+                key, 0, Math.min(key.length, prefix), bytes, start, start + prefix);
     }
 
     private int compareRest(int slot, byte[] rest, int from, int to) {
-        int at = slots[room + slot];
+        int at = keyAt(slot);
         int size = (int) Varints.read(bytes, at);
         int own = Varints.end(bytes, at);
         return Arrays.compareUnsigned(bytes, own, own + size, rest, from, to);

@@ -26,7 +26,7 @@ final class LeafPacker {
 
     /// Creates a leaf without keys.
     static Leaf empty() {
-        return new Leaf(new byte[MIN_SPARE_BYTES], 0, new int[3 * Leaf.UNSORTED], 0, 0, -1);
+        return new Leaf(new Leaf.Shape(0, MIN_SPARE_BYTES, Leaf.UNSORTED), -1);
     }
 
     /// Whether two neighbouring leaves are so small that one leaf should replace both.
@@ -35,16 +35,19 @@ final class LeafPacker {
                 && left.used() + right.used() <= MAX_BYTES / 2;
     }
 
+    /// Returns a copy of a leaf with room for more versions of its keys; null if the leaf should be
+    /// packed instead, because it has grown too large or may contain compacted versions.
+    static Leaf enlarged(Leaf full, long compacted) {
+        boolean large = full.used() > MAX_BYTES;
+        return full.floor() != compacted || large && full.size() > 1 ? null
+                : full.larger(Math.max(full.used() / (large ? 2 : SPARE_SHARE), MIN_SPARE_BYTES));
+    }
+
     /// Creates the leaves that replace a leaf without room for another version.
     ///
     /// @param slot the slot of the version's key; -1 if the leaf does not contain the key
     /// @param compacted revision of the newest compaction
     Branch makeRoom(Leaf full, int slot, Hit version, long compacted) {
-        boolean large = full.used() > MAX_BYTES;
-        if (slot >= 0 && full.floor() == compacted && !(large && full.size() > 1)) {
-            int by = full.used() / (large ? 2 : SPARE_SHARE);
-            return Branch.of(new Bounds(), full.larger(Math.max(by, MIN_SPARE_BYTES)));
-        }
         boolean ascending = slot < 0 && full.sorted() && full.size() > 0
                 && full.compare(full.size() - 1, version.key()) < 0;
         return pack(compacted, version.key(), ascending, full);
@@ -133,53 +136,64 @@ final class LeafPacker {
         int count = to - from;
         int prefix = prefix(from, to, added);
         int room = Math.min(Leaf.MAX_KEYS, count * (ascending ? 2 : 1) + Leaf.UNSORTED);
-        int[] offsets = new int[3 * room];
+        int[] offsets = new int[2 * count];
         used = 0;
         reserve(prefix);
         System.arraycopy(key(from), 0, bytes, 0, prefix);
         used = prefix;
         for (int i = 0; i < count; i++) {
-            offsets[room + i] = used;
-            offsets[i] = copyKey(from + i, prefix);
-            offsets[2 * room + i] = copyVersions(leaves[from + i], slots[from + i]);
+            offsets[2 * i] = used;
+            copyKey(from + i, prefix);
+            offsets[2 * i + 1] = copyVersions(leaves[from + i], slots[from + i]);
         }
-        int spare = ascending ? (int) ((long) used * (room - count) / count) : used / SPARE_SHARE;
+        int spare = ascending ? (int) Math.min((long) used * (room - count) / count, MAX_BYTES)
+                : used / SPARE_SHARE;
         int capacity = Math.addExact(used, Math.max(spare, MIN_SPARE_BYTES)
                 + (added == null ? 0 : added.length));
-        return new Leaf(Arrays.copyOf(bytes, capacity), used, offsets, prefix, count, floor);
+        Leaf leaf = new Leaf(new Leaf.Shape(prefix, capacity, room), floor);
+        leaf.append(bytes, 0, used);
+        for (int i = 0; i < count; i++) {
+            leaf.setSlot(i, offsets[2 * i], offsets[2 * i + 1]);
+        }
+        return leaf.filled(count);
     }
 
     /// Copies a key without the shared prefix.
-    ///
-    /// @return the first four bytes of the copied part, as a number
-    private int copyKey(int at, int prefix) {
+    private void copyKey(int at, int prefix) {
         int rest = leaves[at].keySize(slots[at]) - prefix;
         reserve(rest + Varints.MAX);
         int start = Varints.write(bytes, used, rest);
         leaves[at].copyKey(slots[at], prefix, bytes, start);
         used = start + rest;
-        return Leaf.head(bytes, start, used);
     }
 
     /// Copies the versions of a key that remain after the compaction.
     ///
     /// @return the offset of the newest version
     private int copyVersions(Leaf leaf, int slot) {
+        int version = leaf.newest(slot);
+        if (leaf.previous(version) == Versions.NONE) {
+            return write(leaf.read(version, null), Versions.NONE);
+        }
         int count = kept(leaf, slot);
         int[] kept = new int[count];
-        int version = leaf.newest(slot);
         for (int i = count - 1; i >= 0; i--) {
             kept[i] = version;
             version = leaf.previous(version);
         }
         int previous = Versions.NONE;
         for (int from : kept) {
-            reserve(Versions.MAX_BYTES);
-            int at = used;
-            used = Versions.write(bytes, at, leaf.read(from, null), previous);
-            previous = at;
+            previous = write(leaf.read(from, null), previous);
         }
         return previous;
+    }
+
+    /// Appends a version, and returns its offset.
+    private int write(Hit version, int previous) {
+        reserve(Versions.MAX_BYTES);
+        int at = used;
+        used = Versions.write(bytes, at, version, previous);
+        return at;
     }
 
     private void reserve(int more) {

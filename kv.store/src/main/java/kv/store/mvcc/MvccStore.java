@@ -34,7 +34,7 @@ import kv.store.watch.WatchFeed;
 /// contains exactly the effects of the entries up to its consistent index.
 public final class MvccStore {
 
-    private static final int SLICE_LEAVES = 8;
+    private static final int SLICE_LEAVES = 4;
 
     private final MvccOptions options;
     private final Headers headers;

@@ -28,10 +28,12 @@ class IndexModelTest {
 
     private static final int STEPS = 24_000;
     private static final int VIEWS = 4;
+    /// So small that leaves often move.
+    private static final int PAGE_BYTES = 32 << 10;
 
     private final NavigableMap<byte[], NavigableMap<Long, Hit>> model =
             new TreeMap<>(Arrays::compareUnsigned);
-    private KeyIndex index = new KeyIndex();
+    private KeyIndex index = new KeyIndex(new Pages(PAGE_BYTES));
     private final ArrayDeque<View> views = new ArrayDeque<>();
     private long main = 1;
     private long compacted = -1;
@@ -56,6 +58,9 @@ class IndexModelTest {
             key[key.length - 1] = (byte) random.nextInt(50);
             return key;
         }),
+        // Their bounds are about as long as a head.
+        PADDED(random -> ("%d%s%d".formatted(random.nextInt(3),
+                "\0".repeat(random.nextInt(3, 9)), random.nextInt(400))).getBytes()),
         FEW(random -> new byte[] {(byte) (random.nextInt(3) * random.nextInt(40))});
 
         private final Function<Random, byte[]> next;
@@ -119,7 +124,7 @@ class IndexModelTest {
     /// Continues with an index that is loaded from the model, in runs of random length that are
     /// sometimes merged early.
     private void restart(Random random) {
-        IndexLoader loader = new IndexLoader(random.nextInt(1 << 20));
+        IndexLoader loader = new IndexLoader(random.nextInt(1 << 20), new Pages(PAGE_BYTES));
         List<VersionSorter> sorters = List.of(loader.sorter(), loader.sorter());
         TreeMap<Long, Hit> rows = new TreeMap<>();
         model.values().forEach(rows::putAll);
@@ -139,7 +144,7 @@ class IndexModelTest {
         var bytes = new ByteArrayOutputStream();
         IndexFormat.write(index, new DataOutputStream(bytes));
         var in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
-        index = IndexFormat.read(in);
+        index = IndexFormat.read(in, new Pages(PAGE_BYTES));
         assertEquals(0, in.available());
         publish();
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/// Readers use published trees while the writer changes the leaves that they share.
+/// Readers use published trees while the writer changes and moves the leaves that they share.
 class IndexReadersTest {
 
     private static final int CHANGES = 100_000;
@@ -49,7 +49,7 @@ class IndexReadersTest {
 
     private void write() {
         Random random = new Random(5);
-        KeyIndex index = new KeyIndex();
+        KeyIndex index = new KeyIndex(new Pages(128 << 10));
         int keys = 0;
         for (long main = 1; main <= CHANGES; main++) {
             byte[] key = Integer.toString(random.nextInt(3_000)).getBytes();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SavedIndexTest {
 
-    private static final int KEYS = 500;
+    private static final int KEYS = 1_000;
 
     private final HeapEngine engine = new HeapEngine(HeapState.EMPTY);
     private CheckedFile file;
@@ -44,7 +44,7 @@ class SavedIndexTest {
 
     @Test
     void hasTheSameBytesAsLongAsTheVersionIsTheSame() throws IOException {
-        assertEquals(List.of(1, -1_503_500_392),
+        assertEquals(List.of(2, -1_774_860_250),
                 List.of(IndexFormat.VERSION, Arrays.hashCode(Files.readAllBytes(file.path()))),
                 "raise IndexFormat.VERSION, so that files of earlier releases are ignored");
     }
