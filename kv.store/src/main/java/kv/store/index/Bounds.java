@@ -21,13 +21,20 @@ final class Bounds {
     private final byte[][] longer;
 
     Bounds(byte[]... lows) {
-        prefix = lows.length == 0 ? new byte[0]
-                : Arrays.copyOf(lows[0], commonPrefix(lows[0], lows[lows.length - 1]));
-        heads = new long[lows.length];
-        longer = new byte[lows.length][];
-        for (int i = 0; i < lows.length; i++) {
-            heads[i] = head(lows[i]);
-            longer[i] = (byte) heads[i] == LONGER ? lows[i] : null;
+        this(lows.length, child -> lows[child - 1]);
+    }
+
+    /// Takes the bounds one by one, because each may be a copy of a very long prefix.
+    private Bounds(int count, IntFunction<byte[]> lowOfChild) {
+        byte[] first = count == 0 ? new byte[0] : lowOfChild.apply(1);
+        prefix = count == 0 ? first
+                : Arrays.copyOf(first, commonPrefix(first, lowOfChild.apply(count)));
+        heads = new long[count];
+        longer = new byte[count][];
+        for (int i = 0; i < count; i++) {
+            byte[] low = lowOfChild.apply(i + 1);
+            heads[i] = head(low);
+            longer[i] = (byte) heads[i] == LONGER ? low : null;
         }
     }
 
@@ -89,19 +96,13 @@ final class Bounds {
             return this;
         }
         int next = from + others.heads.length;
-        return of(heads.length - to + next, child -> child < from ? low(child)
+        return new Bounds(heads.length - to + next, child -> child < from ? low(child)
                 : child < next ? others.low(child - from + 1) : low(child - next + to));
     }
 
     /// Returns a copy with the bounds of some of the children.
     Bounds part(int from, int to) {
-        return of(Math.max(0, to - from - 1), child -> low(from + child));
-    }
-
-    private static Bounds of(int count, IntFunction<byte[]> lowOfChild) {
-        byte[][] lows = new byte[count][];
-        Arrays.setAll(lows, at -> lowOfChild.apply(at + 1));
-        return new Bounds(lows);
+        return new Bounds(Math.max(0, to - from - 1), child -> low(from + child));
     }
 
     /// Converts a key that starts with the prefix to a number that sorts like the key. Short keys

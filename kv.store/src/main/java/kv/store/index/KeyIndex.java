@@ -1,5 +1,6 @@
 package kv.store.index;
 
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /// The key index, for its writer: a persistent B+-tree of all keys that have a version.
@@ -168,6 +169,8 @@ public final class KeyIndex {
         while (root instanceof Branch branch && branch.size() == 1) {
             root = branch.children[0];
         }
+        // If the tree is lower now, no descent would release these branches and their pages.
+        Arrays.fill(path.branches, null);
     }
 
     /// Replaces the last leaf of the path by one with the same keys.

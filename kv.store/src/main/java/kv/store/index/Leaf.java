@@ -17,7 +17,7 @@ final class Leaf extends LeafLayout implements Node {
 
     /// Maximum number of keys.
     static final int MAX_KEYS = 512;
-    /// Number of keys that may be added before the leaf is sorted again.
+    /// Number of keys that may be added out of order before the leaf is sorted again.
     static final int UNSORTED = 48;
 
     /// A leaf is packed again when obsolete versions are more than one in this many.
@@ -44,8 +44,8 @@ final class Leaf extends LeafLayout implements Node {
         this(new byte[shape.sizeBytes()], 0, shape, floor);
     }
 
-    private Leaf(byte[] bytes, int start, Shape shape, long floor) {
-        super(bytes, start, shape);
+    private Leaf(byte[] bytes, int offset, Shape shape, long floor) {
+        super(bytes, offset, shape);
         this.floor = floor;
     }
 
@@ -123,6 +123,11 @@ final class Leaf extends LeafLayout implements Node {
     private int place(int[] order, int size, int head, byte[] rest, int from, int to) {
         int low = 0;
         int high = size;
+        for (int slot = SLOTS_PER_HINT; order == IN_ORDER && slot < high; slot += SLOTS_PER_HINT) {
+            int hint = hintAt(slot);
+            low = hint < head ? slot + 1 : low;
+            high = hint > head ? slot : high;
+        }
         while (low < high) {
             int middle = (low + high) >>> 1;
             int slot = order[middle];

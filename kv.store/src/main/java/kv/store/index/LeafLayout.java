@@ -11,28 +11,36 @@ import kv.store.schema.Varints;
 /// The bytes of a [Leaf]: a part of an array, which it may share with other leaves, see [Pages].
 ///
 /// ```
-/// prefix shared by all keys | key and version records, in the order in which they came | free
-/// | for each slot: head of the key | for each slot: offset of the key, of its newest version
+/// hints     the head of every sixteenth slot
+/// prefix    the bytes that all keys share
+/// records   keys and versions, in the order in which they came; then free room
+/// slots     for each key: its head, its offset, and the offset of its newest version
 /// ```
 ///
 /// The *head* of a key is its first four bytes after the prefix. Most searches compare only heads.
+/// The hints spare them most of the cache misses of a binary search.
 ///
-/// Stored offsets count from the start of the leaf, so a leaf can be copied as it is. The methods
-/// take and return offsets in the array. This is a superclass, so that a leaf is a single object.
+/// Stored offsets count from the prefix, so a leaf can be copied as it is. The methods take and
+/// return offsets in the array. This is a superclass, so that a leaf is a single object.
 abstract sealed class LeafLayout permits Leaf {
+
+    static final int SLOTS_PER_HINT = 16;
 
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final int PAIR_BYTES = 2 * Integer.BYTES;
-    private static final int SLOT_BYTES = Integer.BYTES + PAIR_BYTES;
+    private static final int HINTS_BYTES = Leaf.MAX_KEYS / SLOTS_PER_HINT * Integer.BYTES;
+    private static final int KEY = Integer.BYTES;
+    private static final int NEWEST = 2 * Integer.BYTES;
+    private static final int SLOT_BYTES = 3 * Integer.BYTES;
 
     final byte[] bytes;
+    /// The offset of the prefix, and its size.
     final int start;
     final int prefix;
     /// The offset after the last record. Only for the writer.
     int end;
-    private final int heads;
-    private final int pairs;
+    private final int slotsStart;
+    private final int slots;
     /// A sequence lock, which is odd while the offset of a newest version changes. Java does not
     /// promise atomic access to a number in a byte array.
     private volatile int changes;
@@ -45,17 +53,17 @@ abstract sealed class LeafLayout permits Leaf {
     record Shape(int prefix, int capacity, int slots) {
 
         int sizeBytes() {
-            return Math.addExact(capacity, slots * SLOT_BYTES);
+            return Math.addExact(capacity, HINTS_BYTES + slots * SLOT_BYTES);
         }
     }
 
-    LeafLayout(byte[] bytes, int start, Shape shape) {
+    LeafLayout(byte[] bytes, int offset, Shape shape) {
         this.bytes = bytes;
-        this.start = start;
+        start = offset + HINTS_BYTES;
         prefix = shape.prefix;
         end = start;
-        heads = start + shape.capacity;
-        pairs = heads + shape.slots * Integer.BYTES;
+        slotsStart = start + shape.capacity;
+        slots = shape.slots;
     }
 
     /// Converts the first four bytes of a key after the prefix to a number that sorts like the key.
@@ -72,11 +80,11 @@ abstract sealed class LeafLayout permits Leaf {
     }
 
     final Shape shape() {
-        return new Shape(prefix, heads - start, slots());
+        return new Shape(prefix, slotsStart - start, slots());
     }
 
     final int slots() {
-        return (pairs - heads) / Integer.BYTES;
+        return slots;
     }
 
     /// Number of bytes that the prefix and the records take. Only for the writer.
@@ -86,28 +94,33 @@ abstract sealed class LeafLayout permits Leaf {
 
     /// Number of bytes that are left for records. Only for the writer.
     final int free() {
-        return heads - end;
+        return slotsStart - end;
+    }
+
+    /// The head of a slot that is a multiple of [#SLOTS_PER_HINT].
+    final int hintAt(int slot) {
+        return (int) INT.get(bytes, hintOffset(slot));
     }
 
     final int headAt(int slot) {
-        return (int) INT.get(bytes, heads + slot * Integer.BYTES);
+        return (int) INT.get(bytes, slotOffset(slot));
     }
 
     /// Offset of the record of a key: its size without the prefix, and these bytes.
     final int keyAt(int slot) {
-        return start + (int) INT.get(bytes, pairs + slot * PAIR_BYTES);
+        return start + (int) INT.get(bytes, slotOffset(slot) + KEY);
     }
 
     /// Offset of the newest version of a key.
     final int newest(int slot) {
         while (true) {
             int before = changes;
-            int offset = (int) INT.get(bytes, pairs + slot * PAIR_BYTES + Integer.BYTES);
+            int offset = (int) INT.get(bytes, slotOffset(slot) + NEWEST);
             VarHandle.acquireFence();
             if (changes == (before & ~1)) {
                 return start + offset;
             }
-            Thread.onSpinWait();
+            Thread.yield(); // the writer may be waiting for this processor
         }
     }
 
@@ -115,17 +128,20 @@ abstract sealed class LeafLayout permits Leaf {
     final void setNewest(int slot, int version) {
         changes++;
         VarHandle.storeStoreFence();
-        INT.set(bytes, pairs + slot * PAIR_BYTES + Integer.BYTES, version - start);
+        INT.set(bytes, slotOffset(slot) + NEWEST, version - start);
         changes++;
     }
 
     /// Fills a slot that readers do not see yet. The record of its key must be written.
     final void setSlot(int slot, int key, int version) {
         int from = Varints.end(bytes, key);
-        INT.set(bytes, heads + slot * Integer.BYTES,
-                head(bytes, from, from + (int) Varints.read(bytes, key)));
-        INT.set(bytes, pairs + slot * PAIR_BYTES, key - start);
-        INT.set(bytes, pairs + slot * PAIR_BYTES + Integer.BYTES, version - start);
+        int head = head(bytes, from, from + (int) Varints.read(bytes, key));
+        if (slot % SLOTS_PER_HINT == 0) {
+            INT.set(bytes, hintOffset(slot), head);
+        }
+        INT.set(bytes, slotOffset(slot), head);
+        INT.set(bytes, slotOffset(slot) + KEY, key - start);
+        INT.set(bytes, slotOffset(slot) + NEWEST, version - start);
     }
 
     /// Appends bytes to the records. Only for the writer.
@@ -136,19 +152,28 @@ abstract sealed class LeafLayout permits Leaf {
 
     /// Fills a new leaf with the bytes of one that has as many slots.
     final void copyBytes(LeafLayout from) {
+        System.arraycopy(from.bytes, from.hintOffset(0), bytes, hintOffset(0), HINTS_BYTES);
         append(from.bytes, from.start, from.used());
-        System.arraycopy(from.bytes, from.heads, bytes, heads, slots() * SLOT_BYTES);
+        System.arraycopy(from.bytes, from.slotsStart, bytes, slotsStart, slots * SLOT_BYTES);
     }
 
     final void writeBytes(DataOutput out) throws IOException {
         out.writeInt(used());
-        out.write(bytes, start, used());
-        out.write(bytes, heads, slots() * SLOT_BYTES);
+        out.write(bytes, hintOffset(0), HINTS_BYTES + used());
+        out.write(bytes, slotsStart, slots * SLOT_BYTES);
     }
 
     final void readBytes(DataInput in) throws IOException {
         end = start + in.readInt();
-        in.readFully(bytes, start, used());
-        in.readFully(bytes, heads, slots() * SLOT_BYTES);
+        in.readFully(bytes, hintOffset(0), HINTS_BYTES + used());
+        in.readFully(bytes, slotsStart, slots * SLOT_BYTES);
+    }
+
+    private int hintOffset(int slot) {
+        return start - HINTS_BYTES + slot / SLOTS_PER_HINT * Integer.BYTES;
+    }
+
+    private int slotOffset(int slot) {
+        return slotsStart + slot * SLOT_BYTES;
     }
 }

@@ -13,11 +13,14 @@ final class LeafPacker {
     static final int MIN_SPARE_BYTES = 1 << 10;
     private static final int MAX_SCRATCH_BYTES = 1 << 20;
     private static final int SPARE_SHARE = 8;
+    private static final int GROWTH_SHARE = 4;
     /// Estimated size of a version in bytes, used to divide the keys.
     private static final int VERSION_BYTES = 14;
 
     private final Leaf[] leaves = new Leaf[2 * Leaf.MAX_KEYS];
     private final int[] slots = new int[2 * Leaf.MAX_KEYS];
+    /// For each key, the number of its versions that remain after the compaction.
+    private final int[] versions = new int[2 * Leaf.MAX_KEYS];
     private final long[] weights = new long[2 * Leaf.MAX_KEYS + 1];
     private int size;
     private byte[] bytes = new byte[2 * MAX_BYTES];
@@ -26,7 +29,11 @@ final class LeafPacker {
 
     /// Creates a leaf without keys.
     static Leaf empty() {
-        return new Leaf(new Leaf.Shape(0, MIN_SPARE_BYTES, Leaf.UNSORTED), -1);
+        return empty(0);
+    }
+
+    private static Leaf empty(int keyBytes) {
+        return new Leaf(new Leaf.Shape(0, MIN_SPARE_BYTES + keyBytes, Leaf.UNSORTED), -1);
     }
 
     /// Whether two neighbouring leaves are so small that one leaf should replace both.
@@ -40,7 +47,7 @@ final class LeafPacker {
     static Leaf enlarged(Leaf full, long compacted) {
         boolean large = full.used() > MAX_BYTES;
         return full.floor() != compacted || large && full.size() > 1 ? null
-                : full.larger(Math.max(full.used() / (large ? 2 : SPARE_SHARE), MIN_SPARE_BYTES));
+                : full.larger(Math.max(full.used() / (large ? 2 : GROWTH_SHARE), MIN_SPARE_BYTES));
     }
 
     /// Creates the leaves that replace a leaf without room for another version.
@@ -48,7 +55,10 @@ final class LeafPacker {
     /// @param slot the slot of the version's key; -1 if the leaf does not contain the key
     /// @param compacted revision of the newest compaction
     Branch makeRoom(Leaf full, int slot, Hit version, long compacted) {
-        boolean ascending = slot < 0 && full.sorted() && full.size() > 0
+        if (full.size() == 0) {
+            return Branch.of(new Bounds(), empty(version.key().length));
+        }
+        boolean ascending = slot < 0 && full.sorted()
                 && full.compare(full.size() - 1, version.key()) < 0;
         return pack(compacted, version.key(), ascending, full);
     }
@@ -89,7 +99,8 @@ final class LeafPacker {
         size = 0;
         for (Leaf leaf : old) {
             for (int slot : leaf.order()) {
-                if (kept(leaf, slot) > 0) {
+                versions[size] = leaf.versions(slot) - leaf.obsolete(slot, floor);
+                if (versions[size] > 0) {
                     leaves[size] = leaf;
                     slots[size] = slot;
                     size++;
@@ -98,17 +109,12 @@ final class LeafPacker {
         }
     }
 
-    /// Number of versions of a key that remain after the compaction.
-    private int kept(Leaf leaf, int slot) {
-        return leaf.versions(slot) - leaf.obsolete(slot, floor);
-    }
-
     /// Estimates the sizes of the keys, without the prefix that they and `added` share.
     private void weigh(byte[] added) {
         int prefix = prefix(0, size, added);
         for (int i = 0; i < size; i++) {
             weights[i + 1] = weights[i] + leaves[i].keySize(slots[i]) - prefix
-                    + (long) kept(leaves[i], slots[i]) * VERSION_BYTES;
+                    + (long) versions[i] * VERSION_BYTES;
         }
     }
 
@@ -144,7 +150,8 @@ final class LeafPacker {
         for (int i = 0; i < count; i++) {
             offsets[2 * i] = used;
             copyKey(from + i, prefix);
-            offsets[2 * i + 1] = copyVersions(leaves[from + i], slots[from + i]);
+            offsets[2 * i + 1] =
+                    copyVersions(leaves[from + i], slots[from + i], versions[from + i]);
         }
         int spare = ascending ? (int) Math.min((long) used * (room - count) / count, MAX_BYTES)
                 : used / SPARE_SHARE;
@@ -153,7 +160,7 @@ final class LeafPacker {
         Leaf leaf = new Leaf(new Leaf.Shape(prefix, capacity, room), floor);
         leaf.append(bytes, 0, used);
         for (int i = 0; i < count; i++) {
-            leaf.setSlot(i, offsets[2 * i], offsets[2 * i + 1]);
+            leaf.setSlot(i, leaf.start + offsets[2 * i], leaf.start + offsets[2 * i + 1]);
         }
         return leaf.filled(count);
     }
@@ -167,15 +174,14 @@ final class LeafPacker {
         used = start + rest;
     }
 
-    /// Copies the versions of a key that remain after the compaction.
+    /// Copies the newest `count` versions of a key.
     ///
     /// @return the offset of the newest version
-    private int copyVersions(Leaf leaf, int slot) {
+    private int copyVersions(Leaf leaf, int slot, int count) {
         int version = leaf.newest(slot);
-        if (leaf.previous(version) == Versions.NONE) {
+        if (count == 1) {
             return write(leaf.read(version, null), Versions.NONE);
         }
-        int count = kept(leaf, slot);
         int[] kept = new int[count];
         for (int i = count - 1; i >= 0; i--) {
             kept[i] = version;

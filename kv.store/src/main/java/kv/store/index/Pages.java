@@ -29,14 +29,16 @@ final class Pages {
     /// The leaves that are not in a page yet, oldest first.
     private final SequencedSet<Leaf> young = new LinkedHashSet<>();
     private long youngBytes;
-    /// The pages by their arrays. A leaf refers only to the array, so that a reader keeps no more.
+    /// The pages by their arrays. A leaf refers only to the array, so a reader does not keep the
+    /// other leaves of the page.
     private final Map<byte[], Page> pages = new LinkedHashMap<>();
     /// The size of all leaves in pages.
     private long liveBytes;
     private Page filling;
     private Page emptying;
     /// How many bytes may move out of pages now. At most three bytes must move to close a gap of
-    /// one, so four for each byte of a new gap are enough to keep up.
+    /// one, so four for each byte of a new gap are enough to keep up. What is not needed at once
+    /// expires, which limits the work of one change. Negative after a move that exceeded it.
     private long movableBytes;
 
     private static final class Page {

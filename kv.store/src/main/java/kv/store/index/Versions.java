@@ -176,9 +176,12 @@ final class Versions {
     /// Offset to which the jump of the version after `previous` leads. Two jumps of equal length
     /// are joined to one, as in Myers' applicative random-access stack.
     private static int jumpFrom(byte[] from, int previous) {
-        int near = jump(from, previous);
-        int far = jump(from, near);
-        int older = olderThan(from, near);
-        return olderThan(from, previous) - older == older - olderThan(from, far) ? far : previous;
+        // The length of the jump is the last term if the number of older versions is written as a
+        // sum of terms 2^k - 1. Computing it is faster than reading older versions.
+        int length = olderThan(from, previous) + 1;
+        while ((length & length + 1) != 0) {
+            length -= Integer.highestOneBit(length) - 1;
+        }
+        return length == 1 ? previous : jump(from, jump(from, previous));
     }
 }

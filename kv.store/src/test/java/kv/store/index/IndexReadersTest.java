@@ -66,7 +66,6 @@ class IndexReadersTest {
         while (!done || rounds == 0) {
             View view = newest;
             assertEquals(view.keys, view.root.liveKeys());
-            assertEquals(view.keys, view.root.count(new byte[0], null, view.revision));
             IndexCursor cursor = view.root.cursor(new byte[0], null);
             byte[] before = new byte[0];
             int found = 0;
@@ -76,6 +75,7 @@ class IndexReadersTest {
                     assertTrue(hit.main() <= view.revision);
                     assertTrue(Arrays.compareUnsigned(before, hit.key()) < 0);
                     assertEquals(hit.main(), view.root.find(hit.key(), view.revision).main());
+                    assertEquals(found, view.root.count(new byte[0], hit.key(), view.revision));
                     before = hit.key();
                     found++;
                 }

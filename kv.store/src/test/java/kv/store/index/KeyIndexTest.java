@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyIndexTest {
 
@@ -116,6 +122,42 @@ class KeyIndexTest {
         assertNull(root.find(key("b"), 1));
         assertNotNull(root.find(key("c"), 1));
         assertEquals(3, root.count(key("a"), null, versions));
+    }
+
+    /// The first leaf once had no room for a long key, and was replaced by an equal one forever.
+    @ParameterizedTest
+    @ValueSource(ints = {925, 926, 40_000, 1_500_000})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void takesALongKeyWhileItIsEmpty(int size) {
+        String name = "k".repeat(size);
+        put(name, 2);
+        delete(name, 3);
+        index.compact(new byte[0], 4);
+        put(name, 5);
+        assertEquals(5, index.publish().find(key(name), 5).create());
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void makesRoomForKeysOfEverySizeInEveryOrder() {
+        Random random = new Random(1);
+        for (long main = 1; main < 6_000; main += 3) {
+            Set<String> names = new LinkedHashSet<>();
+            for (int left = 1 + random.nextInt(5); left > 0; left--) {
+                names.add(random.nextInt(2) + "k".repeat(random.nextInt(1 << random.nextInt(18))));
+            }
+            for (String name : names) {
+                put(name, main);
+            }
+            assertEquals(names.size(), index.publish().count(key("0"), key("2"), main));
+            for (String name : names) {
+                delete(name, main + 1);
+            }
+            // Sometimes stops early, so that puts meet leaves with only compacted keys.
+            for (byte[] next = new byte[0]; next != null && random.nextInt(8) > 0;) {
+                next = index.compact(next, main + 2);
+            }
+        }
     }
 
     @Test
