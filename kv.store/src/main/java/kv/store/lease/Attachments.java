@@ -16,16 +16,21 @@ import kv.store.schema.BigEndian;
 /// instance's lock protects all fields, and is held only for a short time.
 final class Attachments {
 
-    /// Number of removals after which one leaf of the index is compacted.
-    private static final int REMOVALS = 128;
+    /// One leaf of the index is compacted whenever entries of this total size were removed. That
+    /// is less than a leaf contains, so the compactions outpace the removals.
+    private static final int REMOVED_BYTES = 4 << 10;
+    /// Number of leaves that are compacted for a key that fills a leaf alone.
+    private static final int MAX_LEAVES = 4;
+    /// The size of an entry with its two versions, apart from the key.
+    private static final int ENTRY_BYTES = 40;
 
     private final KeyIndex index;
     private long revision;
-    private int removals;
+    private int removedBytes;
     private byte[] compacted = new byte[0];
 
     /// The key index of the attachments and its newest revision.
-    private record State(IndexRoot root, long revision) {
+    record State(IndexRoot root, long revision) {
     }
 
     /// Collects the keys of a restored key index that have a lease.
@@ -45,8 +50,8 @@ final class Attachments {
     synchronized void remove(long lease, byte[] key) {
         revision++;
         index.add(new Hit(entry(lease, key), revision, 0, 0, 0, 0));
-        removals++;
-        if (removals % REMOVALS == 0) {
+        removedBytes += ENTRY_BYTES + Math.min(key.length, MAX_LEAVES * REMOVED_BYTES);
+        for (; removedBytes >= REMOVED_BYTES; removedBytes -= REMOVED_BYTES) {
             compacted = index.compact(compacted, revision);
             compacted = compacted == null ? new byte[0] : compacted;
         }
@@ -72,7 +77,7 @@ final class Attachments {
         return state.root.count(BigEndian.of(lease), end(lease), state.revision);
     }
 
-    private synchronized State state() {
+    synchronized State state() {
         return new State(index.publish(), revision);
     }
 

@@ -25,7 +25,7 @@ public final class LeaseTable {
         return slots.find(id) != Slots.NONE;
     }
 
-    /// Adds a lease, and returns its slot.
+    /// Adds a lease, and returns its slot. No lease has the id 0, which free slots have.
     int add(LeaseRow row, long serial) {
         int slot = slots.add(row.id());
         ttlSeconds.set(slot, row.ttlSeconds());
