@@ -4,7 +4,8 @@ import com.google.protobuf.MessageLite;
 import kv.api.KvException;
 
 /// Receives the responses of a streaming call, in order. Used by one thread at a time. The protocol
-/// signals backpressure through [#ready()].
+/// signals backpressure through [#ready()]. It does not pass further requests to the service from
+/// within a method that sends, because the service may be in the middle of a change.
 ///
 /// @param <M> the response message
 public interface ReplyStream<M extends MessageLite> {

@@ -85,7 +85,7 @@ final class CatchUps {
                 return;
             }
             if (reading) {
-                group.watchers.forEach(this::retry);
+                group.watchers.forEach(this::release);
                 return;
             }
         }
@@ -104,7 +104,7 @@ final class CatchUps {
         switch (result) {
             case HistoryScan.Found found -> deliver(watchers, found.batch(), found.prevs());
             case HistoryScan.TooLarge found -> tooLarge(watchers, found.revision());
-            case HistoryScan.Unavailable none -> watchers.forEach(this::retry);
+            case HistoryScan.Unavailable none -> watchers.forEach(this::release);
         }
         hub.wake();
     }
@@ -114,7 +114,7 @@ final class CatchUps {
     private void tooLarge(List<Watcher> watchers, long revision) {
         if (watchers.size() > 1) {
             watchers.forEach(watcher -> watcher.set(Flag.ALONE, true));
-            watchers.forEach(this::retry);
+            watchers.forEach(this::release);
         } else if (watchers.getFirst().state() == Watcher.State.CATCHING_UP) {
             hub.cancel(watchers.getFirst(), WatchResponse.newBuilder()
                     .setHeader(hub.header(hub.revision()))
@@ -124,8 +124,10 @@ final class CatchUps {
         }
     }
 
-    private void retry(Watcher watcher) {
+    /// Ends the pass for a watcher. If it is still behind, it waits for another one.
+    private void release(Watcher watcher) {
         if (watcher.state() == Watcher.State.CATCHING_UP) {
+            withdraw(watcher);
             hub.place(watcher);
         }
     }
@@ -171,16 +173,18 @@ final class CatchUps {
                 index.add(watcher.slot());
             }
         }
-        // The scan may have read a newer state, whose events kvd-apply is still encoding.
-        hub.delivery().deliver(
-                index, batch, prevs, Math.max(hub.revision(), batch.lastRevision()));
-        for (Watcher watcher : watchers) {
-            if (watcher.state() == Watcher.State.CATCHING_UP) {
-                withdraw(watcher);
-                watcher.skipTo(batch.lastRevision() + 1);
-                watcher.set(Flag.ALONE, false);
-                hub.place(watcher);
+        try {
+            // The scan may have read a newer state, whose events kvd-apply is still encoding.
+            hub.delivery().deliver(
+                    index, batch, prevs, Math.max(hub.revision(), batch.lastRevision()));
+            for (Watcher watcher : watchers) {
+                if (watcher.state() == Watcher.State.CATCHING_UP) {
+                    watcher.skipTo(batch.lastRevision() + 1);
+                    watcher.set(Flag.ALONE, false);
+                }
             }
+        } finally {
+            watchers.forEach(this::release);
         }
     }
 

@@ -23,6 +23,7 @@ final class Delivery {
     /// For each range with events in the current batch, its position in `touched`.
     private final IntColumn positions = new IntColumn(Slots.NONE);
     private final IntConsumer note = this::note;
+    /// The watchers of one range. A copy, because they may leave the index while they receive.
     private final List<Watcher> receivers = new ArrayList<>();
     private final IntConsumer addReceiver;
     private int event;
@@ -38,23 +39,35 @@ final class Delivery {
     /// @param headerRevision the revision in all response headers; 0 means the revision of each
     ///     response's last event
     void deliver(RangeIndex index, EventBatch batch, PrevValues prevs, long headerRevision) {
-        for (event = 0; event < batch.size(); event++) {
-            index.find(batch.key(event), note);
+        if (!touched.isEmpty()) {
+            throw new IllegalStateException("a request was handled while a response was sent");
         }
-        EncodedHeaders encoded = new EncodedHeaders(headers, headerRevision);
-        for (Touched range : touched) {
-            positions.set(range.slot, Slots.NONE);
-            Selection events = new Selection(batch, range.events, null, 0, range.count);
-            // A copy, because watchers leave the index when they fall behind or their stream ends.
-            index.forEachWatcher(range.slot, addReceiver);
-            for (Watcher watcher : receivers.reversed()) {
-                if (!watcher.gone()) {
-                    watcher.offer(events, prevs, encoded);
-                }
+        try {
+            for (event = 0; event < batch.size(); event++) {
+                index.find(batch.key(event), note);
             }
+            EncodedHeaders encoded = new EncodedHeaders(headers, headerRevision);
+            for (Touched range : touched) {
+                index.forEachWatcher(range.slot, addReceiver);
+                offer(new Selection(batch, range.events, null, 0, range.count), prevs, encoded);
+            }
+        } finally {
+            // After a failure, the next batch would otherwise reach watchers of other keys.
+            for (Touched range : touched) {
+                positions.set(range.slot, Slots.NONE);
+            }
+            touched.clear();
             receivers.clear();
         }
-        touched.clear();
+    }
+
+    private void offer(Selection events, PrevValues prevs, EncodedHeaders encoded) {
+        while (!receivers.isEmpty()) {
+            Watcher watcher = receivers.removeLast();
+            if (!watcher.gone()) {
+                watcher.offer(events, prevs, encoded);
+            }
+        }
     }
 
     private void note(int range) {

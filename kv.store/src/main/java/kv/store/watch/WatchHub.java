@@ -168,13 +168,12 @@ public final class WatchHub {
     ///
     /// @return the revision after which the watcher receives all events
     long register(WatchOptions options) {
-        if (watchers == 0) {
+        if (watchers++ == 0) {
             feed.register(this);
             revision = feed.reads().revision();
         } else {
             deliverAll();
         }
-        watchers++;
         counts().watchers(1);
         if (options.prevKv() && watchersWithPrev++ == 0) {
             pin();

@@ -85,8 +85,9 @@ public final class WatchStream {
         long start = options.startRevision() == 0 ? revision + 1 : options.startRevision();
         Watcher watcher = watchers.add(id, options, start);
         respond(hub.responseAtHubRevision().setWatchId(id).setCreated(true));
-        if (watcher.gone()) {
-            return; // the response has ended the stream
+        if (closed) {
+            removeAll(); // a response has ended the stream, maybe before the watcher was added
+            return;
         }
         hub.place(watcher);
         if (options.progress()) {
@@ -100,6 +101,12 @@ public final class WatchStream {
         if (watcher != null) {
             remove(watcher);
             respond(hub.response().setWatchId(id).setCanceled(true));
+        }
+    }
+
+    private void removeAll() {
+        while (watchers.size() > 0) {
+            remove(watchers.first());
         }
     }
 
@@ -145,9 +152,7 @@ public final class WatchStream {
         }
         closed = true;
         times.stop();
-        while (watchers.size() > 0) {
-            remove(watchers.first());
-        }
+        removeAll();
         waiting.forEach(response -> account(response, -1));
         waiting.clear();
         hub.closed(this);
@@ -237,6 +242,9 @@ public final class WatchStream {
     }
 
     private void push(Outgoing response) {
+        if (closed) {
+            return;
+        }
         if (waiting.isEmpty() && reply.ready()) {
             response.sendTo(reply);
         } else {

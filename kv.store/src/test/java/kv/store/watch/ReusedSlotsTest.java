@@ -14,6 +14,23 @@ class ReusedSlotsTest {
     private final WatchStream stream = hub.open(client);
 
     @Test
+    void theOldWatcherCannotChangeTheNewOne() {
+        stream.create(1, TestClient.all());
+        Watcher old = hub.table().at(0);
+        stream.cancel(1);
+        stream.create(1, TestClient.all());
+        assertEquals(1, hub.table().end());
+        assertEquals(Watcher.State.GONE, old.state());
+        old.skipTo(100);
+        old.set(Watcher.Flag.PUTS, false);
+        old.enter(Watcher.State.CANCELED);
+        world.put("a", "1");
+        world.run();
+        assertEquals(List.of("a@2"), client.events(1));
+        assertEquals(Watcher.State.SYNCED, hub.table().at(0).state());
+    }
+
+    @Test
     void aReadForTheOldWatcherDoesNotAdvanceTheNewOne() {
         world.put("a", "1");
         world.put("b", "1");
@@ -42,36 +59,5 @@ class ReusedSlotsTest {
         world.put("a", "2");
         world.run();
         assertEquals(List.of("a@3"), client.events(1));
-    }
-
-    @Test
-    void aStreamThatEndsWhileItSendsDoesNotDisturbOthers() {
-        TestClient other = new TestClient();
-        hub.open(other).create(1, TestClient.all());
-        stream.create(1, TestClient.all());
-        stream.create(2, TestClient.all());
-        stream.create(3, TestClient.options("a", "b", 0));
-        client.received.clear();
-        client.meanwhile = stream::close;
-        world.put("a", "1");
-        world.put("a", "2");
-        world.run();
-        assertEquals(1, client.received.size());
-        assertEquals(List.of("a@2", "a@3"), other.events(1));
-        assertEquals(1, world.store.watch().counts().watchers());
-    }
-
-    @Test
-    void aStreamThatEndsWhileItCreatesAWatcherLeavesNothing() {
-        client.meanwhile = stream::close;
-        stream.create(1, TestClient.all());
-        TestClient other = new TestClient();
-        hub.open(other).create(1, TestClient.options("b", "", 0));
-        world.put("a", "1");
-        world.put("b", "1");
-        world.run();
-        assertEquals(List.of(), client.events(1));
-        assertEquals(List.of("b@3"), other.events(1));
-        assertEquals(0, world.store.watch().counts().slowWatchers());
     }
 }

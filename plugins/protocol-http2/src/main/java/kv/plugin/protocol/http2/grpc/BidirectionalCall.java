@@ -20,6 +20,7 @@ final class BidirectionalCall<Q extends MessageLite, R extends MessageLite>
     private RequestSink<Q> sink;
     private ByteBuf unread = Unpooled.EMPTY_BUFFER;
     private boolean reading;
+    private boolean readScheduled;
     private boolean requestsOver;
 
     BidirectionalCall(Connection connection, RequestHead head, ServedMethod<Q, R> method,
@@ -102,9 +103,18 @@ final class BidirectionalCall<Q extends MessageLite, R extends MessageLite>
         }
     }
 
+    /// Reads on in another task, because the service is still in the method that sends.
     @Override
     void sent() {
-        if (!reading && unread.isReadable() && !isClosed()) {
+        if (!reading && !readScheduled && unread.isReadable()) {
+            readScheduled = true;
+            connection().loop().execute(this::readUnread);
+        }
+    }
+
+    private void readUnread() {
+        readScheduled = false;
+        if (unread.isReadable() && !isClosed()) {
             read(unread);
             if (!unread.isReadable()) {
                 unread = Unpooled.EMPTY_BUFFER;
