@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import kv.store.schema.Varints;
 
 /// The bytes of a [Leaf]: a part of an array, which it may share with other leaves, see [Pages].
@@ -28,6 +29,8 @@ abstract sealed class LeafLayout permits Leaf {
 
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final AtomicIntegerFieldUpdater<LeafLayout> CHANGES =
+            AtomicIntegerFieldUpdater.newUpdater(LeafLayout.class, "changes");
     private static final int HINTS_BYTES = Leaf.MAX_KEYS / SLOTS_PER_HINT * Integer.BYTES;
     private static final int KEY = Integer.BYTES;
     private static final int NEWEST = 2 * Integer.BYTES;
@@ -126,10 +129,11 @@ abstract sealed class LeafLayout permits Leaf {
 
     /// Shows a new version of a key to readers. Only for the writer.
     final void setNewest(int slot, int version) {
-        changes++;
+        // A volatile write would wait until the record has reached the cache.
+        CHANGES.lazySet(this, changes + 1);
         VarHandle.storeStoreFence();
         INT.set(bytes, slotOffset(slot) + NEWEST, version - start);
-        changes++;
+        CHANGES.lazySet(this, changes + 1);
     }
 
     /// Fills a slot that readers do not see yet. The record of its key must be written.
