@@ -29,7 +29,9 @@ final class RocksSettings implements AutoCloseable {
     private static final int LOG_FILES = 4;
     private static final int CACHE_SHARD_BITS = 4;
     private static final int BLOCK_BYTES = 8 << 10;
-    private static final long TABLE_FILE_BYTES = 32L << 20;
+    /// As small as the files of flushes. A sync of the member's log may have to wait while the disk
+    /// syncs or discards a whole file.
+    private static final long TABLE_FILE_BYTES = 8L << 20;
     private static final long LEVEL_BASE_BYTES = 128L << 20;
     private static final long SYNC_EVERY_BYTES = 1L << 20;
     private static final int BACKGROUND_JOBS = 2;
