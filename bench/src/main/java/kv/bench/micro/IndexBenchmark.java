@@ -25,7 +25,7 @@ import org.openjdk.jmh.infra.Blackhole;
 public class IndexBenchmark {
 
     private static final int RANGE = 100;
-    private static final int COMPACTED_VERSIONS = 50;
+    private static final int COMPACTED_VERSIONS = 100;
     private static final int PUBLISH_EVERY = 100;
 
     /// Number of keys.
