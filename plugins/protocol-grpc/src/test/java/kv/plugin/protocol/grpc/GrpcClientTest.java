@@ -57,6 +57,7 @@ class GrpcClientTest {
     void reportsACallThatWasCancelledBeforeItsRequest() {
         try (ClientSession nowhere = to("127.0.0.1:1")) {
             KvService kv = nowhere.services().find(KvService.class).orElseThrow();
+            assertFalse(nowhere.awaitConnected());
             ClientCall call = ClientCall.unlimited();
             call.cancel();
             var reply = new AwaitedReply<RangeResponse>();

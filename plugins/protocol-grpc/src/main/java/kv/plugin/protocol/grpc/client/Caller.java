@@ -10,6 +10,8 @@ import io.grpc.MethodDescriptor.MethodType;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.method.Bidirectional;
 import kv.api.method.Method;
 import kv.api.method.ServerStreaming;
@@ -24,6 +26,8 @@ import kv.plugin.protocol.grpc.wire.Messages;
 /// Thread-safe.
 final class Caller {
 
+    private static final String CANCELLED = "context canceled";
+
     private final ManagedChannel channel;
     private final Map<Method<?, ?, ?>, MethodDescriptor<?, ?>> descriptors =
             new ConcurrentHashMap<>();
@@ -35,6 +39,10 @@ final class Caller {
     /// Makes a call with one request and one response.
     <Q extends MessageLite, R extends MessageLite> void call(
             Unary<?, Q, R> method, CallContext context, Q request, Reply<R> reply) {
+        if (context.cancelled()) {
+            reply.fail(new KvException(StatusCode.CANCELED, CANCELLED));
+            return;
+        }
         ClientCall<Q, R> call = start(
                 method, MethodType.UNARY, context, new UnaryAnswer<>(reply));
         // Requests a second response, so that gRPC detects a server that sends two.
@@ -46,6 +54,10 @@ final class Caller {
     <Q extends MessageLite, R extends MessageLite> void stream(
             ServerStreaming<?, Q, R> method, CallContext context, Q request,
             ReplyStream<R> reply) {
+        if (context.cancelled()) {
+            reply.fail(new KvException(StatusCode.CANCELED, CANCELLED));
+            return;
+        }
         var answers = new StreamedAnswers<>(reply);
         ClientCall<Q, R> call = start(method, MethodType.SERVER_STREAMING, context, answers);
         answers.begin(call);
@@ -61,7 +73,7 @@ final class Caller {
     }
 
     private static void cancel(ClientCall<?, ?> call) {
-        call.cancel("context canceled", null);
+        call.cancel(CANCELLED, null);
     }
 
     /// Makes a call with a stream of requests and a stream of responses.
