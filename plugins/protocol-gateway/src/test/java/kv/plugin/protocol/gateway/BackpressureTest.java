@@ -24,7 +24,6 @@ class BackpressureTest {
     private SlowClient watch(String body) {
         WatchService service = (_, reply) -> {
             responses = reply;
-            reply.onReady(() -> resumed++);
             return new RequestSink<>() {
                 @Override
                 public void next(WatchRequest request) {
@@ -52,6 +51,7 @@ class BackpressureTest {
     @Test
     void reachesTheServiceOfAStream() {
         SlowClient client = watch("{}");
+        responses.onReady(() -> resumed++);
         assertFalse(responses.ready());
         client.catchUp();
         assertTrue(responses.ready());
@@ -69,6 +69,7 @@ class BackpressureTest {
     @Test
     void endsWithTheClient() {
         SlowClient client = watch("{}{}");
+        responses.onReady(() -> resumed++);
         client.leave();
         client.catchUp();
         assertFalse(responses.ready());

@@ -20,7 +20,7 @@ abstract sealed class StreamingCall<R extends MessageLite> extends GatewayCall
     /// The body of the HTTP response; null until the first line is sent. This object's lock guards
     /// all fields, because the deadline may end the call while the service responds.
     private HttpBody body;
-    private Runnable whenReady = () -> { };
+    private Runnable whenReady = () -> guarded(this::sent);
     private Runnable exit;
 
     StreamingCall(HttpExchange exchange) {
