@@ -39,7 +39,15 @@ final class LeafPacker {
     /// Whether two neighbouring leaves are so small that one leaf should replace both.
     static boolean joinable(Leaf left, Leaf right) {
         return left.size() + right.size() <= Leaf.MAX_KEYS / 2
-                && left.used() + right.used() <= MAX_BYTES / 2;
+                && joinedBytes(left, right) <= MAX_BYTES / 2;
+    }
+
+    /// The size of two leaves in one. Their keys grow by the part of their prefix that differs.
+    private static long joinedBytes(Leaf left, Leaf right) {
+        long shared = Bounds.commonPrefix(left.bytes, left.start, left.start + left.prefix,
+                right.bytes, right.start, right.start + right.prefix);
+        return left.size() * (left.prefix - shared) + left.used()
+                + right.size() * (right.prefix - shared) + right.used();
     }
 
     /// Returns a copy of a leaf with room for more versions of its keys; null if the leaf should be
@@ -91,7 +99,9 @@ final class LeafPacker {
         }
         int middle = middle(weights[size] / 8 * (ascending ? 7 : 4));
         Leaf left = leaf(0, middle, null, false);
-        Leaf right = leaf(middle, size, ascending ? added : null, ascending);
+        // The added key may shorten the prefix so much that the right part must be divided again.
+        boolean fits = ascending && weights[size] - weights[middle] <= MAX_BYTES;
+        Leaf right = leaf(middle, size, fits ? added : null, fits);
         return Branch.of(new Bounds(Bounds.between(key(middle - 1), key(middle))), left, right);
     }
 

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,6 +159,16 @@ class KeyIndexTest {
                 next = index.compact(next, main + 2);
             }
         }
+    }
+
+    @Test
+    void doesNotRepeatALongPrefixForManyKeys() {
+        String prefix = "k".repeat(50_000);
+        IntStream.range(100, 500).forEach(number -> put(prefix + number, number));
+        put("z", 500);
+        Path path = new Path();
+        path.descend(index.root(), key("z"));
+        assertTrue(path.leaf.used() < 2 * prefix.length());
     }
 
     @Test
