@@ -167,13 +167,13 @@ final class CatchUps {
     }
 
     private void deliver(List<Watcher> watchers, EventBatch batch, PrevValues prevs) {
-        hub.deliverAll();
-        for (Watcher watcher : watchers) {
-            if (watcher.state() == Watcher.State.CATCHING_UP) {
-                index.add(watcher.slot());
-            }
-        }
         try {
+            hub.deliverAll();
+            for (Watcher watcher : watchers) {
+                if (watcher.state() == Watcher.State.CATCHING_UP) {
+                    index.add(watcher.slot());
+                }
+            }
             // The scan may have read a newer state, whose events kvd-apply is still encoding.
             hub.delivery().deliver(
                     index, batch, prevs, Math.max(hub.revision(), batch.lastRevision()));

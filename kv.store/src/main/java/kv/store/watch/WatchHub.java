@@ -153,12 +153,14 @@ public final class WatchHub {
     private void pin() {
         Pin old = pin;
         pin = null; // deliverAll() below must not pin again
-        Pin wanted = new Pin(feed.reads().pins(), revision);
-        while (!wanted.take()) {
-            deliverAll();
-            wanted = new Pin(feed.reads().pins(), revision);
+        while (pin == null && watchersWithPrev > 0) {
+            Pin wanted = new Pin(feed.reads().pins(), revision);
+            if (wanted.take()) {
+                pin = wanted;
+            } else {
+                deliverAll();
+            }
         }
-        pin = wanted;
         if (old != null) {
             old.end();
         }
@@ -168,11 +170,10 @@ public final class WatchHub {
     ///
     /// @return the revision after which the watcher receives all events
     long register(WatchOptions options) {
+        deliverAll();
         if (watchers++ == 0) {
             feed.register(this);
             revision = feed.reads().revision();
-        } else {
-            deliverAll();
         }
         counts().watchers(1);
         if (options.prevKv() && watchersWithPrev++ == 0) {
@@ -225,7 +226,7 @@ public final class WatchHub {
     void unregister(Watcher watcher) {
         withdraw(watcher);
         counts().watchers(-1);
-        if (watcher.has(Watcher.Flag.PREV_KV) && --watchersWithPrev == 0) {
+        if (watcher.has(Watcher.Flag.PREV_KV) && --watchersWithPrev == 0 && pin != null) {
             pin.end();
             pin = null;
         }

@@ -3,6 +3,8 @@ package kv.store.watch;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.ReplyStream;
 import kv.store.watch.event.EventsResponse;
@@ -246,11 +248,23 @@ public final class WatchStream {
             return;
         }
         if (waiting.isEmpty() && reply.ready()) {
-            response.sendTo(reply);
+            transmit(response);
         } else {
             waiting.add(response.detached());
             account(response, 1);
             times.awaitClient();
+        }
+    }
+
+    /// Sends a response. A failure ends the stream, because its client may have missed events.
+    private void transmit(Outgoing response) {
+        try {
+            response.sendTo(reply);
+        } catch (RuntimeException failure) {
+            close();
+            hub.wake(); // the exception ends the delivery to the other streams
+            reply.fail(new KvException(StatusCode.UNAVAILABLE, "kvd: could not send a response"));
+            throw failure;
         }
     }
 
@@ -265,7 +279,7 @@ public final class WatchStream {
         while (!waiting.isEmpty() && reply.ready()) {
             Outgoing response = waiting.poll();
             account(response, -1);
-            response.sendTo(reply);
+            transmit(response);
             times.clientListens();
         }
         requestCatchUp();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
+import kv.api.StatusCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,9 @@ class BrokenStreamsTest {
         });
         world.publish();
         assertThrows(IllegalStateException.class, world::run);
+        assertEquals(StatusCode.UNAVAILABLE, client.failure.status());
+        world.run();
+        assertEquals(List.of("b@3"), other.events(2));
         world.put("b", "2");
         world.run();
         assertEquals(List.of("a@3"), other.events(1));

@@ -17,6 +17,8 @@ final class TestClient implements ReplyStream<WatchResponse> {
     private Runnable readyAction = () -> { };
     /// An action that runs while the next response is being sent.
     Runnable meanwhile = () -> { };
+    /// The error with which the server has ended the stream.
+    KvException failure;
 
     static WatchOptions all() {
         return options("", "\0", 0);
@@ -88,6 +90,6 @@ final class TestClient implements ReplyStream<WatchResponse> {
 
     @Override
     public void fail(KvException refusal) {
-        throw new AssertionError(refusal);
+        failure = refusal;
     }
 }

@@ -18,7 +18,6 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -150,9 +149,12 @@ class OddClientsTest {
                 out.write(call(stream, "/etcdserverpb.KV/Range"));
                 out.write(frame(0, 1, stream, bytes("00000000030a016b")));
             }
-            out.write(bytes(PING));
-            out.flush();
-            awaitPong(socket.getInputStream());
+            // The first pong may leave with the bytes that make room for the fifth request.
+            for (int ping = 0; ping < 3; ping++) {
+                out.write(bytes(PING));
+                out.flush();
+                awaitPong(socket.getInputStream());
+            }
 
             // Four responses of 1 MiB are queued, except the part that fits into the client's
             // initial window.

@@ -108,11 +108,12 @@ final class BidirectionalCall<Q extends MessageLite, R extends MessageLite>
     void sent() {
         if (!reading && !readScheduled && unread.isReadable()) {
             readScheduled = true;
-            connection().loop().execute(this::readUnread);
+            connection().loop().execute(this::resumed);
         }
     }
 
-    private void readUnread() {
+    @Override
+    void resumed() {
         readScheduled = false;
         if (unread.isReadable() && !isClosed()) {
             read(unread);

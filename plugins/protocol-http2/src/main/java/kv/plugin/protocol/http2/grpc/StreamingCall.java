@@ -56,11 +56,16 @@ abstract sealed class StreamingCall<Q extends MessageLite, R extends MessageLite
             } catch (RuntimeException e) {
                 fail(e);
             }
-            sent();
+            resumed();
         }
     }
 
-    /// Called on the event loop after a response has been sent or the call has become ready.
+    /// Called on the event loop after the service has been told that the call is ready.
+    void resumed() {
+        // nothing to do by default: only needed by bidirectional calls
+    }
+
+    /// Called on the event loop after a response has been sent.
     void sent() {
         // nothing to do by default: only needed by bidirectional calls
     }
