@@ -148,6 +148,12 @@ class TerminalIT {
         screen.await("\nwatch job --rev 1");
         screen.type("C-c");
         screen.awaitPrompt("[1] ended: watch job --rev 1");
+        for (int line = 0; line < 10; line++) {
+            screen.type("line" + line);
+            screen.awaitEnd("line" + line);
+            screen.type("C-c");
+            screen.awaitPrompt("line" + line);
+        }
     }
 
     @Test
