@@ -123,6 +123,7 @@ final class Leaf extends LeafLayout implements Node {
     private int place(int[] order, int size, int head, byte[] rest, int from, int to) {
         int low = 0;
         int high = size;
+        // The hints belong to slots, so they help only where the slots are in order.
         for (int slot = SLOTS_PER_HINT; order == IN_ORDER && slot < high; slot += SLOTS_PER_HINT) {
             int hint = hintAt(slot);
             low = hint < head ? slot + 1 : low;
@@ -206,7 +207,7 @@ final class Leaf extends LeafLayout implements Node {
         int sorted = now >>> COUNT_BITS;
         int all = now & ALL;
         int below = place(IN_ORDER, sorted, bound);
-        // Reads the versions of as few keys as possible.
+        // Reads no versions if all keys exist, and otherwise those on the shorter side.
         int count = live == all ? below : below < sorted / 2 ? existing(0, below, revision)
                 : live - existing(below, all, revision);
         for (int slot = sorted; slot < all; slot++) {

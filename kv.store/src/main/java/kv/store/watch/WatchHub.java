@@ -226,6 +226,7 @@ public final class WatchHub {
     void unregister(Watcher watcher) {
         withdraw(watcher);
         counts().watchers(-1);
+        // There is no pin if the stream ends during the delivery in pin().
         if (watcher.has(Watcher.Flag.PREV_KV) && --watchersWithPrev == 0 && pin != null) {
             pin.end();
             pin = null;
