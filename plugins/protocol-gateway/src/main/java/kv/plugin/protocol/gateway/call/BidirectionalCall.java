@@ -81,9 +81,7 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
     private void endRequests() {
         readAll = true;
         sink.halfClosed();
-        if (exchange instanceof SocketExchange messages) {
-            messages.ignoreMessages();
-        }
+        ignoreMessages();
     }
 
     /// Called after a response was sent. The service may now accept further requests.

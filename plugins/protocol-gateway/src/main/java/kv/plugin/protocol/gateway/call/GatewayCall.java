@@ -50,7 +50,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
         guarded(service);
     }
 
-    /// Discards the further messages of a WebSocket, for a call that has only one request.
+    /// Discards the further messages of a WebSocket, after the call's last request.
     final void ignoreMessages() {
         if (exchange instanceof SocketExchange messages) {
             messages.ignoreMessages();
