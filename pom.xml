@@ -96,6 +96,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <playwright.version>1.64.0</playwright.version>
     <japicmp.version>0.27.0</japicmp.version>
+    <checkstyle.version>14.5.0</checkstyle.version>
     <junit.version>6.1.3</junit.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
@@ -135,6 +136,15 @@
         <scope>import</scope>
       </dependency>
 
+      <!-- The linter, which a house test runs. -->
+      <dependency>
+        <groupId>com.puppycrawl.tools</groupId>
+        <artifactId>checkstyle</artifactId>
+        <version>${checkstyle.version}</version>
+        <exclusions>
+          <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <!-- A Java client for etcd, used in a test. -->
       <dependency>
         <groupId>io.etcd</groupId>

@@ -14,8 +14,14 @@
   <artifactId>kv.house</artifactId>
   <name>kv.house: checks of architecture and code conventions</name>
 
-  <!-- The checks read the classes of all modules, so these must be built first. -->
   <dependencies>
+    <dependency>
+      <groupId>com.puppycrawl.tools</groupId>
+      <artifactId>checkstyle</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <!-- The checks read the classes of all modules, so these must be built first. -->
     <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.server</artifactId>

@@ -35,6 +35,11 @@ final class Repository {
         return ROOT.relativize(path.toAbsolutePath()).toString();
     }
 
+    /// A file with rules or exceptions of these tests.
+    static Path resource(String name) {
+        return ROOT.resolve("tests/kv.house/src/test/resources/kv/house").resolve(name);
+    }
+
     /// All modules with sources, sorted by name within each parent folder.
     static List<ModuleFolder> modules() {
         List<ModuleFolder> found = new ArrayList<>();

@@ -1,0 +1,49 @@
+package kv.house;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Separates the files that are older than the linters from the others, by a list of their paths.
+///
+/// A listed file that has moved is recognized by its name, if only one unlisted file has it. If the
+/// list has the name several times, as with `package-info.java`, the name of the folder must be the
+/// same too. While a listed file is in its place, no other file is exempt through it.
+///
+/// @param linted the files that are not exempt
+/// @param obsolete the listed paths whose file is gone
+record UnlintedFiles(List<Path> linted, List<Path> obsolete) {
+
+    /// Both arguments have paths relative to the repository.
+    static UnlintedFiles match(List<Path> listed, Collection<Path> existing) {
+        Set<Path> unlisted = new TreeSet<>(existing);
+        List<Path> missing = new ArrayList<>();
+        for (Path path : listed) {
+            if (!unlisted.remove(path)) {
+                missing.add(path);
+            }
+        }
+        List<Path> obsolete = new ArrayList<>();
+        for (Path path : missing) {
+            Path ending = ending(path, listed);
+            List<Path> moved = unlisted.stream().filter(file -> file.endsWith(ending)).toList();
+            if (moved.size() == 1) {
+                unlisted.remove(moved.getFirst());
+            } else {
+                obsolete.add(path);
+            }
+        }
+        return new UnlintedFiles(List.copyOf(unlisted), List.copyOf(obsolete));
+    }
+
+    /// The part of a path that a move must keep.
+    private static Path ending(Path path, List<Path> listed) {
+        boolean common = listed.stream().filter(other -> other.endsWith(path.getFileName()))
+                .count() > 1;
+        int names = path.getNameCount();
+        return path.subpath(Math.max(0, names - (common ? 2 : 1)), names);
+    }
+}
