@@ -39,7 +39,9 @@
     <module>plugins/proxy-tcp</module>
     <module>plugins/proxy-grpc</module>
     <module>plugins/sample-echo</module>
+    <module>kv.member</module>
     <module>kv.server</module>
+    <module>kv.daemon</module>
     <module>kv.client</module>
     <module>kv.shell</module>
     <module>kv.admin</module>
@@ -179,7 +181,9 @@
       <dependency><groupId>kvd</groupId><artifactId>kv.raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.transport</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.member</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.shell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.admin</artifactId><version>${project.version}</version></dependency>

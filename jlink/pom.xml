@@ -24,7 +24,7 @@
     <native.netty>linux-x86_64</native.netty>
     <native.epoll.module>io.netty.transport.epoll.linux.x86_64</native.epoll.module>
     <!-- Programs and plugins. jlink adds the modules that they require. -->
-    <roots.kvd>kv.server,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.proxy.grpc,kv.plugin.api.v2</roots.kvd>
+    <roots.kvd>kv.daemon,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.proxy.grpc,kv.plugin.api.v2</roots.kvd>
     <!-- Loaded through ServiceLoader or reflection, so no module requires them. -->
     <roots.bound>${native.epoll.module},org.slf4j.jul,org.jline.terminal.ffm,io.grpc.util</roots.bound>
     <!-- For operators (JMX, Flight Recorder, jcmd) and third-party plugins. -->
@@ -34,7 +34,7 @@
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.server</artifactId>
+      <artifactId>kv.daemon</artifactId>
     </dependency>
     <dependency>
       <groupId>kvd</groupId>

@@ -12,14 +12,7 @@
   </parent>
 
   <artifactId>kv.server</artifactId>
-  <name>kv.server: the server</name>
-
-  <properties>
-    <!-- kv.server.process calls functions of the C library. Tests keep their data in the heap. -->
-    <kvd.test.jvm>--enable-native-access=kv.server
-      --add-reads kv.server=kv.plugin.storage.heap
-      --add-exports kv.plugin.storage.heap/kv.plugin.storage.heap=kv.server</kvd.test.jvm>
-  </properties>
+  <name>kv.server: ports, plugins and the start of a server</name>
 
   <dependencies>
     <dependency>
@@ -28,11 +21,7 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.manual</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
-      <artifactId>kv.raft</artifactId>
+      <artifactId>kv.member</artifactId>
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
@@ -59,23 +48,8 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-jdk14</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.heap</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
-      <artifactId>kv.plugin.storage.rocksdb</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

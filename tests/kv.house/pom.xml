@@ -24,7 +24,7 @@
     <!-- The checks read the classes of all modules, so these must be built first. -->
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.server</artifactId>
+      <artifactId>kv.daemon</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -27,23 +27,23 @@
       --add-exports kv.store/kv.store.mvcc=kv.simulation
       --add-exports kv.store/kv.store.auth=kv.simulation
       --add-exports kv.store/kv.store.range=kv.simulation
-      --add-exports kv.server/kv.server=kv.simulation
-      --add-exports kv.server/kv.server.apply=kv.simulation
-      --add-exports kv.server/kv.server.backup=kv.simulation
-      --add-exports kv.server/kv.server.cluster=kv.simulation
-      --add-exports kv.server/kv.server.config=kv.simulation
-      --add-exports kv.server/kv.server.consensus=kv.simulation
+      --add-exports kv.member/kv.member=kv.simulation
+      --add-exports kv.member/kv.member.apply=kv.simulation
+      --add-exports kv.daemon/kv.daemon.backup=kv.simulation
+      --add-exports kv.member/kv.member.cluster=kv.simulation
+      --add-exports kv.member/kv.member.config=kv.simulation
+      --add-exports kv.member/kv.member.consensus=kv.simulation
       --add-exports kv.server/kv.server.flags=kv.simulation
-      --add-exports kv.server/kv.server.loop=kv.simulation
-      --add-exports kv.server/kv.server.snapshot.stream=kv.simulation
-      --add-exports kv.server/kv.server.peer=kv.simulation
-      --add-exports kv.server/kv.server.service=kv.simulation
-      --add-exports kv.server/kv.server.service.maintenance=kv.simulation
-      --add-exports kv.server/kv.server.command=kv.simulation
+      --add-exports kv.member/kv.member.loop=kv.simulation
+      --add-exports kv.member/kv.member.snapshot=kv.simulation
+      --add-exports kv.member/kv.member.peer=kv.simulation
+      --add-exports kv.member/kv.member.service=kv.simulation
+      --add-exports kv.member/kv.member.service.maintenance=kv.simulation
+      --add-exports kv.member/kv.member.command=kv.simulation
       --add-exports kv.server/kv.server.http=kv.simulation
-      --add-exports kv.server/kv.server.lease=kv.simulation
-      --add-exports kv.server/kv.server.reconfiguration=kv.simulation
-      --add-exports kv.server/kv.server.storage=kv.simulation</kvd.test.jvm>
+      --add-exports kv.member/kv.member.lease=kv.simulation
+      --add-exports kv.member/kv.member.cluster.reconfiguration=kv.simulation
+      --add-exports kv.member/kv.member.storage=kv.simulation</kvd.test.jvm>
   </properties>
 
   <dependencies>
@@ -65,7 +65,15 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.member</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.daemon</artifactId>
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
@@ -106,39 +114,39 @@
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.range=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server=kv.simulation</arg>
+            <arg>kv.member/kv.member=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.apply=kv.simulation</arg>
+            <arg>kv.member/kv.member.apply=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.cluster=kv.simulation</arg>
+            <arg>kv.member/kv.member.cluster=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.backup=kv.simulation</arg>
+            <arg>kv.daemon/kv.daemon.backup=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.consensus=kv.simulation</arg>
+            <arg>kv.member/kv.member.consensus=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.config=kv.simulation</arg>
+            <arg>kv.member/kv.member.config=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.server/kv.server.flags=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.loop=kv.simulation</arg>
+            <arg>kv.member/kv.member.loop=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.snapshot.stream=kv.simulation</arg>
+            <arg>kv.member/kv.member.snapshot=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.peer=kv.simulation</arg>
+            <arg>kv.member/kv.member.peer=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.service=kv.simulation</arg>
+            <arg>kv.member/kv.member.service=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.service.maintenance=kv.simulation</arg>
+            <arg>kv.member/kv.member.service.maintenance=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.command=kv.simulation</arg>
+            <arg>kv.member/kv.member.command=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.server/kv.server.http=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.lease=kv.simulation</arg>
+            <arg>kv.member/kv.member.lease=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.reconfiguration=kv.simulation</arg>
+            <arg>kv.member/kv.member.cluster.reconfiguration=kv.simulation</arg>
             <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.storage=kv.simulation</arg>
+            <arg>kv.member/kv.member.storage=kv.simulation</arg>
           </compilerArgs>
         </configuration>
       </plugin>

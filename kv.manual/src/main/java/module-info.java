@@ -5,7 +5,7 @@
 module kv.manual {
     requires info.picocli;
 
-    exports kv.manual to kv.server, kv.shell;
+    exports kv.manual to kv.daemon, kv.shell;
 
     // picocli reads the annotations of the commands.
     opens kv.manual to info.picocli;

@@ -1,27 +1,28 @@
-/// The server: configuration, the threads around the Raft core, the services, membership, and the
-/// assembly that creates and starts everything.
+/// A server around a member: its flags, its ports, the plugins that serve them, and the assembly
+/// that starts and stops everything.
 ///
-/// Not here: plugins, storage engines and web frameworks. The assembly finds them through the
-/// interfaces of `kv.api.spi`, which are listed under `uses`.
+/// Not here: what a member does (`kv.member`), the process (`kv.daemon`), and any plugin, storage
+/// engine or web framework. These are found through the interfaces under `uses`.
 module kv.server {
     requires kv.api;
-    requires kv.manual;
-    requires kv.raft;
+    requires kv.member;
     requires kv.store;
     requires kv.transport;
     requires com.google.gson;
     requires com.google.protobuf;
     requires info.picocli;
-    requires java.logging;
     requires java.management;
-    requires java.naming;
     requires java.net.http;
     requires jdk.jfr;
     requires org.snakeyaml.engine;
 
-    // picocli reads the annotations of the backup commands by reflection.
-    opens kv.server.backup to info.picocli;
-    opens kv.server.offline to info.picocli;
+    // The program documents the flags, and runs tools and other programs with the same plugins.
+    exports kv.server.assembly to kv.daemon;
+    exports kv.server.discovery to kv.daemon;
+    exports kv.server.flags to kv.daemon;
+    exports kv.server.flags.table to kv.daemon;
+    exports kv.server.plugin to kv.daemon;
+    exports kv.server.port to kv.daemon;
 
     // Each kind of plugin is loaded when it is first needed.
     uses kv.api.spi.client.ClientProvider; // the console's connection to the cluster

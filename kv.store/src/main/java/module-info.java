@@ -10,25 +10,28 @@ module kv.store {
     // Rows of members and configuration are JSON, as in etcd.
     requires com.google.gson;
 
-    // `kv.server` uses it to send and load snapshots.
-    exports kv.store.bolt to kv.server;
-    // `kv.server` uses it for the deadlines of leases.
-    exports kv.store.column to kv.server;
-    // `kv.server` uses them on the threads that own the log and the engine.
-    exports kv.store.file to kv.server;
-    exports kv.store.engine to kv.server;
-    // `kv.server` uses them to check permissions and passwords.
-    exports kv.store.auth to kv.server;
-    exports kv.store.password to kv.server;
-    // `kv.server` uses them to apply entries and to serve reads.
-    exports kv.store.lease to kv.server;
-    exports kv.store.mvcc to kv.server;
-    exports kv.store.range to kv.server;
-    exports kv.store.restore to kv.server;
-    exports kv.store.rows to kv.server;
-    exports kv.store.schema to kv.server;
-    // `kv.server` uses it to serve clients' watch streams on the event loops.
-    exports kv.store.watch to kv.server;
-    exports kv.store.watch.event to kv.server;
-    exports kv.store.wal to kv.server;
+    // `kv.server` also opens files and shows metrics, and the tools of `kv.daemon` read and write
+    // the files of stopped members.
+
+    // The member uses it to send and load snapshots.
+    exports kv.store.bolt to kv.member, kv.daemon;
+    // The member uses it for the deadlines of leases.
+    exports kv.store.column to kv.member;
+    // The member uses them on the threads that own the log and the engine.
+    exports kv.store.file to kv.member, kv.server, kv.daemon;
+    exports kv.store.engine to kv.member, kv.daemon;
+    // The member uses them to check permissions and passwords.
+    exports kv.store.auth to kv.member;
+    exports kv.store.password to kv.member, kv.server;
+    // The member uses them to apply entries and to serve reads.
+    exports kv.store.lease to kv.member, kv.daemon;
+    exports kv.store.mvcc to kv.member, kv.server, kv.daemon;
+    exports kv.store.range to kv.member;
+    exports kv.store.restore to kv.member;
+    exports kv.store.rows to kv.member, kv.daemon;
+    exports kv.store.schema to kv.member, kv.server, kv.daemon;
+    // The member uses it to serve clients' watch streams on the event loops.
+    exports kv.store.watch to kv.member;
+    exports kv.store.watch.event to kv.member, kv.server;
+    exports kv.store.wal to kv.member, kv.server, kv.daemon;
 }

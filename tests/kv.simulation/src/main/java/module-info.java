@@ -6,6 +6,8 @@
 /// ServiceLoader would not find the modules' providers on the class path.
 open module kv.simulation {
     requires kv.api;
+    requires kv.daemon;
+    requires kv.member;
     requires kv.plugin.storage.heap;
     requires kv.raft;
     requires kv.server;

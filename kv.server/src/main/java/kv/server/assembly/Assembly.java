@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import kv.server.log.Log;
+import kv.member.log.Log;
 
 /// The started parts of one server. Any thread may close it at any time, even during the start. A
 /// part that is added afterwards is closed immediately.
-final class Assembly implements AutoCloseable {
+public final class Assembly implements AutoCloseable {
 
     /// The order in which parts stop:
     ///
@@ -80,7 +80,7 @@ final class Assembly implements AutoCloseable {
     }
 
     /// Thrown to end the start when the assembly was closed in the meantime.
-    static final class ClosedAssembly extends RuntimeException {
+    public static final class ClosedAssembly extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 

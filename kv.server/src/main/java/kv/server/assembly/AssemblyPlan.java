@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import kv.server.log.Log;
+import kv.member.log.Log;
 
 /// Collects what the server consists of, for one log record after the start: the protocols of each
 /// listener, the storage engine, and the unused plugins with the reason. Confined to the main

@@ -4,8 +4,10 @@ import java.util.Optional;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.metrics.Metrics;
-import kv.server.config.RefusedStart;
-import kv.server.config.ServerConfig;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.server.plugin.PluginCatalog;
+import kv.server.telemetry.BasicMetrics;
 
 /// The metrics of this server.
 ///

@@ -7,14 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import kv.api.spi.http.HttpHandler;
-import kv.server.config.RefusedStart;
-import kv.server.config.ServerConfig;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+import kv.member.peer.RemoteCluster;
 import kv.server.discovery.ClusterDiscovery;
-import kv.server.httpproxy.HttpProxy;
-import kv.server.log.Log;
-import kv.server.loop.Clock;
-import kv.server.peer.RemoteCluster;
-import kv.server.tls.TlsPorts;
+import kv.server.http.proxy.HttpProxy;
+import kv.server.plugin.PluginCatalog;
+import kv.server.port.NettyNetwork;
+import kv.server.port.TlsPorts;
 import kv.store.file.DiskFiles;
 import kv.transport.Listener;
 import kv.transport.http.AccessControl;
@@ -25,13 +27,13 @@ import kv.transport.netty.EventLoops;
 /// Starts the HTTP proxy on the client port, in place of a member.
 ///
 /// @param assembly receives every started part; the caller must close it, even after an exception
-record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+public record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
 
     private static final Log LOG = Log.of(ProxyAssembler.class);
     private static final long MEMBERS_TIMEOUT_MS = 10_000;
 
     /// @throws RefusedStart if the configuration cannot be used
-    void start() {
+    public void start() {
         LOG.info("v2 API proxy starting");
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,

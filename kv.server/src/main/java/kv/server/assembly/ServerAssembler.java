@@ -16,32 +16,33 @@ import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
-import kv.server.KvServer;
-import kv.server.MemberEnvironment;
-import kv.server.assembly.PluginCatalog.Plugin;
-import kv.server.bootstrap.ClusterStart;
-import kv.server.cluster.ClusterBootstrap;
-import kv.server.config.Discovery;
-import kv.server.config.LimitConfig;
-import kv.server.config.RefusedStart;
-import kv.server.config.ServerConfig;
+import kv.member.KvServer;
+import kv.member.MemberEnvironment;
+import kv.member.RunningMember;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.bootstrap.ClusterStart;
+import kv.member.config.Discovery;
+import kv.member.config.LimitConfig;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+import kv.member.storage.DirectoryEngines;
+import kv.member.storage.Engines;
+import kv.member.storage.UnsyncedFiles;
+import kv.member.storage.takeover.EtcdTakeover;
+import kv.member.storage.takeover.ReturnToEtcd;
 import kv.server.discovery.ClusterDiscovery;
-import kv.server.log.Log;
-import kv.server.loop.Clock;
-import kv.server.member.RunningMember;
-import kv.server.start.BoundPorts;
-import kv.server.start.EffectiveConfig;
-import kv.server.start.StartDefragmentation;
-import kv.server.storage.DirectoryEngines;
-import kv.server.storage.Engines;
-import kv.server.storage.UnsyncedFiles;
-import kv.server.takeover.EtcdTakeover;
-import kv.server.takeover.ReturnToEtcd;
-import kv.server.timing.TimedServices;
-import kv.server.tls.TlsPorts;
-import kv.server.tracing.SpanExport;
-import kv.server.tracing.TracedServices;
-import kv.server.warmup.WarmUp;
+import kv.server.plugin.PluginCatalog;
+import kv.server.plugin.PluginCatalog.Plugin;
+import kv.server.port.BoundPorts;
+import kv.server.port.NettyNetwork;
+import kv.server.port.TlsPorts;
+import kv.server.port.WarmUp;
+import kv.server.telemetry.ServerMetrics;
+import kv.server.telemetry.SpanExport;
+import kv.server.telemetry.TimedServices;
+import kv.server.telemetry.TracedServices;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
@@ -59,7 +60,7 @@ import kv.transport.netty.EventLoops;
 /// 3. Serve the client port when the member is ready.
 ///
 /// Confined to the main thread.
-final class ServerAssembler {
+public final class ServerAssembler {
 
     private static final Log LOG = Log.of(ServerAssembler.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -79,7 +80,7 @@ final class ServerAssembler {
 
     /// @param assembly receives every started part; the caller must close it, even after an
     ///        exception
-    ServerAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+    public ServerAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
         this.config = config;
         this.plugins = plugins;
         this.assembly = assembly;
@@ -92,7 +93,7 @@ final class ServerAssembler {
     /// @param working called from time to time while a start takes minutes
     /// @throws RefusedStart if the configuration cannot be used; other exceptions are converted by
     ///         [StartFailure]
-    RunningMember startMember(Runnable working) {
+    public RunningMember startMember(Runnable working) {
         metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
                 EventLoops.open(Runtime.getRuntime().availableProcessors()));
@@ -256,7 +257,7 @@ final class ServerAssembler {
     /// Opens the client port and the console, and logs the start-up plan.
     ///
     /// @return the console's first address; empty if there is no console
-    Optional<URI> serveClients() {
+    public Optional<URI> serveClients() {
         boolean apart = !httpListeners.isEmpty();
         serve(clientListeners, config.listen().client(), protocols.stream()
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());
@@ -291,7 +292,7 @@ final class ServerAssembler {
     }
 
     /// The URL at which clients on this machine reach the member.
-    URI clientUrl() {
+    public URI clientUrl() {
         return clientListeners.stream().map(Listener::url)
                 .filter(url -> url.getScheme().startsWith("http"))
                 .findFirst().orElseGet(() -> clientListeners.getFirst().url());

@@ -4,15 +4,15 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.URI;
 import kv.api.spi.storage.StorageException;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
 import kv.server.discovery.ClusterDiscovery;
-import kv.server.process.PortHolder;
+import kv.server.port.PortHolder;
 import kv.store.file.BrokenStore;
 import kv.store.file.StoreRefusal;
 
 /// Converts the exceptions that can end a start into a [RefusedStart], which has a message and
 /// advice for the operator. Stateless.
-final class StartFailure {
+public final class StartFailure {
 
     private static final int LAST_PORT = 65_535;
 
@@ -20,7 +20,7 @@ final class StartFailure {
     }
 
     /// Converts an exception that has ended the start of the server.
-    static RefusedStart of(Throwable failure) {
+    public static RefusedStart of(Throwable failure) {
         return switch (failure) {
             case RefusedStart refused -> refused;
             case ClusterDiscovery.FullCluster full -> full.refusal();

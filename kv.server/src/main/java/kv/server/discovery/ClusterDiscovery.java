@@ -7,12 +7,12 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kv.api.spi.client.ClientProvider;
-import kv.server.cluster.MemberIds;
-import kv.server.config.ClusterConfig;
-import kv.server.config.Discovery;
-import kv.server.config.RefusedStart;
-import kv.server.config.ServerConfig;
-import kv.server.dns.ServiceRecords;
+import kv.member.cluster.MemberIds;
+import kv.member.cluster.dns.ServiceRecords;
+import kv.member.config.ClusterConfig;
+import kv.member.config.Discovery;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
 import kv.server.flags.text.InitialCluster;
 
 /// Finds the initial members of the cluster in the way that the flags name. Confined to the

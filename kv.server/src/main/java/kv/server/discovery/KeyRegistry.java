@@ -20,7 +20,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.spi.client.ClientSession;
-import kv.server.config.Discovery;
+import kv.member.config.Discovery;
 
 /// A registry in another etcd or kvd cluster (`--discovery-endpoints`), in which each member is a
 /// key.

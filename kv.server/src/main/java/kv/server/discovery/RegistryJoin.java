@@ -6,10 +6,10 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import kv.member.log.Log;
 import kv.server.discovery.Registry.Entry;
 import kv.server.discovery.Registry.Refused;
 import kv.server.discovery.Registry.Unavailable;
-import kv.server.log.Log;
 
 /// Registers a member and waits until the cluster is complete. Repeats failed calls without a
 /// limit, with pauses of up to 256 seconds.

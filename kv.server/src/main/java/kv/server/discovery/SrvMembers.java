@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
-import kv.server.config.Discovery;
-import kv.server.config.RefusedStart;
-import kv.server.dns.LookupFailure;
-import kv.server.dns.ServiceRecords.Target;
-import kv.server.log.Log;
+import kv.member.cluster.dns.LookupFailure;
+import kv.member.cluster.dns.ServiceRecords.Target;
+import kv.member.config.Discovery;
+import kv.member.config.RefusedStart;
+import kv.member.log.Log;
 
 /// Reads the initial members from SRV records: `_etcd-server-ssl._tcp.DOMAIN` for https URLs and
 /// `_etcd-server._tcp.DOMAIN` for http URLs. The record with this member's address gets its name,

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import kv.server.config.Discovery;
+import kv.member.config.Discovery;
 
 /// A registry at a URL, with the discovery protocol of etcd 2 (`--discovery`). Each member is a key
 /// of etcd's v2 API below that URL.

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
 
 /// The settings of a configuration file.
 ///

@@ -3,7 +3,7 @@ package kv.server.flags;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
 import kv.server.flags.table.FormerFlags;
 import kv.server.flags.text.BadValue;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientTls;
-import kv.server.config.Discovery;
-import kv.server.config.RefusedStart;
+import kv.member.config.Discovery;
+import kv.member.config.RefusedStart;
 import kv.server.flags.text.BadValue;
 
 /// Reads the `--discovery…` flags.

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
 import kv.server.flags.text.BadValue;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kv.api.spi.console.ConsoleOptions;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
 import kv.server.flags.table.FeatureGates;
 import kv.server.flags.text.BadValue;
 import kv.server.flags.text.UrlText;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import kv.server.config.LogRotation;
-import kv.server.config.RefusedStart;
+import kv.member.config.LogRotation;
+import kv.member.config.RefusedStart;
 import kv.server.flags.text.BadValue;
 
 /// Reads `--enable-log-rotation` and `--log-rotation-config-json`.

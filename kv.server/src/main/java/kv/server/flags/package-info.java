@@ -6,7 +6,7 @@
 /// same [FlagValues].
 ///
 /// Two classes check the flags: [kv.server.flags.table.FlagType] each value, and [FlagRules] the
-/// rules between several flags. Then [ConfigBuilder] creates the records of `kv.server.config`.
+/// rules between several flags. Then [ConfigBuilder] creates the records of `kv.member.config`.
 ///
 /// Not here: the files that flags name, such as certificates.
 package kv.server.flags;

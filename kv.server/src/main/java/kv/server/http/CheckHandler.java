@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.server.log.Log;
-import kv.server.member.RunningMember;
+import kv.member.RunningMember;
+import kv.member.log.Log;
 import kv.transport.http.PlainText;
 
 /// `/livez` and `/readyz`. The path itself runs all its checks, and a path below it only one, such

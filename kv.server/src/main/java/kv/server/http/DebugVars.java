@@ -20,7 +20,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.server.process.DescriptorLimit;
+import kv.server.port.DescriptorLimit;
 import kv.transport.http.PlainText;
 
 /// `/debug/vars`: command line, memory and Raft status as JSON, with the names that etcd uses.

@@ -17,7 +17,7 @@ import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.server.log.Log;
+import kv.member.log.Log;
 import kv.transport.http.PlainText;
 
 /// `/debug/pprof/` (`--enable-pprof`): diagnostics of the JVM, in place of Go's profiles.

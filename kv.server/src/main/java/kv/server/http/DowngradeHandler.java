@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.server.member.RunningMember;
+import kv.member.RunningMember;
 import kv.transport.http.PlainText;
 
 /// `GET /downgrade/enabled` on the peer port: whether a downgrade of the cluster is in progress.

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.server.log.Log;
-import kv.server.member.RunningMember;
+import kv.member.RunningMember;
+import kv.member.log.Log;
 import kv.transport.http.PlainText;
 
 /// `/health`: reports whether the member is healthy, and the reason if not. It checks for alarms,

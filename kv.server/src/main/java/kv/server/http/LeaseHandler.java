@@ -10,9 +10,9 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.server.lease.LeaderLeases;
-import kv.server.lease.Renewal;
-import kv.server.peer.LeaseMessages;
+import kv.member.lease.LeaderLeases;
+import kv.member.lease.Renewal;
+import kv.member.peer.LeaseMessages;
 import kv.transport.http.PlainText;
 
 /// `/leases` and `/leases/internal` on the peer port. Followers forward their clients' lease

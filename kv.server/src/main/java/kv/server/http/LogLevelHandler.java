@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.server.log.Log;
-import kv.server.log.Logging;
+import kv.member.log.Log;
+import kv.member.log.Logging;
 import kv.transport.http.PlainText;
 
 /// `PUT /config/local/log` with `{"Level":"DEBUG"}`: changes the log level until the next start,

@@ -1,8 +1,8 @@
 package kv.server.http;
 
-import kv.server.config.Version;
-import kv.server.member.RunningMember;
-import kv.server.peer.RemoteCluster;
+import kv.member.RunningMember;
+import kv.member.config.Version;
+import kv.member.peer.RemoteCluster;
 
 /// The response of `/version`, as JSON.
 public final class VersionText {

@@ -8,7 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Optional;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
+import kv.server.plugin.PluginCatalog;
 import org.junit.jupiter.api.Test;
 
 class StartFailureTest {

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import kv.server.config.Discovery;
-import kv.server.config.RefusedStart;
-import kv.server.dns.ServiceRecords.Target;
+import kv.member.cluster.dns.ServiceRecords.Target;
+import kv.member.config.Discovery;
+import kv.member.config.RefusedStart;
 import org.junit.jupiter.api.Test;
 
 class SrvMembersTest {

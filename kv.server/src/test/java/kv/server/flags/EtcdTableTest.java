@@ -38,7 +38,8 @@ class EtcdTableTest {
 
     private static String code() throws IOException {
         var code = new StringBuilder();
-        for (String folder : List.of("kv.server", "kv.store", "kv.transport", "plugins")) {
+        for (String folder : List.of(
+                "kv.member", "kv.server", "kv.daemon", "kv.store", "kv.transport", "plugins")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
                 for (Path file : files.filter(path -> path.toString().endsWith(".java")
                         && path.toString().contains("/src/main/")).toList()) {

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.Services;
-import kv.server.lease.LeaderLeases;
-import kv.server.member.RunningMember;
+import kv.member.RunningMember;
+import kv.member.lease.LeaderLeases;
 import kv.store.schema.MemberRow;
 
 /// A member in one of the states in which etcd's responses were recorded.

@@ -6,7 +6,7 @@
 /// they are applied, so that all members reach the same decision; reads are checked before they
 /// run. [Account] is a user with the permissions of all its roles in [KeyRanges].
 ///
-/// Not here: identifying the caller by token, certificate or password (kv.server). This package
+/// Not here: identifying the caller by token, certificate or password (kv.member). This package
 /// only receives a user name and the auth revision at which the user was identified. Password
 /// hashes are in kv.store.password.
 package kv.store.auth;

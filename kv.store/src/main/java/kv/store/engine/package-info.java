@@ -5,6 +5,6 @@
 /// [ReachableRows] (the rows that a compaction keeps), then [KvHasher] and [StateHash] (etcd's
 /// hashes).
 ///
-/// Not here: scheduling of the thread (kv.server), the order of compactions (kv.store.mvcc), and
+/// Not here: scheduling of the thread (kv.member), the order of compactions (kv.store.mvcc), and
 /// the content of batches (kv.store.rows).
 package kv.store.engine;

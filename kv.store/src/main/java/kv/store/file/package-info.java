@@ -6,6 +6,6 @@
 /// start on this directory; nothing was changed) and [kv.store.file.BrokenStore] (a running server
 /// must stop at once).
 ///
-/// Not here: the content of the files (kv.store.wal, the engines) and exit codes (kv.server). This
+/// Not here: the content of the files (kv.store.wal, the engines) and exit codes (kv.daemon). This
 /// package has no buffers, retries or threads.
 package kv.store.file;

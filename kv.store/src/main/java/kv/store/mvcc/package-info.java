@@ -7,5 +7,5 @@
 ///
 /// Deliberately not here: the index (kv.store.index), rows (kv.store.rows), ranges
 /// (kv.store.range), engine commits (kv.store.engine), leases' deadlines, alarms, permissions and
-/// quota (kv.server).
+/// quota (kv.member).
 package kv.store.mvcc;

@@ -23,5 +23,5 @@
 /// - responses queued for slow clients: 4 MB per stream, and an eighth of the heap in total
 ///   ([WatchStream]).
 ///
-/// Not here: parsing of requests, permissions (kv.server.service), and sockets.
+/// Not here: parsing of requests, permissions (kv.member.service), and sockets.
 package kv.store.watch;

@@ -17,22 +17,22 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.Thread", "interrupt", "an interrupt closes the file channel in use for"
                     + " all threads: stop a loop through its own flag",
                     // This class restores its own interrupt flag after a wait.
-                    "kv.server.loop.LoopThread"),
+                    "kv.member.loop.LoopThread"),
             ban("java.lang.Thread", "stop", "not supported by the JVM: stop a loop through its own"
                     + " flag"),
             ban("java.lang.System", "exit", "only the main programs may exit: throw an exception",
-                    "kv.server.assembly.*", "kv.shell.Main*", "kv.bench.*", "kv.simulation.*"),
+                    "kv.daemon.*", "kv.shell.Main*", "kv.bench.*", "kv.simulation.*"),
             ban("java.lang.Runtime", "exit", "only the main programs may exit: throw an exception",
-                    "kv.server.assembly.*"),
+                    "kv.daemon.*"),
             ban("java.lang.Runtime", "halt", "only the fail-stop after a broken invariant may halt",
-                    "kv.server.assembly.*", "kv.server.loop.*", "kv.tck.CrashingWriter"),
+                    "kv.daemon.*", "kv.server.loop.*", "kv.tck.CrashingWriter"),
             ban("java.lang.System", "out", "only command-line programs print: log through"
                     + " System.Logger",
-                    "kv.server.assembly.*", "kv.server.config.*", "kv.shell.*", "kv.bench.*",
+                    "kv.daemon.*", "kv.server.config.*", "kv.shell.*", "kv.bench.*",
                     "kv.simulation.*", "kv.tck.*"),
             ban("java.lang.System", "err", "only command-line programs print: log through"
                     + " System.Logger",
-                    "kv.server.assembly.*", "kv.server.config.*", "kv.server.log.*", "kv.shell.*",
+                    "kv.daemon.*", "kv.server.config.*", "kv.server.log.*", "kv.shell.*",
                     "kv.bench.*", "kv.simulation.*",
                     // Prints header fields in Go's format, not as records of the server's log.
                     "kv.plugin.protocol.http2.header.HeaderBlock"),
@@ -43,15 +43,15 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*", "kv.shell.*",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),
             ban("java.lang.Throwable", "printStackTrace", "log through System.Logger, and say what"
-                    + " failed", "kv.server.log.RecordHandler"),
+                    + " failed", "kv.member.log.RecordHandler"),
             ban("java.lang.Class", "forName", "a hidden dependency: declare uses and provides",
                     // CrashingWriter and FullDisk run as separate processes and EngineBenchmark has
                     // a parameter, so all of them need the class name of an engine.
                     "kv.tck.CrashingWriter", "kv.tck.FullDisk",
                     "kv.bench.micro.EngineBenchmark"),
-            ban("java.util.ServiceLoader", "load", "only the server assembly and the Clients"
+            ban("java.util.ServiceLoader", "load", "only the plugin catalog and the Clients"
                     + " classes of shell and bench load providers",
-                    "kv.server.assembly.*", "kv.shell.Clients", "kv.bench.*Clients"),
+                    "kv.server.plugin.PluginCatalog", "kv.shell.Clients", "kv.bench.*Clients"),
             ban("java.lang.Math", "random", "use an injected random generator, so that tests can"
                     + " seed it"),
             ban("java.util.concurrent.ThreadLocalRandom", "current",
@@ -70,7 +70,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.System", "gc", "a full GC stops all threads: leave it to the collector",
                     // With the serial collector, OldGeneration triggers full collections; the class
                     // explains why.
-                    "kv.server.heap.OldGeneration", "kv.bench.*"));
+                    "kv.daemon.process.OldGeneration", "kv.bench.*"));
 
     private static Ban ban(String owner, String member, String reason, String... allowed) {
         return new Ban(owner, member, reason, List.of(allowed));

@@ -16,16 +16,19 @@ class ModuleGraphTest {
 
     /// The kvd modules that each module may require. Plugins may require `kv.api`; protocol and
     /// transport plugins also `kv.transport`.
-    private static final Map<String, Set<String>> MAY_REQUIRE = Map.of(
-            "kv.api", Set.of(),
-            "kv.manual", Set.of(),
-            "kv.raft", Set.of(),
-            "kv.store", Set.of("kv.api"),
-            "kv.transport", Set.of("kv.api"),
-            "kv.server", Set.of("kv.api", "kv.manual", "kv.raft", "kv.store", "kv.transport"),
-            "kv.client", Set.of("kv.api"),
-            "kv.shell", Set.of("kv.api", "kv.client", "kv.manual"),
-            "kv.admin", Set.of("kv.api", "kv.client"));
+    private static final Map<String, Set<String>> MAY_REQUIRE = Map.ofEntries(
+            Map.entry("kv.api", Set.of()),
+            Map.entry("kv.manual", Set.of()),
+            Map.entry("kv.raft", Set.of()),
+            Map.entry("kv.store", Set.of("kv.api")),
+            Map.entry("kv.transport", Set.of("kv.api")),
+            Map.entry("kv.member", Set.of("kv.api", "kv.raft", "kv.store", "kv.transport")),
+            Map.entry("kv.server", Set.of("kv.api", "kv.member", "kv.store", "kv.transport")),
+            Map.entry("kv.daemon", Set.of("kv.api", "kv.manual", "kv.member", "kv.raft",
+                    "kv.server", "kv.store", "kv.transport")),
+            Map.entry("kv.client", Set.of("kv.api")),
+            Map.entry("kv.shell", Set.of("kv.api", "kv.client", "kv.manual")),
+            Map.entry("kv.admin", Set.of("kv.api", "kv.client")));
 
     /// Libraries that only certain modules may require, so that each library can be replaced in one
     /// place.

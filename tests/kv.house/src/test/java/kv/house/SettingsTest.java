@@ -3,7 +3,6 @@ package kv.house;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,12 +12,12 @@ import org.junit.jupiter.api.Test;
 /// Each flag that the server accepts must have an effect, or be declared as having none.
 class SettingsTest {
 
-    private static final Path SERVER = Path.of("kv.server", "src", "main");
+    private static final String SERVER = "kv\\.(member|server|daemon)/src/main/.*";
 
     @Test
     void everySettingIsUsed() {
         List<Source> server = Source.ALL.stream()
-                .filter(source -> source.file().startsWith(Repository.root().resolve(SERVER)))
+                .filter(source -> Repository.name(source.file()).matches(SERVER))
                 .toList();
         String code = server.stream().flatMap(source -> Repository.lines(source.file()).stream())
                 .filter(line -> !line.strip().startsWith("//"))

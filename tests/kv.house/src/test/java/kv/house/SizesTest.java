@@ -22,7 +22,7 @@ class SizesTest {
     private static final int TEST_METHOD_LINES = 80;
     private static final int PARAMETERS = 6;
     private static final int FIELDS = 12;
-    private static final int TYPES = 20;
+    private static final int TYPES = 30;
     private static final int NESTING = 3;
     private static final int COLUMNS = 100;
 

@@ -13,7 +13,7 @@ import static kv.server.flags.table.FlagType.WORDS;
 
 import java.util.List;
 import java.util.stream.Stream;
-import kv.server.config.StorageConfig;
+import kv.member.config.StorageConfig;
 
 /// The flags for monitoring, logging and tuning, and those that only kvd has.
 final class OperationFlags {

@@ -3,9 +3,9 @@ package kv.server.flags.text;
 import java.math.BigInteger;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import kv.server.config.CompactionConfig;
-import kv.server.config.GoDuration;
-import kv.server.config.RefusedStart;
+import kv.member.config.CompactionConfig;
+import kv.member.config.GoDuration;
+import kv.member.config.RefusedStart;
 
 /// Reads `--auto-compaction-retention` by etcd's rules: a whole number means hours in mode
 /// `periodic` and revisions in mode `revision`. Anything else is a duration; in mode `revision` its

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import kv.server.config.RefusedStart;
+import kv.member.config.RefusedStart;
 
 /// Parses `--initial-cluster`: `name=url`, separated by commas. A member with several URLs appears
 /// several times.

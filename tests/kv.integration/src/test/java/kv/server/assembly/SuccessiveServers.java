@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kv.member.RunningMember;
+import kv.member.log.Logging;
 import kv.server.flags.Flags;
-import kv.server.log.Logging;
-import kv.server.member.RunningMember;
+import kv.server.plugin.PluginCatalog;
 
 /// Runs several servers one after the other in one JVM of the image. Unlike a process for each
 /// server, this loads and compiles the classes only once.

@@ -2,14 +2,14 @@ package kv.simulation.checker;
 
 import java.util.List;
 import kv.api.ErrorCode;
+import kv.member.consensus.LogTail;
+import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.ReadBatch;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
-import kv.server.consensus.LogTail;
-import kv.server.consensus.RaftOutputs;
-import kv.server.consensus.ReadBatch;
 
 /// Forwards all calls to another object. Subclasses override the calls that they observe or change.
 public class ForwardingOutputs implements RaftOutputs {

@@ -2,14 +2,14 @@ package kv.simulation.checker;
 
 import java.util.List;
 import java.util.TreeMap;
+import kv.member.ConsensusInterceptor;
+import kv.member.Member;
+import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.RaftView;
 import kv.raft.model.Entry;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
-import kv.server.ConsensusInterceptor;
-import kv.server.Member;
-import kv.server.consensus.RaftOutputs;
-import kv.server.consensus.RaftView;
 import kv.store.wal.EncodedEntry;
 
 /// Observes one member from a start until the next crash: passes everything that its Raft core

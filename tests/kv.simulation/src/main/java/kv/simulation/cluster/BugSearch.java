@@ -1,6 +1,6 @@
 package kv.simulation.cluster;
 
-import kv.server.loop.Clock;
+import kv.member.loop.Clock;
 import kv.simulation.plant.Bug;
 
 /// Result of a search for a seed whose run detects a planted bug.

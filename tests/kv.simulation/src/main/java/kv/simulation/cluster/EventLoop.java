@@ -2,7 +2,7 @@ package kv.simulation.cluster;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
-import kv.server.loop.Loop;
+import kv.member.loop.Loop;
 
 /// The event loop that runs the callbacks of a member's client connections.
 final class EventLoop implements Loop, Executor {

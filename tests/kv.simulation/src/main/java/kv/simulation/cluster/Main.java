@@ -1,7 +1,7 @@
 package kv.simulation.cluster;
 
 import java.util.Locale;
-import kv.server.loop.Clock;
+import kv.member.loop.Clock;
 import kv.simulation.checker.Report;
 import kv.simulation.plant.Bug;
 

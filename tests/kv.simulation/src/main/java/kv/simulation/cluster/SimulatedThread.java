@@ -2,8 +2,8 @@ package kv.simulation.cluster;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import kv.server.loop.Loop;
-import kv.server.loop.Wakeup;
+import kv.member.loop.Loop;
+import kv.member.loop.Wakeup;
 import kv.simulation.world.World;
 
 /// Simulates a thread that runs loops. One turn of its loops is one event, scheduled shortly after

@@ -1,6 +1,6 @@
 package kv.simulation.member;
 
-import kv.server.loop.Clock;
+import kv.member.loop.Clock;
 
 /// A clock that only moves when the test advances it.
 final class ManualClock implements Clock {

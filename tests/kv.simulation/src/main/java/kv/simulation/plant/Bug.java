@@ -3,9 +3,9 @@ package kv.simulation.plant;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.service.Services;
+import kv.member.command.PendingProposal;
+import kv.member.consensus.RaftOutputs;
 import kv.raft.model.Message;
-import kv.server.command.PendingProposal;
-import kv.server.consensus.RaftOutputs;
 import kv.simulation.disk.SimulatedDisk;
 
 /// The bugs that can be planted.

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.command.CommandPayload;
+import kv.member.consensus.RaftOutputs;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
-import kv.server.command.CommandPayload;
-import kv.server.consensus.RaftOutputs;
 import kv.simulation.checker.ForwardingOutputs;
 
 /// Wraps the outputs of the Raft core with planted bugs. Each wrapper is for one start of a member.

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kv.member.consensus.RaftOutputs;
 import kv.raft.model.Entry;
 import kv.raft.model.Message;
-import kv.server.consensus.RaftOutputs;
 import kv.simulation.checker.ForwardingOutputs;
 
 /// Makes leaders commit entries of older terms by counting replicas, the error that Raft §5.4.2 and

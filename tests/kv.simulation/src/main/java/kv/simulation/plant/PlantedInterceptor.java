@@ -1,9 +1,9 @@
 package kv.simulation.plant;
 
 import java.util.function.Consumer;
-import kv.server.ConsensusInterceptor;
-import kv.server.command.PendingProposal;
-import kv.server.consensus.RaftOutputs;
+import kv.member.ConsensusInterceptor;
+import kv.member.command.PendingProposal;
+import kv.member.consensus.RaftOutputs;
 import kv.simulation.checker.MemberObserver;
 
 /// Combines the checkers with a planted bug. The checkers see the outputs of the Raft core before

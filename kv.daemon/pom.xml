@@ -1,0 +1,80 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>kvd</groupId>
+    <artifactId>kvd</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>kv.daemon</artifactId>
+  <name>kv.daemon: the program kvd</name>
+
+  <properties>
+    <!-- kv.daemon.process calls functions of the C library. -->
+    <kvd.test.jvm>--enable-native-access=kv.daemon</kvd.test.jvm>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.manual</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.member</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.transport</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.storage.heap</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.storage.rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

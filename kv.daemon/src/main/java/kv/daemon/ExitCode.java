@@ -1,0 +1,75 @@
+package kv.daemon;
+
+import kv.api.spi.storage.StorageException;
+import kv.member.cluster.RemovedMember;
+import kv.store.file.BrokenStore;
+
+/// The exit codes of the process. 1 and 2 are the same as in etcd. Codes from 64 on give the reason
+/// why a running member failed. After a signal, the process has no exit code, because the signal
+/// terminates it ([kv.daemon.process.SignalExit]).
+enum ExitCode {
+    /// The process ended normally without a signal: the member was removed from its cluster, or the
+    /// program only printed text.
+    STOPPED(0),
+    /// The server could not start: invalid values, an address in use, or an unusable directory.
+    REFUSED(1),
+    /// Invalid command line.
+    BAD_COMMAND_LINE(2),
+    /// A bug in kvd: unexpected exception or violated invariant.
+    BROKEN_INVARIANT(64),
+    /// The disk is full.
+    DISK_FULL(65),
+    /// A write failed for another reason.
+    WRITE_FAILED(66),
+    /// fsync failed; earlier writes may be lost.
+    SYNC_FAILED(67),
+    /// A read failed.
+    READ_FAILED(68),
+    /// A file could not be created, renamed or deleted.
+    FILE_NAME_FAILED(69),
+    /// Stored data is corrupt.
+    CORRUPT(70),
+    /// The storage engine failed.
+    ENGINE_FAILED(71),
+    /// The Java heap is exhausted. With the JVM options of the image, the JVM itself exits with
+    /// this code, and none of our code runs.
+    OUT_OF_MEMORY(3);
+
+    private final int number;
+
+    ExitCode(int number) {
+        this.number = number;
+    }
+
+    int number() {
+        return number;
+    }
+
+    /// The exit code for an exception that ended one of the server's loops.
+    static ExitCode of(Throwable broken) {
+        return switch (broken) {
+            case BrokenStore store -> of(store.reason());
+            case StorageException engine -> diskFull(engine) ? DISK_FULL : ENGINE_FAILED;
+            case OutOfMemoryError memory -> OUT_OF_MEMORY;
+            case RemovedMember removed -> STOPPED;
+            default -> BROKEN_INVARIANT;
+        };
+    }
+
+    /// Whether the storage engine failed because the disk is full. Engines report this only in the
+    /// text of the error.
+    private static boolean diskFull(StorageException engine) {
+        return String.valueOf(engine.getMessage()).contains("No space left");
+    }
+
+    private static ExitCode of(BrokenStore.Cause cause) {
+        return switch (cause) {
+            case DISK_FULL -> DISK_FULL;
+            case WRITE_FAILED -> WRITE_FAILED;
+            case SYNC_FAILED -> SYNC_FAILED;
+            case READ_FAILED -> READ_FAILED;
+            case NAME_FAILED -> FILE_NAME_FAILED;
+            case CORRUPT -> CORRUPT;
+        };
+    }
+}

@@ -1,0 +1,48 @@
+package kv.daemon.backup;
+
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.FoundingUrls;
+import kv.member.cluster.dns.HostAddresses;
+import kv.member.config.ClusterConfig;
+import kv.server.flags.Flags;
+import picocli.CommandLine.Option;
+
+/// The flags that describe the new cluster of a restore. They are the same as the server's.
+final class ClusterOptions {
+
+    @Option(names = "--name", defaultValue = "default", paramLabel = "NAME",
+            description = "this member's name (default: ${DEFAULT-VALUE})")
+    private String name = "";
+
+    @Option(names = "--initial-cluster", defaultValue = "default=http://localhost:2380",
+            paramLabel = "NAME=URL,...",
+            description = "all members of the new cluster (default: ${DEFAULT-VALUE})")
+    private String initialCluster = "";
+
+    @Option(names = "--initial-cluster-token", defaultValue = "etcd-cluster", paramLabel = "TOKEN",
+            description = "used to derive the new cluster's id (default: ${DEFAULT-VALUE})")
+    private String token = "";
+
+    @Option(names = "--initial-advertise-peer-urls", defaultValue = "http://localhost:2380",
+            paramLabel = "URL,...",
+            description = "peer URLs of this member (default: ${DEFAULT-VALUE})")
+    private String peerUrls = "";
+
+    String name() {
+        return name;
+    }
+
+    /// The initial members with their ids.
+    ///
+    /// @throws SnapshotFailure if this member is not among the initial members
+    /// @throws kv.member.config.RefusedStart when URLs are invalid or inconsistent
+    ClusterBootstrap founding() {
+        ClusterConfig cluster = Flags.cluster(initialCluster, token, peerUrls);
+        if (!cluster.initial().containsKey(name)) {
+            throw SnapshotFailure.because("couldn't find local name \"" + name
+                    + "\" in the initial cluster configuration");
+        }
+        FoundingUrls.check(name, cluster, HostAddresses.SYSTEM);
+        return ClusterBootstrap.of(name, cluster);
+    }
+}

@@ -1,0 +1,183 @@
+package kv.daemon.backup;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import kv.api.pb.etcdserverpb.Metadata;
+import kv.api.pb.raftpb.ConfState;
+import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.StorageProvider;
+import kv.api.spi.storage.Table;
+import kv.member.cluster.ClusterBootstrap;
+import kv.store.bolt.BoltFile;
+import kv.store.bolt.EngineLoader;
+import kv.store.bolt.SnapshotTrailer;
+import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+import kv.store.schema.MemberRow;
+import kv.store.wal.Wal;
+import kv.store.wal.WalDirectory;
+import kv.store.wal.WalSnapshot;
+import kv.store.wal.WalState;
+
+/// Creates the data directory of a member of a new cluster from a database file.
+///
+/// All files are written and synced in `<data-dir>/restoring`; then `member` is moved to its place
+/// by one rename. After an earlier crash, neither a server nor another restore accepts the
+/// directory. A log outside of the data directory is created last; until then, a server refuses the
+/// engine because its log is missing.
+///
+/// The log begins with a snapshot record. Its index is the number of initial members, as if the log
+/// had begun with the entries that add them. The log does not contain these entries. If it did, a
+/// member that joins later could get all log entries from the start, but these do not produce the
+/// restored data. Without them, it gets a snapshot.
+public final class Restore {
+
+    private static final long TERM = 1;
+
+    /// Name of a directory that every new file system contains. If it is the only file in the
+    /// target directory, the target counts as empty.
+    private static final String LOST_AND_FOUND = "lost+found";
+
+    private final FileAccess files;
+    private final StorageProvider provider;
+    private final Plan plan;
+    private final Path staging;
+
+    /// What to restore, and for which member.
+    ///
+    /// @param snapshot the database file
+    /// @param dataDirectory missing, empty, or the top directory of a new file system
+    /// @param walDirectory directory for the log, if it is outside of the data directory
+    /// @param founding the members and ids of the new cluster
+    /// @param skipHashCheck whether to accept a file with a missing or wrong SHA-256
+    /// @param revisionBump number that is added to the revision of the snapshot. If it is not 0,
+    ///     all revisions up to the new one are marked as compacted
+    public record Plan(Path snapshot, Path dataDirectory, Optional<Path> walDirectory,
+            ClusterBootstrap founding, boolean skipHashCheck, long revisionBump) {
+    }
+
+    /// @param files access to the disk
+    /// @param provider creates the storage engine for the data
+    public Restore(FileAccess files, StorageProvider provider, Plan plan) {
+        this.files = files;
+        this.provider = provider;
+        this.plan = plan;
+        staging = DataDirectory.restoring(plan.dataDirectory().toAbsolutePath());
+    }
+
+    /// Creates the data directory.
+    ///
+    /// @param progress periodically receives the number of loaded bytes
+    /// @throws SnapshotFailure when the directories are in use or the file's hash is wrong
+    /// @throws kv.store.bolt.BoltDamage when the file is damaged
+    /// @return warnings for the operator
+    public List<String> run(LongConsumer progress) {
+        if (!provider.capabilities().contains(Capability.DURABLE)) {
+            throw SnapshotFailure.because("storage engine " + provider.name()
+                    + " does not store its data on disk");
+        }
+        try {
+            refuseUsedDirectories();
+            refuseWrongHash();
+            try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
+                file.check();
+                List<String> warnings = Contents.check(file);
+                stage(file, progress);
+                finish();
+                return warnings;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void refuseUsedDirectories() throws IOException {
+        if (isUsed(plan.dataDirectory())) {
+            throw SnapshotFailure.because("data-dir \"" + plan.dataDirectory()
+                    + "\" not empty or could not be read");
+        }
+        if (plan.walDirectory().isPresent() && isUsed(plan.walDirectory().get())) {
+            throw SnapshotFailure.because(
+                    "wal-dir \"" + plan.walDirectory().get() + "\" exists");
+        }
+    }
+
+    private boolean isUsed(Path directory) throws IOException {
+        return !files.list(directory).stream().allMatch(LOST_AND_FOUND::equals);
+    }
+
+    private void refuseWrongHash() throws IOException {
+        Optional<String> problem = plan.skipHashCheck() ? Optional.empty()
+                : SnapshotTrailer.problem(files, plan.snapshot());
+        if (problem.isPresent()) {
+            throw SnapshotFailure.because(problem.get());
+        }
+    }
+
+    private void stage(BoltFile file, LongConsumer progress) throws IOException {
+        files.createDurably(plan.dataDirectory());
+        try (DataDirectory directory = DataDirectory.open(files, staging)) {
+            directory.claimEngine(provider.name());
+            Path engineFiles = directory.engineDirectory(provider.name());
+            files.createDirectories(engineFiles);
+            try (StorageEngine engine = provider.open(engineFiles, StorageOptions.small())) {
+                EngineLoader.load(file, engine, contents(file), progress);
+            }
+            files.syncDirectory(engineFiles);
+            if (plan.walDirectory().isEmpty()) {
+                makeLog(directory.walDirectory());
+            }
+            files.syncDirectory(directory.memberDirectory());
+        } catch (RuntimeException | IOException failed) {
+            files.deleteTree(staging);
+            throw failed;
+        }
+    }
+
+    /// Replaces the members, the Raft metadata and the cluster version by those of the new cluster.
+    /// Keeps keys, leases, users, roles and alarms.
+    private EngineLoader.Contents contents(BoltFile file) {
+        List<EngineLoader.Row> rows = new ArrayList<>();
+        if (plan.revisionBump() > 0) {
+            rows.addAll(RestoredRows.bumped(file, plan.revisionBump()));
+        }
+        List<MemberRow> members = plan.founding().members();
+        rows.addAll(RestoredRows.of(members, TERM));
+        return new EngineLoader.Contents(
+                Set.of(Table.MEMBERS, Table.MEMBERS_REMOVED, Table.CLUSTER), rows, members.size());
+    }
+
+    private void makeLog(Path path) {
+        ClusterBootstrap founding = plan.founding();
+        ByteString metadata = Metadata.newBuilder()
+                .setNodeID(founding.self().id())
+                .setClusterID(founding.clusterId())
+                .build().toByteString();
+        ConfState voters = ConfState.newBuilder()
+                .addAllVoters(founding.members().stream().map(MemberRow::id).toList())
+                .build();
+        long index = founding.members().size();
+        Wal.createAfter(WalDirectory.of(files, path.toAbsolutePath()), metadata,
+                new WalSnapshot(index, TERM, voters.toByteString()),
+                new WalState(TERM, 0, index));
+    }
+
+    private void finish() throws IOException {
+        files.rename(staging.resolve("member"), plan.dataDirectory().resolve("member"));
+        files.syncDirectory(plan.dataDirectory());
+        files.syncDirectory(plan.dataDirectory().toAbsolutePath().getParent());
+        files.deleteTree(staging);
+        if (plan.walDirectory().isPresent()) {
+            makeLog(plan.walDirectory().get());
+        }
+    }
+}

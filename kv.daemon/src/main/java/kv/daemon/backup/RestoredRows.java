@@ -1,0 +1,54 @@
+package kv.daemon.backup;
+
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.spi.storage.Table;
+import kv.store.bolt.BoltFile;
+import kv.store.bolt.EngineLoader.Row;
+import kv.store.schema.ConfStateRow;
+import kv.store.schema.MemberRow;
+import kv.store.schema.MetaRows;
+import kv.store.schema.RevisionKey;
+
+/// Rows that a restore adds to those of the database file.
+final class RestoredRows {
+
+    private RestoredRows() {
+    }
+
+    /// The rows of the initial members, and of the position in the log after them.
+    static List<Row> of(List<MemberRow> members, long term) {
+        List<Row> rows = new ArrayList<>();
+        List<Long> voters = new ArrayList<>();
+        for (MemberRow member : members) {
+            rows.add(new Row(Table.MEMBERS, MemberRow.key(member.id()), member.encode()));
+            voters.add(member.id());
+        }
+        ConfStateRow confState =
+                new ConfStateRow(voters, List.of(), List.of(), List.of(), false);
+        rows.add(meta(MetaRows.CONF_STATE, confState.encode()));
+        rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(members.size())));
+        rows.add(meta(MetaRows.TERM, MetaRows.number(term)));
+        return rows;
+    }
+
+    /// The rows that raise the revision. Clients may remember revisions from after the snapshot,
+    /// and the new cluster must not use these for other changes. A watch from such a revision
+    /// fails, because it is marked as compacted. As in etcdutl, this adds a row with an empty key
+    /// and schedules a compaction.
+    static List<Row> bumped(BoltFile file, long amount) {
+        long[] newest = new long[1];
+        file.root().bucket(MetaRows.key(Table.KEY.bucket())).ifPresent(
+                bucket -> bucket.forEach((key, value) -> {
+                    newest[0] = Math.max(newest[0], RevisionKey.main(key));
+                    return true;
+                }));
+        long bumped = Math.addExact(newest[0], amount);
+        return List.of(new Row(Table.KEY, RevisionKey.of(bumped, 0), new byte[0]),
+                meta(MetaRows.SCHEDULED_COMPACT_REVISION, MetaRows.revision(bumped)));
+    }
+
+    private static Row meta(String name, byte[] value) {
+        return new Row(Table.META, MetaRows.key(name), value);
+    }
+}

@@ -1,0 +1,11 @@
+/// One run of the program. [Main] chooses the command. [ServerProcess] runs a server until a signal
+/// ([StopHook]) or a failure ends it, and [ExitCode] defines the exit codes.
+///
+/// | Topic | Package |
+/// |---|---|
+/// | signals, systemd and memory of the process | `process` |
+/// | `kvd snapshot` | `backup` |
+/// | commands for the files of a stopped member | `offline` |
+/// | programs of plugins, such as `kvd gateway` | `program` |
+/// | man page and completions | `manual` |
+package kv.daemon;

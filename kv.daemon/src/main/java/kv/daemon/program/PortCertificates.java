@@ -1,0 +1,76 @@
+package kv.daemon.program;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kv.api.spi.client.ClientTls;
+import kv.api.spi.program.ProgramPort;
+import kv.api.spi.program.ProgramRefusal;
+import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsPort;
+import kv.transport.tls.TlsProtocols;
+import kv.transport.tls.TlsSettings;
+import kv.transport.tls.file.BadTlsFile;
+import kv.transport.tls.file.OwnCertificate;
+import kv.transport.tls.file.TlsFile;
+
+/// Loads the certificates of a program. Stateless.
+final class PortCertificates {
+
+    private PortCertificates() {
+    }
+
+    /// Creates the TLS settings of a port; empty for a URL without TLS.
+    ///
+    /// @throws ProgramRefusal if a file cannot be used, or if the versions or cipher suites are
+    ///         invalid, which is also checked without TLS, as in etcd; with etcd's text
+    static Optional<TlsPort> of(URI url, ProgramPort.Tls tls) {
+        try {
+            TlsProtocols protocols = TlsProtocols.of(
+                    tls.leastVersion(), tls.mostVersion(), tls.cipherSuites());
+            if (!"https".equals(url.getScheme())) {
+                return Optional.empty();
+            }
+            TlsSettings settings = settings(url, tls, protocols);
+            return Optional.of(new TlsPort(TlsContext.forServer(settings),
+                    tls.authorities().isPresent(), false, false));
+        } catch (IOException e) {
+            throw new ProgramRefusal("failed to create TLS listener: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new ProgramRefusal(e.getMessage());
+        }
+    }
+
+    private static TlsSettings settings(URI url, ProgramPort.Tls tls, TlsProtocols protocols)
+            throws IOException {
+        if (tls.certificate().isEmpty() && tls.key().isEmpty() && tls.own().isPresent()) {
+            return TlsSettings.selfSigned(OwnCertificate.files(
+                    "--auto-tls", tls.own().get(), List.of(url.getHost()), tls.ownYears()),
+                    protocols);
+        }
+        return new TlsSettings(file("--cert-file", tls.certificate()),
+                file("--key-file", tls.key()), file("--trusted-ca-file", tls.authorities()),
+                file("--client-crl-file", tls.revoked()), Set.of(), Set.of(), false, protocols);
+    }
+
+    /// Creates the TLS context for outgoing connections.
+    ///
+    /// @throws ProgramRefusal if a file cannot be used
+    static TlsContext of(ClientTls tls) {
+        try {
+            return TlsContext.forClient(new TlsSettings(file("--cert", tls.certificate()),
+                    file("--key", tls.key()), file("--cacert", tls.authorities()),
+                    Optional.empty(), Set.of(), Set.of(), tls.trustsAnybody(),
+                    TlsProtocols.STANDARD));
+        } catch (BadTlsFile e) {
+            throw new ProgramRefusal(e.getMessage());
+        }
+    }
+
+    private static Optional<TlsFile> file(String flag, Optional<Path> path) {
+        return path.map(file -> new TlsFile(flag, file));
+    }
+}

@@ -1,0 +1,103 @@
+package kv.daemon.program;
+
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import kv.api.spi.program.ProgramProvider;
+import kv.api.spi.program.ProgramRefusal;
+import kv.daemon.process.ServiceNotifier;
+import kv.daemon.process.SignalExit;
+import kv.daemon.process.SystemdWatchdog;
+import kv.member.config.LogConfig;
+import kv.member.log.Log;
+import kv.member.log.LoggedArguments;
+import kv.member.log.Logging;
+import kv.member.log.Terminal;
+import kv.member.loop.Clock;
+import kv.server.plugin.ProgramPlugins;
+
+/// A process that runs a program in place of a member. Confined to the main thread; after a signal,
+/// a shutdown hook stops the program.
+public final class ProgramProcess {
+
+    private static final Log LOG = Log.of(ProgramProcess.class);
+    private static final LogConfig LOGGING =
+            new LogConfig(System.Logger.Level.INFO, Optional.empty(), List.of("stderr"));
+    private static final String START = "start";
+
+    private final ProgramProvider program;
+    private final ProgramPlugins plugins;
+    private final Map<String, String> environment;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    /// @param program the program to run
+    /// @param plugins the plugins that the program may use
+    /// @param environment the environment variables of the process
+    /// @param out receives the help text
+    /// @param err receives errors
+    public ProgramProcess(ProgramProvider program, ProgramPlugins plugins,
+            Map<String, String> environment, PrintStream out, PrintStream err) {
+        this.program = program;
+        this.plugins = plugins;
+        this.environment = environment;
+        this.out = out;
+        this.err = err;
+    }
+
+    /// Runs the program until a signal ends the process.
+    ///
+    /// @param arguments the arguments after the program's name
+    /// @return the exit code if the program did not start: 0 if it printed its help, otherwise 1
+    public int run(List<String> arguments) {
+        try {
+            boolean start = !arguments.isEmpty() && arguments.getFirst().equals(START);
+            List<String> rest = start ? arguments.subList(1, arguments.size()) : arguments;
+            Optional<ProgramValues> values =
+                    ProgramLine.read(start ? program.flags() : List.of(), rest);
+            if (start && values.isPresent()) {
+                return serve(values.get(), arguments);
+            }
+            out.print(start ? ProgramHelp.start(program) : ProgramHelp.overview(program));
+            return 0;
+        } catch (BadProgramLine e) {
+            err.println("Error: " + e.getMessage());
+            err.println(ProgramHelp.usage(program));
+            return 1;
+        }
+    }
+
+    private int serve(ProgramValues values, List<String> arguments) {
+        Logging.install(LOGGING, Terminal.onStandardError());
+        LOG.info("Running: ", "args", LoggedArguments.of(arguments));
+        var notifier = new ServiceNotifier(environment);
+        var host = new HostedProgram(plugins);
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("kvd-stop")
+                .unstarted(() -> stop(host, notifier)));
+        try {
+            program.start(values, host);
+            notifier.ready();
+            SystemdWatchdog.startWithoutReads(notifier, Clock.SYSTEM);
+            return new CompletableFuture<Integer>().join();
+        } catch (ProgramRefusal e) {
+            err.println(e.getMessage());
+        } catch (UncheckedIOException e) {
+            err.println(e.getMessage());
+        }
+        return 1;
+    }
+
+    private static void stop(HostedProgram host, ServiceNotifier notifier) {
+        Optional<SignalExit.Signal> signal = SignalExit.current();
+        Logging.keepThroughStop();
+        signal.ifPresent(received -> {
+            LOG.info("received signal; shutting down", "signal", received.text());
+            notifier.stopping();
+        });
+        host.close();
+        signal.ifPresent(SignalExit::by);
+    }
+}

@@ -1,0 +1,20 @@
+/// The program `kvd`: its command line, the process with its signals, log and exit codes, and the
+/// tools for snapshots and for the files of a stopped member. Read [kv.daemon.Main] first.
+///
+/// Not here: how a server starts and which plugins it has (`kv.server`).
+module kv.daemon {
+    requires kv.api;
+    requires kv.manual;
+    requires kv.member;
+    requires kv.raft;
+    requires kv.server;
+    requires kv.store;
+    requires kv.transport;
+    requires com.google.protobuf;
+    requires info.picocli;
+    requires java.management;
+
+    // picocli reads the annotations of commands by reflection.
+    opens kv.daemon.backup to info.picocli;
+    opens kv.daemon.offline to info.picocli;
+}

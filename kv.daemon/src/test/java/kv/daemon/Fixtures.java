@@ -1,0 +1,42 @@
+package kv.daemon;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import kv.api.spi.storage.StorageProvider;
+import kv.server.plugin.PluginCatalog;
+
+/// What the tests of the tools work on.
+public final class Fixtures {
+
+    private static final Path MEMBERS =
+            Path.of(System.getProperty("kvd.root"), "tests", "golden", "disk", "members");
+
+    private Fixtures() {
+    }
+
+    /// Finds a storage engine among the plugins on the test's module path.
+    public static StorageProvider engine(String name) {
+        return PluginCatalog.named(name, "storage engine",
+                PluginCatalog.open(Optional.empty())::storage).provider();
+    }
+
+    /// Creates the data directory of a stopped etcd member, from tests/golden/disk/members.
+    public static void unpack(String name, Path directory) throws IOException {
+        Path recorded = MEMBERS.resolve(name);
+        try (Stream<Path> packed = Files.walk(recorded)) {
+            for (Path file : packed.filter(Files::isRegularFile).toList()) {
+                String path = recorded.relativize(file).toString().replaceFirst("\\.gz$", "");
+                Path target = directory.resolve("member").resolve(path);
+                Files.createDirectories(target.getParent());
+                try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+                    Files.copy(in, target);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package kv.daemon.offline;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kv.api.spi.client.ClientProvider;
+import kv.api.spi.storage.StorageProvider;
+import kv.daemon.Fixtures;
+import kv.daemon.backup.Providers;
+import kv.member.cluster.Membership;
+import kv.member.config.RefusedStart;
+import kv.member.storage.takeover.EtcdTakeover;
+import kv.member.storage.takeover.ReturnToEtcd;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.StoreRefusal;
+import kv.store.schema.MemberRow;
+import kv.store.wal.WalDirectory;
+import kv.transport.peer.PeerVersion;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the commands on a member that was taken over from etcd 3.4 and has not served clients
+/// since.
+class OfflineProgramTest {
+
+    /// etcd's hash, revision and compact revision for the newest revision in its database.
+    private static final String HASH = "1959126422, 94, 35";
+
+    @TempDir
+    Path temp;
+
+    private Path kvd;
+
+    @BeforeEach
+    void takeOver() throws IOException {
+        kvd = temp.resolve("kvd");
+        Fixtures.unpack("v3.4.23-full-kill9", kvd);
+        takeOver(kvd);
+    }
+
+    private static void takeOver(Path path) {
+        try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, path)) {
+            EtcdTakeover.run(DiskFiles.INSTANCE, directory,
+                    WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()),
+                    Fixtures.engine("rocksdb"), () -> { });
+        }
+    }
+
+    private record Plugins() implements Providers {
+
+        @Override
+        public StorageProvider storage(String engine, Optional<Path> pluginDirectory) {
+            return Fixtures.engine(engine);
+        }
+
+        @Override
+        public ClientProvider client() {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private static String run(int exitCode, Object... arguments) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        List<String> words = List.of(arguments).stream().map(Object::toString).toList();
+        assertEquals(exitCode, new OfflineProgram(new Plugins(), out, out).run(words),
+                () -> output.toString(StandardCharsets.UTF_8));
+        return output.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    @Test
+    void aDirectoryForEtcdHasTheSameDataAndCanBeTakenOverAgain() {
+        Path etcd = temp.resolve("etcd");
+        run(0, "migrate", "--data-dir", kvd, "--to-etcd", etcd, "--target-version", "3.6");
+
+        assertEquals(HASH, run(0, "hashkv", kvd));
+        try (DataDirectory old = DataDirectory.open(DiskFiles.INSTANCE, kvd)) {
+            assertTrue(assertThrows(StoreRefusal.class,
+                    () -> ReturnToEtcd.refuse(DiskFiles.INSTANCE, old)).getMessage()
+                    .contains("was given back to etcd, which continues in " + etcd));
+        }
+        assertEquals(HASH, run(0, "hashkv", etcd));
+        assertEquals(HASH, run(0, "hashkv", etcd.resolve("member/snap/db")));
+        takeOver(etcd);
+        assertEquals(HASH, run(0, "hashkv", etcd));
+    }
+
+    @Test
+    void refusesToWriteWhatEtcdCannotUse() throws IOException {
+        Path etcd = temp.resolve("etcd");
+        assertTrue(run(1, "migrate", "--data-dir", kvd, "--to-etcd", etcd,
+                "--target-version", "3.3").contains("is not supported"));
+        Files.createFile(Files.createDirectory(etcd).resolve("file"));
+        assertTrue(run(1, "migrate", "--data-dir", kvd, "--to-etcd", etcd)
+                .contains("is not empty"));
+    }
+
+    @Test
+    void otherMembersLimitTheVersion() {
+        Membership two = Membership.of(List.of(member(1), member(2)), List.of(), "3.5.0");
+        PeerVersion cluster = new PeerVersion(3, 5);
+        assertEquals(cluster, TargetVersion.ofCluster(cluster, two));
+        assertEquals(cluster, TargetVersion.ofCluster(new PeerVersion(3, 6), two));
+        assertThrows(RefusedStart.class,
+                () -> TargetVersion.ofCluster(new PeerVersion(3, 4), two));
+        assertThrows(RefusedStart.class,
+                () -> TargetVersion.ofCluster(new PeerVersion(3, 7), two));
+    }
+
+    private static MemberRow member(long id) {
+        return new MemberRow(id, List.of("http://h:" + id), false, "", List.of());
+    }
+
+    @Test
+    void namesTheNextStepForOtherDirectories() throws IOException {
+        assertTrue(run(1, "defrag", "--data-dir", temp.resolve("missing"))
+                .contains("no such file or directory"));
+        Fixtures.unpack("v3.7.1-full-kill9", temp.resolve("of-etcd"));
+        assertTrue(run(1, "defrag", "--data-dir", temp.resolve("of-etcd"))
+                .contains("use etcdutl"));
+    }
+
+    @Test
+    void defragmentsAndKeepsTheData() {
+        assertTrue(run(0, "defrag", "--data-dir", kvd).startsWith("Finished defragmenting"));
+        assertEquals(HASH, run(0, "hashkv", kvd));
+    }
+
+    @Test
+    void hashesUpToARevisionInTheFormatsOfEtcdutl() {
+        assertEquals("Error: etcdserver: mvcc: required revision has been compacted",
+                run(1, "hashkv", kvd, "--rev", "3"));
+        assertEquals("{\"hash\":1904870310,\"hashRevision\":93,\"compactRevision\":35}",
+                run(0, "hashkv", kvd, "--rev", "93", "-w", "json"));
+    }
+}

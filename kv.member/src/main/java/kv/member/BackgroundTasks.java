@@ -1,0 +1,72 @@
+package kv.member;
+
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.service.MaintenanceService;
+import kv.member.loop.Loop;
+import kv.member.loop.Wakeup;
+import kv.member.peer.TickAdvance;
+import kv.member.service.Publication;
+import kv.member.service.ServiceContext;
+import kv.member.upkeep.AutoCompactor;
+import kv.member.upkeep.CompactionProposals;
+import kv.member.upkeep.CompactionSchedule;
+
+/// Periodic tasks of a member besides its main loops: watching for a leader, agreeing on the
+/// cluster version, comparing data with other members, ending stalled responses, and automatic
+/// compaction.
+public final class BackgroundTasks {
+
+    private final Publication publication;
+    private final MemberChecks checks;
+    private final List<Loop> loops = new ArrayList<>();
+
+    /// @param thread wakes the thread that runs the tasks
+    BackgroundTasks(OpenedMember member, MemberServices services, Wakeup thread) {
+        ServiceContext context = services.context();
+        publication = new Publication(context, member.world().clock(),
+                member.config().member().name(),
+                member.config().cluster().advertiseClient().stream()
+                        .map(Object::toString).toList());
+        checks = new MemberChecks(member);
+        loops.add(services.gate());
+        loops.add(context.pool().stalls());
+        loops.add(services.versions());
+        loops.add(new VersionMetric(member.world().metrics(),
+                () -> context.cluster().membership().version()));
+        loops.add(checks.monitor(services.all().find(MaintenanceService.class).orElseThrow(),
+                context.reads(), context.proposer()));
+        if (member.config().compaction().enabled()) {
+            loops.add(compactor(member, context, thread));
+        }
+        if (member.config().timing().initialTickAdvance()
+                && !member.loops().raft().campaignsAtStart()) {
+            loops.add(new TickAdvance(member.loops().peers().links(),
+                    member.config().timing().electionTicks(), member.loops().raft()::tell));
+        }
+    }
+
+    private static AutoCompactor compactor(
+            OpenedMember member, ServiceContext context, Wakeup thread) {
+        return new AutoCompactor(CompactionSchedule.of(member.config().compaction()),
+                new AutoCompactor.Member(() -> member.leadingTerm() != 0,
+                        () -> context.view().get().revision(),
+                        new CompactionProposals(context.proposer(), member::leadingTerm)),
+                member.world().clock(), thread);
+    }
+
+    /// The task that announces this member's name and addresses to the cluster.
+    public Publication publication() {
+        return publication;
+    }
+
+    /// The loops of these tasks. One thread may run all of them.
+    public List<Loop> loops() {
+        return List.copyOf(loops);
+    }
+
+    /// The comparison of this member's data with that of the other members.
+    MemberChecks checks() {
+        return checks;
+    }
+}

@@ -1,0 +1,19 @@
+package kv.member;
+
+import kv.raft.model.RaftConfig;
+import kv.store.wal.WalDirectory;
+
+/// Internal size limits that have no flag. Simulations lower them, so that full log segments, reads
+/// of old log entries from disk, and full messages occur early.
+///
+/// @param segmentBytes size of a log segment
+/// @param tailBytes size of the applied log entries that are kept in memory
+/// @param valueCacheBytes size of the cache for values, outside of the heap
+/// @param consensus limits of the raft core
+public record InternalLimits(
+        long segmentBytes, long tailBytes, long valueCacheBytes, RaftConfig.Limits consensus) {
+
+    /// The default limits, which every server uses.
+    public static final InternalLimits DEFAULT = new InternalLimits(
+            WalDirectory.SEGMENT_BYTES, 4L << 20, 16L << 20, RaftConfig.Limits.DEFAULT);
+}

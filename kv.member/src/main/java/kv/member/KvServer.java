@@ -1,0 +1,249 @@
+package kv.member;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmMember;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.service.ClientCall;
+import kv.api.service.Services;
+import kv.member.apply.Alarms;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.ClusterVersions;
+import kv.member.cluster.Membership;
+import kv.member.cluster.RemovedMember;
+import kv.member.config.ServerConfig;
+import kv.member.config.Version;
+import kv.member.lease.LeaderLeases;
+import kv.member.loop.Loop;
+import kv.member.loop.LoopCall;
+import kv.member.loop.LoopThread;
+import kv.member.service.ReadThreads;
+import kv.member.storage.Engines;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerVersion;
+
+/// Runs a [Member] on threads.
+///
+/// A cluster with one voter runs raft, log, apply and leases on a single thread, because passing
+/// work between threads would cost more there than running them in parallel saves. As soon as there
+/// is a second voter, the log has a thread of its own, and apply and leases share another. The
+/// storage engine always has its own thread, because its commits may wait for the disk.
+public final class KvServer implements RunningMember {
+
+    /// How long a removed member continues to run, so that it can send pending responses and the
+    /// other members can learn of the removal.
+    private static final long REMOVAL_DELAY_MS = 1_000;
+
+    private final Member member;
+    private final MemberServices services;
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final ReadThreads reads = new ReadThreads(failure::complete);
+    private final LoopThread raftThread;
+    private final LoopThread wal;
+    private final LoopThread apply;
+    private final LoopThread engine;
+    private final LoopCall walCall;
+    private final LoopCall applyCall;
+    private final AtomicBoolean separated = new AtomicBoolean();
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+
+    private KvServer(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world) {
+        raftThread = thread("kvd-raft", world);
+        wal = thread("kvd-wal", world);
+        apply = thread("kvd-apply", world);
+        engine = thread("kvd-engine", world);
+        walCall = new LoopCall(raftThread);
+        applyCall = new LoopCall(raftThread);
+        member = Member.open(config, bootstrap, engines, world,
+                new MemberLoops.Wakeups(raftThread, walCall, applyCall, engine), reads);
+        services = member.services();
+        member.whenMembersChange(this::separateThreads);
+        member.loops().peers().expulsion().thenRunAsync(
+                () -> failure.complete(new RemovedMember()),
+                CompletableFuture.delayedExecutor(REMOVAL_DELAY_MS, TimeUnit.MILLISECONDS));
+    }
+
+    private LoopThread thread(String name, MemberEnvironment world) {
+        return new LoopThread(name, world.clock(), failure::complete);
+    }
+
+    /// Opens a member's state. Nothing runs before [#start()].
+    ///
+    /// @param bootstrap the initial state of a member that has no log yet
+    /// @param engines the storage engine, which only this member uses; the caller closes it after
+    ///     [#close()]
+    /// @throws kv.store.file.StoreRefusal if the log is damaged or does not match the engine
+    public static KvServer open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world) {
+        return new KvServer(config, bootstrap, engines, world);
+    }
+
+    /// Compares this member's data with that of the other members. Called before [#start()].
+    ///
+    /// @throws kv.member.config.RefusedStart if the data differs
+    public void compareWithPeers() {
+        member.tasks().checks().compareAtStart();
+    }
+
+    @Override
+    public void start() {
+        MemberLoops loops = member.loops();
+        List<Loop> behind = new ArrayList<>(List.of(
+                loops.engine(), services.snapshots(), loops.retired()));
+        behind.addAll(member.tasks().loops());
+        engine.start(behind);
+        raftThread.start(
+                List.of(loops.raft(), loops.wal(), loops.apply(), services.leases()));
+        separateThreads(membership());
+        member.tasks().publication().begin(ready);
+    }
+
+    /// Moves the log, apply and leases to threads of their own once there is a second voter: the
+    /// leader has to send heartbeats even while the disk is slow or a large change is applied.
+    private void separateThreads(Membership now) {
+        if (now.voters().size() > 1 && separated.compareAndSet(false, true)) {
+            raftThread.part(this::moveLoops);
+        }
+    }
+
+    private void moveLoops(List<? extends Loop> given) {
+        walCall.redirect(wal);
+        applyCall.redirect(apply);
+        wal.resume(given.subList(0, 1));
+        apply.resume(given.subList(1, given.size()));
+    }
+
+    private Membership membership() {
+        return member.state().cluster().membership();
+    }
+
+    @Override
+    public Services services() {
+        return services.all();
+    }
+
+    @Override
+    public long memberId() {
+        return member.state().recoveredLog().memberId();
+    }
+
+    @Override
+    public long clusterId() {
+        return member.state().recoveredLog().clusterId();
+    }
+
+    @Override
+    public Optional<String> clusterVersion() {
+        return Optional.of(membership().version()).filter(version -> !version.isEmpty());
+    }
+
+    @Override
+    public String reportedVersion() {
+        PeerVersion own = services.versions().own();
+        return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);
+    }
+
+    @Override
+    public String storageVersion() {
+        return member.state().cluster().storageVersion();
+    }
+
+    @Override
+    public boolean hasLeader() {
+        return member.loops().raft().view().hasLeader();
+    }
+
+    @Override
+    public boolean learner() {
+        return membership().find(memberId()).map(MemberRow::learner).orElse(false);
+    }
+
+    @Override
+    public boolean downgrading() {
+        return member.state().cluster().downgrade().enabled();
+    }
+
+    @Override
+    public SortedSet<String> alarms() {
+        SortedSet<String> names = new TreeSet<>();
+        for (AlarmMember alarm : member.state().alarms().active()) {
+            names.add(Alarms.name(alarm));
+        }
+        return names;
+    }
+
+    @Override
+    public CompletableFuture<Void> probe(boolean serializable) {
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        Runnable read = () -> services.context().pool().run(
+                () -> readOneKey(answered), answered::completeExceptionally);
+        if (serializable) {
+            read.run();
+        } else {
+            services.context().reads().linearizable(
+                    ClientCall.unlimited(), read, answered::completeExceptionally);
+        }
+        return answered;
+    }
+
+    private void readOneKey(CompletableFuture<Void> answered) {
+        member.state().store().view().range(RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a")).setLimit(1).build());
+        answered.complete(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> ready() {
+        return ready;
+    }
+
+    @Override
+    public CompletableFuture<Throwable> failure() {
+        return failure;
+    }
+
+    @Override
+    public List<MemberRow> members() {
+        return member.state().cluster().possibleMembers();
+    }
+
+    @Override
+    public CompletableFuture<List<MemberRow>> promote(long id) {
+        return services.promotion().promote(id, Optional.empty());
+    }
+
+    @Override
+    public LeaderLeases leaderLeases() {
+        return services.leaseRouting();
+    }
+
+    /// If the member has not failed, transfers the leadership first. Then stops the loops.
+    /// kvd-engine stops after kvd-apply, so that it commits the last changes.
+    @Override
+    public void close() {
+        if (!failure.isDone()) {
+            CompletableFuture.anyOf(services.leadership().handOver(), failure).join();
+        }
+        raftThread.close();
+        wal.close();
+        apply.close();
+        member.state().store().stopReads();
+        member.loops().peers().close();
+        engine.close();
+        reads.close();
+        if (!failure.isDone()) {
+            member.saveIndex();
+        }
+        ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
+    }
+}

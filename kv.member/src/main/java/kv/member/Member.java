@@ -1,0 +1,175 @@
+package kv.member;
+
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import kv.api.spi.storage.StorageEngine;
+import kv.member.apply.Alarms;
+import kv.member.auth.token.TokenOptions;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.ClusterVersions;
+import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.Membership;
+import kv.member.command.KeyCounts;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.RequestMeters;
+import kv.member.command.SlowRequests;
+import kv.member.config.ClusterState;
+import kv.member.config.ServerConfig;
+import kv.member.config.Version;
+import kv.member.consensus.RecoveredLog;
+import kv.member.log.Log;
+import kv.member.service.Headers;
+import kv.member.service.ReadPool;
+import kv.member.storage.Engines;
+import kv.member.storage.IndexFile;
+import kv.member.upkeep.CompactionCosts;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.wal.WalDirectory;
+import kv.transport.peer.PeerIdentity;
+
+/// A member without threads: its state from disk, its loops and its services. [KvServer] runs the
+/// loops on threads; a simulation runs them one turn at a time.
+public final class Member {
+
+    private static final Log LOG = Log.of(Member.class);
+    private static final int HEAP_SHARE_OF_PROPOSALS = 8;
+
+    private final IndexFile indexFile;
+    private final MemberLoops.State state;
+    private final MemberLoops loops;
+    private final MemberServices services;
+    private final BackgroundTasks tasks;
+
+    private Member(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world, MemberLoops.Wakeups wakeups, ReadPool pool) {
+        indexFile = new IndexFile(world.files(), config.member().dataDirectory());
+        state = open(config, bootstrap, engines, world);
+        loops = new MemberLoops(state, config, new PeerIdentity(state.recoveredLog().clusterId(),
+                state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups);
+        connect(bootstrap);
+        OpenedMember opened = new OpenedMember(config, world, state, loops);
+        services = new MemberServices(opened, pool, wakeups.apply(),
+                () -> ClusterVersions.speaksV2(version(bootstrap)));
+        tasks = new BackgroundTasks(opened, services, wakeups.engine());
+        MemberMetrics.bind(world.metrics(), state, loops);
+        MemberMetrics.bind(world.metrics(), state.store().lessor(), services.leases());
+    }
+
+    private MemberLoops.State open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world) {
+        WalDirectory directory = new WalDirectory(world.files(),
+                config.member().walDirectory(), world.limits().segmentBytes());
+        RecoveredLog recoveredLog = RecoveredLog.open(directory, engines.current(), bootstrap,
+                config.cluster().state() == ClusterState.FORCED);
+        recoveredLog.found().torn().ifPresent(torn -> LOG.warn(
+                "removed an incomplete write from the end of the log",
+                "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
+                "last-index", torn.lastIndex()));
+        Headers headers = new Headers(
+                recoveredLog.clusterId(), recoveredLog.memberId(), () -> loops.raft().view());
+        MvccStore store = MvccStore.open(engines.current(), indexFile.take(engines.current()),
+                options(config, world), headers);
+        ProposalBudget budget =
+                new ProposalBudget(Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_PROPOSALS);
+        return new MemberLoops.State(recoveredLog, engines, store,
+                new Cluster(store.view().tables(),
+                        new LearnerLimit(config.limits().maxLearners())),
+                new Alarms(store.view().tables()),
+                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
+                        recoveredLog.wal().lastIndex()), headers,
+                new ProposalRegistry(budget),
+                new RequestMeters(world.clock(), new KeyCounts(world.metrics()), new SlowRequests(
+                        world.metrics(), config.limits().slowApplyNs())));
+    }
+
+    /// Opens a member's state. Runs nothing yet.
+    ///
+    /// @param bootstrap the initial state of a member that has no log yet
+    /// @param engines the storage engine, which only this member uses; the caller closes it
+    /// @param wakeups wake the threads of the loops
+    /// @param reads runs reads that may block or take long
+    /// @throws kv.store.file.StoreRefusal if the log is damaged or does not match the engine
+    public static Member open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
+        return new Member(config, bootstrap, engines, world, wakeups, new ReadPool(reads));
+    }
+
+    /// Opens a member that cannot receive snapshots from other members.
+    public static Member open(ServerConfig config, ClusterBootstrap bootstrap,
+            StorageEngine storage, MemberEnvironment world, MemberLoops.Wakeups wakeups,
+            Executor reads) {
+        return open(config, bootstrap, Engines.only(storage), world, wakeups, reads);
+    }
+
+    /// The cluster version at start. A member that joins a running cluster gets it from the other
+    /// members, because its own log does not contain it yet.
+    private String version(ClusterBootstrap bootstrap) {
+        String known = state.cluster().membership().version();
+        return known.isEmpty() ? bootstrap.version() : known;
+    }
+
+    /// Connects to the members in the stored state, or, if there are none yet, to those in the
+    /// configuration. From then on, the links follow the membership in the log.
+    private void connect(ClusterBootstrap bootstrap) {
+        Membership known = state.cluster().membership();
+        if (known.members().isEmpty()) {
+            loops.peers().connect(bootstrap.others());
+        }
+        loops.peers().follow(known);
+        whenMembersChange(changed -> { });
+    }
+
+    /// Sets a listener that is called on kvd-apply after each membership change, when the links are
+    /// already updated.
+    void whenMembersChange(Consumer<Membership> others) {
+        Consumer<Membership> links = loops.peers()::follow;
+        state.cluster().listen(links.andThen(others));
+    }
+
+    /// Makes the next start faster. Called after all loops have ended without a failure.
+    void saveIndex() {
+        if (state.engines().durable()) {
+            indexFile.save(state.store());
+        }
+    }
+
+    private static List<String> urls(ServerConfig config) {
+        return config.cluster().advertisePeer().stream().map(URI::toString).toList();
+    }
+
+    /// The member's state, which the loops own.
+    public MemberLoops.State state() {
+        return state;
+    }
+
+    /// The loops, which the caller runs.
+    public MemberLoops loops() {
+        return loops;
+    }
+
+    /// The services for clients and other members.
+    public MemberServices services() {
+        return services;
+    }
+
+    /// The periodic tasks, which the caller runs.
+    public BackgroundTasks tasks() {
+        return tasks;
+    }
+
+    private static MvccOptions options(ServerConfig config, MemberEnvironment world) {
+        return MvccOptions.defaults()
+                .withMinLeaseTtlSeconds(config.timing().minLeaseTtlSeconds())
+                .withBatches(config.storage().commitIntervalNs(),
+                        config.storage().commitOperations(), config.storage().compactionBatch())
+                .withValueCacheBytes(world.limits().valueCacheBytes())
+                .withMaxRequestBytes(config.limits().maxRequestBytes())
+                .withCompactionTimes(new CompactionCosts(world.metrics(), world.clock()));
+    }
+}

@@ -1,0 +1,29 @@
+package kv.member;
+
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.loop.Clock;
+import kv.member.peer.Network;
+import kv.raft.model.RandomSource;
+import kv.store.file.FileAccess;
+
+/// Everything outside of a member that it uses: disk, clock, random numbers, metrics and network. A
+/// simulation passes simulated ones.
+///
+/// @param files the only access to the disk
+/// @param clock the only source of time
+/// @param random the only source of randomness
+/// @param metrics registry for all metrics
+/// @param network the only access to other members
+/// @param interceptor observes the consensus
+/// @param limits internal size limits
+public record MemberEnvironment(
+        FileAccess files, Clock clock, RandomSource random, MetricRegistry metrics,
+        Network network, ConsensusInterceptor interceptor, InternalLimits limits) {
+
+    /// The environment of a server: no interceptor and the default limits.
+    public MemberEnvironment(FileAccess files, Clock clock, RandomSource random,
+            MetricRegistry metrics, Network network) {
+        this(files, clock, random, metrics, network, ConsensusInterceptor.NONE,
+                InternalLimits.DEFAULT);
+    }
+}

@@ -1,0 +1,285 @@
+package kv.member;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import kv.api.ErrorCode;
+import kv.member.apply.Alarms;
+import kv.member.apply.ApplyLoop;
+import kv.member.apply.CommandMeter;
+import kv.member.apply.EngineLoop;
+import kv.member.apply.EngineMeter;
+import kv.member.auth.token.Tokens;
+import kv.member.cluster.Cluster;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.RequestIds;
+import kv.member.command.RequestMeters;
+import kv.member.config.ServerConfig;
+import kv.member.config.TimingConfig;
+import kv.member.consensus.ConsensusState;
+import kv.member.consensus.LogTail;
+import kv.member.consensus.RaftEvent;
+import kv.member.consensus.RaftLoop;
+import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.ReadBatch;
+import kv.member.consensus.RecoveredLog;
+import kv.member.consensus.WalLoop;
+import kv.member.loop.Wakeup;
+import kv.member.peer.Peers;
+import kv.member.peer.TimeoutReason;
+import kv.member.service.Headers;
+import kv.member.snapshot.RetiredEngines;
+import kv.member.snapshot.SnapshotInstall;
+import kv.member.snapshot.SnapshotSender;
+import kv.member.storage.Engines;
+import kv.raft.RaftNode;
+import kv.raft.model.Entry;
+import kv.raft.model.HardState;
+import kv.raft.model.Message;
+import kv.raft.model.RaftConfig;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+import kv.store.mvcc.MvccStore;
+import kv.transport.peer.PeerIdentity;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.SnapshotSink;
+
+/// The four main loops of a member and their connections. [KvServer] runs them on threads; a
+/// simulation runs them on a single thread.
+///
+/// ```
+///   RaftLoop ─ write, mark ─► WalLoop ─ Persisted ─► RaftLoop
+///      └─ committed, confirmed ─► ApplyLoop ─ Applied, ConfChanged ─► RaftLoop
+///                                     └─ sealed batches ─► EngineLoop ─ Synced ─► RaftLoop
+///   RaftLoop ─ messages ─► Peers ─ Received, Unreachable ─► RaftLoop
+/// ```
+public final class MemberLoops {
+
+    private static final long READ_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long SYNC_AGE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SYNC_BYTES = 64L << 20;
+
+    private final RaftLoop raft;
+    private final WalLoop wal;
+    private final ApplyLoop apply;
+    private final EngineLoop engine;
+    private final Peers peers;
+    private final RetiredEngines retired;
+
+    /// Callbacks that wake the threads of the loops.
+    ///
+    /// @param raft wakes the thread of the consensus
+    /// @param wal wakes the thread of the log
+    /// @param apply wakes the thread of the state and the leases
+    /// @param engine wakes the thread of the storage engine
+    public record Wakeups(Wakeup raft, Wakeup wal, Wakeup apply, Wakeup engine) {
+
+        /// Callbacks that do nothing, for a caller that runs all loops itself.
+        public static final Wakeups NONE =
+                new Wakeups(Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE);
+    }
+
+    /// The state that the loops own.
+    ///
+    /// @param recoveredLog the log as it was found on disk
+    /// @param engines the storage engine, and those that snapshots replace it with
+    /// @param store keys, leases and users
+    /// @param cluster members and versions
+    /// @param alarms active alarms
+    /// @param tokens the tokens of logged-in users
+    /// @param headers creates the headers of responses
+    /// @param registry the proposals in flight
+    /// @param meters measures requests
+    public record State(
+            RecoveredLog recoveredLog,
+            Engines engines,
+            MvccStore store,
+            Cluster cluster,
+            Alarms alarms,
+            Tokens tokens,
+            Headers headers,
+            ProposalRegistry registry,
+            RequestMeters meters) {
+    }
+
+    /// @param identity the id, version and URLs that this member sends to its peers
+    public MemberLoops(State state, ServerConfig config, PeerIdentity identity,
+            MemberEnvironment world, Wakeups wakeups) {
+        TimingConfig timing = config.timing();
+        long catchUpEntries = config.member().catchUpEntries();
+        Outputs outputs = new Outputs();
+        RecoveredLog recoveredLog = state.recoveredLog();
+        LogTail tail = recoveredLog.tail(world.limits().tailBytes());
+        RaftNode node = new RaftNode(raftConfig(recoveredLog.memberId(), timing, world), tail,
+                recoveredLog.applied().index());
+        raft = new RaftLoop(node, tail, raftTiming(state, timing, catchUpEntries, world),
+                world.interceptor().outputs(outputs), state.registry(), wakeups.raft());
+        MemberTimes times = new MemberTimes(world);
+        wal = new WalLoop(recoveredLog.wal(), raft::tell, times.logWrites(), times.logSyncs(),
+                wakeups.wal());
+        apply = new ApplyLoop(new ApplyLoop.Parts(state.store(), state.cluster(),
+                state.alarms(), state.tokens(), state.registry(),
+                new CommandMeter(world.metrics(), state.meters())),
+                raft::tell, wakeups.engine(), wakeups.apply());
+        engine = new EngineLoop(state.store().committer(), new EngineMeter(
+                        world.metrics(), times.commits(), times.defragmentations()),
+                new EngineLoop.SyncPolicy(
+                        config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES),
+                wal::durableIndex, at -> raft.tell(new RaftEvent.Synced(at)),
+                wakeups.apply(), wakeups.engine());
+        retired = new RetiredEngines(
+                state.engines()::retire, world.clock(), wakeups.engine());
+        SnapshotInstall install = new SnapshotInstall(new SnapshotInstall.Parts(world.files(),
+                config.member().memberDirectory().resolve("snap"), state.engines(),
+                state.store(), apply, engine, retired, raft::tell));
+        MemberMetrics.bind(world.metrics(), install);
+        outputs.install = install;
+        outputs.wal = wal;
+        outputs.apply = apply;
+        peers = new Peers(recoveredLog.memberId(), raft::tell, state.cluster()::membership,
+                world.metrics());
+        outputs.peers = peers;
+        outputs.consensus = raft.state();
+        PeerLinks links = world.network().links(identity, peers);
+        peers.open(links, snapshots(install, links, state));
+        outputs.timeouts = new TimeoutReason(recoveredLog.memberId(), state.cluster()::membership,
+                links, TimeUnit.MILLISECONDS.toNanos(timing.electionMs()));
+    }
+
+    private Peers.Snapshots snapshots(
+            SnapshotInstall install, PeerLinks links, State state) {
+        SnapshotSender sender = new SnapshotSender(
+                apply, state.store(), state.cluster()::membership, links, raft::tell);
+        return new Peers.Snapshots() {
+            @Override
+            public void send(Message.InstallSnapshot wish) {
+                sender.send(wish);
+            }
+
+            @Override
+            public SnapshotSink receive(kv.api.pb.raftpb.Message header) throws IOException {
+                return install.receive(header);
+            }
+        };
+    }
+
+    /// The task that closes engines which a snapshot has replaced. It runs on the thread of the
+    /// engine.
+    public RetiredEngines retired() {
+        return retired;
+    }
+
+    /// The loop that runs the consensus.
+    public RaftLoop raft() {
+        return raft;
+    }
+
+    /// The loop that writes the log.
+    public WalLoop wal() {
+        return wal;
+    }
+
+    /// The loop that applies committed entries.
+    public ApplyLoop apply() {
+        return apply;
+    }
+
+    /// The loop that writes to the storage engine.
+    public EngineLoop engine() {
+        return engine;
+    }
+
+    /// The exchange of messages with the other members.
+    public Peers peers() {
+        return peers;
+    }
+
+    private static RaftConfig raftConfig(long id, TimingConfig timing, MemberEnvironment world) {
+        return new RaftConfig(id,
+                new RaftConfig.Election(timing.electionTicks(), 1, timing.preVote(), true),
+                world.limits().consensus(), world.random());
+    }
+
+    /// Configures elections: a sole voter campaigns at once, any other member first waits for a
+    /// leader.
+    private static RaftLoop.Timing raftTiming(
+            State state, TimingConfig timing, long catchUpEntries, MemberEnvironment world) {
+        RecoveredLog recoveredLog = state.recoveredLog();
+        return new RaftLoop.Timing(TimeUnit.MILLISECONDS.toNanos(timing.heartbeatMs()),
+                timing.electionTicks(), READ_RETRY_NS,
+                recoveredLog.soleVoter(), catchUpEntries,
+                RequestIds.first(recoveredLog.memberId(), world.clock().unixMs()));
+    }
+
+    /// Passes the outputs of the raft loop to the other loops. These are created after the raft
+    /// loop, so the fields are set later.
+    private static final class Outputs implements RaftOutputs {
+
+        private WalLoop wal;
+        private ApplyLoop apply;
+        private Peers peers;
+        private ConsensusState consensus;
+        private TimeoutReason timeouts;
+        private SnapshotInstall install;
+
+        @Override
+        public void write(Ready.Persist write) {
+            wal.write(write);
+        }
+
+        @Override
+        public void syncCommit(HardState state) {
+            wal.syncCommit(state);
+        }
+
+        @Override
+        public void apply(List<Entry> committed) {
+            apply.apply(committed);
+        }
+
+        @Override
+        public void confirmed(ReadBatch batch) {
+            apply.confirmed(batch);
+        }
+
+        @Override
+        public void mark(SnapshotMeta at, long releaseBelow) {
+            wal.mark(at, releaseBelow);
+        }
+
+        @Override
+        public void install(SnapshotMeta snapshot) {
+            install.install(snapshot);
+        }
+
+        @Override
+        public void ignore(SnapshotMeta snapshot) {
+            install.ignore(snapshot);
+        }
+
+        @Override
+        public void load(LogTail.Missing missing) {
+            wal.read(missing);
+        }
+
+        @Override
+        public boolean reaches(long id) {
+            return peers.links().reaches(id);
+        }
+
+        @Override
+        public ErrorCode timeout(long startNs) {
+            return timeouts.of(startNs, consensus);
+        }
+
+        @Override
+        public void send(List<Message> messages) {
+            peers.send(messages);
+        }
+
+        @Override
+        public void refused(Ready.LogLoss loss) {
+            peers.tell(loss);
+        }
+    }
+}

@@ -1,0 +1,291 @@
+package kv.member;
+
+import java.security.SecureRandom;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.service.AuthService;
+import kv.api.service.CallGate;
+import kv.api.service.ClusterService;
+import kv.api.service.ElectionService;
+import kv.api.service.HealthService;
+import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.api.service.LockService;
+import kv.api.service.MaintenanceService;
+import kv.api.service.Services;
+import kv.api.service.WatchService;
+import kv.member.auth.AccessGate;
+import kv.member.auth.Logins;
+import kv.member.auth.Passwords;
+import kv.member.auth.ReplicatedAuth;
+import kv.member.auth.TokenCallers;
+import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.MemberPrograms;
+import kv.member.cluster.reconfiguration.Promotion;
+import kv.member.cluster.reconfiguration.PromotionCounts;
+import kv.member.cluster.reconfiguration.Reconfiguration;
+import kv.member.cluster.reconfiguration.ReconfigurationRules;
+import kv.member.command.Callers;
+import kv.member.command.PendingProposal;
+import kv.member.command.Proposer;
+import kv.member.command.RequestIds;
+import kv.member.config.LimitConfig;
+import kv.member.config.Version;
+import kv.member.lease.LeaderGate;
+import kv.member.lease.LeaseLoop;
+import kv.member.loop.Wakeup;
+import kv.member.peer.RemoteCluster;
+import kv.member.peer.VersionMonitor;
+import kv.member.service.CountedGate;
+import kv.member.service.Leadership;
+import kv.member.service.MemberCluster;
+import kv.member.service.MemberGate;
+import kv.member.service.MemberHealth;
+import kv.member.service.MemberWatch;
+import kv.member.service.Quota;
+import kv.member.service.ReadLane;
+import kv.member.service.ReadPool;
+import kv.member.service.Reads;
+import kv.member.service.ReplicatedKv;
+import kv.member.service.ServiceContext;
+import kv.member.service.concurrency.MemberElection;
+import kv.member.service.concurrency.MemberLock;
+import kv.member.service.lease.LeaseRouting;
+import kv.member.service.lease.LeaseTimes;
+import kv.member.service.lease.ReplicatedLease;
+import kv.member.service.maintenance.Defragmentation;
+import kv.member.service.maintenance.MemberMaintenance;
+import kv.member.service.maintenance.StateHashes;
+import kv.member.service.maintenance.StatusReport;
+import kv.member.snapshot.SnapshotStreams;
+import kv.member.storage.takeover.KeptVersion;
+import kv.store.mvcc.MvccStore;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.PeerVersion;
+
+/// Creates the services of a member and connects them to its loops.
+public final class MemberServices {
+
+    /// Proposes the changes of leases, such as the revocation of an expired one, for the lease
+    /// loop.
+    private record LeaseGate(Proposer proposer, Supplier<MemberPrograms> members)
+            implements LeaderGate {
+
+        @Override
+        public void propose(long term, Executor loop, InternalRaftRequest.Builder command,
+                PendingProposal.Waiter waiter) {
+            proposer.proposeAsLeader(term, loop, command, waiter);
+        }
+
+        @Override
+        public MemberPrograms programs() {
+            return members.get();
+        }
+    }
+
+    private static final PeerVersion OWN_VERSION =
+            PeerVersion.parse(Version.ETCD).orElseThrow();
+
+    private final OpenedMember member;
+    private final ServiceContext context;
+    private final MemberGate gate;
+    private final Quota quota;
+    private final VersionMonitor versions;
+    private final LeaseLoop leases;
+    private final LeaseRouting leaseRouting;
+    private final SnapshotStreams snapshots;
+    private final Leadership leadership;
+    private final Reconfiguration reconfiguration;
+    private final Promotion promotion;
+    private final Services all;
+
+    /// @param pool runs reads that may block
+    /// @param leaseThread wakes the thread that runs the lease loop
+    /// @param speaksV2 whether the cluster may have members that run etcd 3.4
+    MemberServices(OpenedMember member, ReadPool pool, Wakeup leaseThread,
+            BooleanSupplier speaksV2) {
+        this.member = member;
+        context = newContext(pool, speaksV2);
+        gate = newGate();
+        quota = newQuota();
+        versions = newVersions();
+        leases = newLeases(leaseThread);
+        LeaseTimes times = new LeaseTimes(context, leases);
+        leaseRouting = new LeaseRouting(context, times, member.loops().raft(),
+                member.world().network(), member.world().clock(), member.requestTimeoutNs());
+        snapshots = new SnapshotStreams(member.loops().apply(), member.state().store(),
+                (task, refusal) -> pool.run(task, refusal::accept),
+                new MemberTimes(member.world()).snapshots());
+        leadership = new Leadership(member.loops().raft(), context.cluster()::membership,
+                member.loops().peers().links(), member.world().clock(), member.requestTimeoutNs());
+        reconfiguration = new Reconfiguration(context.proposer(), member.loops().raft()::tell);
+        ReconfigurationRules rules = reconfigurationRules();
+        promotion = newPromotion(rules);
+        Services basic = Services.none()
+                .with(CallGate.class, new AccessGate(
+                        new CountedGate(gate, member.world().metrics()), context))
+                .with(KvService.class, kv())
+                .with(WatchService.class, watch())
+                .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
+                .with(ClusterService.class, cluster(rules))
+                .with(MaintenanceService.class, maintenance())
+                .with(AuthService.class, auth())
+                .with(HealthService.class, new MemberHealth());
+        all = basic.with(LockService.class, new MemberLock(basic))
+                .with(ElectionService.class, new MemberElection(basic));
+    }
+
+    private ServiceContext newContext(ReadPool pool, BooleanSupplier speaksV2) {
+        MemberLoops.State state = member.state();
+        MemberEnvironment world = member.world();
+        Callers callers = new TokenCallers(state.tokens(), state.store()::view,
+                member.config().auth().byCertificate());
+        Proposer proposer = new Proposer(
+                new RequestIds(member.id(), world.clock().unixMs()),
+                state.registry(), world.interceptor().proposals(member.loops().raft()::propose),
+                world.clock(), callers, new Proposer.Limits(member::backlog,
+                        member.config().limits().maxRequestBytes(), member.requestTimeoutNs(),
+                        speaksV2));
+        Reads reads = new Reads(member.loops().raft(), world.clock(), member.requestTimeoutNs());
+        return new ServiceContext(proposer, callers, reads, pool,
+                state.store()::view, state.cluster(), state.headers());
+    }
+
+    private ReplicatedAuth auth() {
+        Passwords passwords = new Passwords(context.pool().threads(ReadLane.PASSWORD),
+                new SecureRandom(), member.config().auth().bcryptCost());
+        return new ReplicatedAuth(context, passwords,
+                new Logins(context, passwords, member.state().tokens()));
+    }
+
+    private MemberGate newGate() {
+        return new MemberGate(
+                () -> context.cluster().membership().isLearner(member.id()),
+                () -> member.loops().raft().view().hasLeader(),
+                TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs()));
+    }
+
+    private Quota newQuota() {
+        long configured = member.config().limits().quotaBytes();
+        Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
+                () -> member.loops().engine().sizes().inUseBytes(), member.state().alarms(),
+                context.proposer(), member.id());
+        member.state().alarms().onGrowth(made::applied);
+        return made;
+    }
+
+    private VersionMonitor newVersions() {
+        KeptVersion own = new KeptVersion(
+                member.world().files(), member.config().member().dataDirectory(), OWN_VERSION);
+        return new VersionMonitor(member.id(), own, member::leadingTerm, context.cluster(),
+                new RemoteCluster(member.world().network(),
+                        member.config().timing().requestTimeoutMs()), context.proposer());
+    }
+
+    private LeaseLoop newLeases(Wakeup thread) {
+        LeaseLoop loop = new LeaseLoop(member.state().store().lessor(), member::leadingTerm,
+                new LeaseGate(context.proposer(), versions::programs),
+                LeaseLoop.Timing.from(member.world().clock(),
+                        TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs())),
+                MemberMetrics.grantedSeconds(member.world().metrics())::observe, thread);
+        member.state().store().lessor().listen(loop);
+        return loop;
+    }
+
+    private ReconfigurationRules reconfigurationRules() {
+        PeerLinks links = member.loops().peers().links();
+        return new ReconfigurationRules(member.id(),
+                id -> links.activeSinceNs(id) != PeerLinks.NEVER && member.world().clock().nowNs()
+                        - links.activeSinceNs(id) > ReconfigurationRules.HEALTHY_NS,
+                id -> links.activeSinceNs(id) != PeerLinks.NEVER);
+    }
+
+    private Promotion newPromotion(ReconfigurationRules rules) {
+        RemoteCluster remote = new RemoteCluster(
+                member.world().network(), member.config().timing().requestTimeoutMs());
+        return new Promotion(member.loops().raft(), context.cluster()::membership,
+                reconfiguration, remote,
+                member.config().cluster().strictReconfigCheck() ? rules::checkPromote : _ -> { },
+                new PromotionCounts(member.world().metrics()));
+    }
+
+    private ReplicatedKv kv() {
+        LimitConfig limits = member.config().limits();
+        return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
+                limits.maxRequestBytes(), quota, member.state().meters()));
+    }
+
+    private MemberWatch watch() {
+        return new MemberWatch(member.state().store().watch(), context,
+                member.world().clock(), MemberWatch.limits(
+                        member.config().limits().maxRequestBytes(),
+                        member.config().timing().watchProgressNs()));
+    }
+
+    private MemberCluster cluster(ReconfigurationRules rules) {
+        return new MemberCluster(context, reconfiguration, promotion, new MemberCluster.Rules(
+                member.config().cluster().strictReconfigCheck(), rules,
+                new LearnerLimit(member.config().limits().maxLearners()),
+                member.world().clock()));
+    }
+
+    private MemberMaintenance maintenance() {
+        MemberLoops loops = member.loops();
+        MvccStore store = member.state().store();
+        MemberTimes times = new MemberTimes(member.world());
+        return new MemberMaintenance(context,
+                new StatusReport(context, loops.raft(), loops.engine(), member.state().alarms(),
+                        quota.quotaBytes()),
+                leadership, snapshots,
+                new StateHashes(context, loops.apply(), store, times.hashes(), times.keyHashes()),
+                new Defragmentation(context, loops.apply(), store, loops.engine()));
+    }
+
+    /// All services that clients can call, for the protocols.
+    public Services all() {
+        return all;
+    }
+
+    /// The objects that all services use.
+    public ServiceContext context() {
+        return context;
+    }
+
+    /// The gate that refuses calls which this member cannot serve. It is also a periodic task.
+    MemberGate gate() {
+        return gate;
+    }
+
+    /// The task that agrees with the other members on the cluster version.
+    VersionMonitor versions() {
+        return versions;
+    }
+
+    /// The loop that counts the remaining time of leases. It runs on the thread of apply.
+    public LeaseLoop leases() {
+        return leases;
+    }
+
+    /// The handler of lease requests from other members.
+    public LeaseRouting leaseRouting() {
+        return leaseRouting;
+    }
+
+    /// The task that sends snapshots to clients. It runs on the thread of the engine.
+    public SnapshotStreams snapshots() {
+        return snapshots;
+    }
+
+    /// The object that transfers the leadership.
+    public Leadership leadership() {
+        return leadership;
+    }
+
+    /// The object that promotes learners to voters.
+    public Promotion promotion() {
+        return promotion;
+    }
+}

@@ -1,0 +1,85 @@
+package kv.member;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import kv.api.service.Services;
+import kv.member.config.Version;
+import kv.member.lease.LeaderLeases;
+import kv.store.schema.MemberRow;
+
+/// A member whose files are open. Any thread; only [#start()] and [#close()] may block.
+///
+/// The creator calls [#start()] once, waits for [#ready()], opens the client port, and finally
+/// calls [#close()], also after [#failure()] has completed.
+public interface RunningMember extends AutoCloseable {
+
+    /// Starts the loops. They replay the log, take part in an election and publish this member.
+    void start();
+
+    /// The services for the protocols. Calls before [#ready()] get a response, possibly an error.
+    Services services();
+
+    /// The member's id.
+    long memberId();
+
+    /// The cluster's id.
+    long clusterId();
+
+    /// The applied cluster version, such as `3.7.0`; empty until one is decided.
+    Optional<String> clusterVersion();
+
+    /// The version that the member reports to the others, and from which the cluster version is
+    /// determined. It is lower than [Version#ETCD] while the data directory can still be used by an
+    /// older etcd.
+    String reportedVersion();
+
+    /// The storage version, such as `3.7.0`; `3.5.0` until the cluster version is known.
+    String storageVersion();
+
+    /// The members after the newest applied entry, as new members must see them: with learners that
+    /// only other members may have accepted.
+    List<MemberRow> members();
+
+    /// Promotes a learner to a voter, at this member or at the leader.
+    ///
+    /// @return a future with all members after the change; fails with a [kv.api.KvException] if the
+    ///     promotion is refused
+    CompletableFuture<List<MemberRow>> promote(long id);
+
+    /// The handler for the lease requests of other members.
+    LeaderLeases leaderLeases();
+
+    /// Whether a leader is known.
+    boolean hasLeader();
+
+    /// Whether this member is a learner, which has no vote.
+    boolean learner();
+
+    /// Whether a downgrade of the cluster is in progress.
+    boolean downgrading();
+
+    /// Names of the alarms that any member has raised, such as `NOSPACE`.
+    SortedSet<String> alarms();
+
+    /// Reads at most one key, without checking permissions, to test whether reads succeed.
+    ///
+    /// @param serializable whether to read only the local state; otherwise the read is linearizable
+    /// @return a future that completes when the read has succeeded, or fails with its error, at the
+    ///     latest after the server's request timeout
+    CompletableFuture<Void> probe(boolean serializable);
+
+    /// Completes when the other members know this one's name and addresses, and it can serve
+    /// clients.
+    CompletableFuture<Void> ready();
+
+    /// Completes with the exception when a loop has failed. The member then serves no more
+    /// requests.
+    CompletableFuture<Throwable> failure();
+
+    /// Stops the loops in order, commits applied entries to the storage engine and closes the
+    /// files.
+    @Override
+    void close();
+}

@@ -1,0 +1,62 @@
+package kv.member;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.loop.Loop;
+
+/// The metric `etcd_cluster_version`. It has a series for each version that the cluster has had
+/// since the start; the current one has the value 1. Checks the version every second. Confined to
+/// the thread that runs it.
+final class VersionMetric implements Loop {
+
+    private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final MetricRegistry registry;
+    private final Supplier<String> version;
+    private String shown = "";
+    private MetricRegistry.Gauge series;
+    private long nextNs;
+
+    /// @param version returns the cluster version; empty if there is none yet
+    VersionMetric(MetricRegistry registry, Supplier<String> version) {
+        this.registry = registry;
+        this.version = version;
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-version-metric";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        if (nextNs - nowNs > 0) {
+            return 0;
+        }
+        nextNs = nowNs + CHECK_NS;
+        String now = version.get();
+        if (!now.isEmpty() && !now.equals(shown)) {
+            show(now);
+        }
+        return 0;
+    }
+
+    private void show(String now) {
+        if (series != null) {
+            series.set(0);
+        }
+        series = registry.gauge("etcd_cluster_version",
+                "Which version is running. 1 for 'cluster_version' label with current cluster "
+                        + "version", Map.of("cluster_version",
+                        now.substring(0, now.lastIndexOf('.'))));
+        series.set(1);
+        shown = now;
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return nextNs;
+    }
+}

@@ -1,0 +1,124 @@
+package kv.member.auth;
+
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.AuthenticateResponse;
+import kv.api.pb.etcdserverpb.InternalAuthenticateRequest;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.service.CallContext;
+import kv.api.service.Reply;
+import kv.member.auth.token.Login;
+import kv.member.auth.token.Tokens;
+import kv.member.command.PendingProposal;
+import kv.member.log.Log;
+import kv.member.service.ServiceContext;
+import kv.store.auth.Account;
+import kv.store.auth.AuthState;
+
+/// Logs clients in. Any thread.
+///
+/// 1. Wait until this member has the latest users, as for a linearizable read.
+/// 2. Check the password on another thread.
+/// 3. Propose the login, so that every member learns the token. The password is not sent.
+/// 4. If users or roles have changed since step 2, start again, because the password may have
+///    changed.
+/// 5. Respond with the token.
+public final class Logins {
+
+    private static final Log LOG = Log.of(Logins.class);
+
+    private final ServiceContext context;
+    private final Passwords passwords;
+    private final Tokens tokens;
+
+    /// @param passwords verifies passwords
+    /// @param tokens creates the clients' tokens
+    public Logins(ServiceContext context, Passwords passwords, Tokens tokens) {
+        this.context = context;
+        this.passwords = passwords;
+        this.tokens = tokens;
+    }
+
+    void logIn(CallContext call, AuthenticateRequest request, Reply<AuthenticateResponse> reply) {
+        CallContext unnamed = new AnonymousCall(call);
+        Credentials credentials = Credentials.of(request);
+        context.reads().linearizable(
+                call, () -> checkPassword(unnamed, credentials, reply), reply::fail);
+    }
+
+    private void checkPassword(
+            CallContext call, Credentials credentials, Reply<AuthenticateResponse> reply) {
+        AuthState users = context.view().get().users();
+        try {
+            passwords.check(credentials.password(),
+                    account(users, credentials.name()).passwordHash(),
+                    right -> call.loop().execute(() -> {
+                        if (right) {
+                            propose(call, credentials, reply, users.revision());
+                        } else {
+                            LOG.info("invalid password", "user-name", credentials.name());
+                            refuse(credentials.name(), reply,
+                                    new KvException(ErrorCode.AUTH_FAILED));
+                        }
+                    }));
+        } catch (KvException refusal) {
+            refuse(credentials.name(), reply, refusal);
+        }
+    }
+
+    private static Account account(AuthState users, String name) {
+        if (!users.enabled()) {
+            throw new KvException(ErrorCode.AUTH_NOT_ENABLED);
+        }
+        Account account = users.account(name)
+                .orElseThrow(() -> new KvException(ErrorCode.AUTH_FAILED));
+        if (account.withoutPassword()) {
+            throw Account.passwordNotUsed();
+        }
+        return account;
+    }
+
+    private static void refuse(
+            String name, Reply<AuthenticateResponse> reply, KvException refusal) {
+        if (refusal.code().filter(ErrorCode.AUTH_NOT_ENABLED::equals).isEmpty()) {
+            LOG.warn("invalid authentication was requested",
+                    "user", name, "error", refusal);
+        }
+        reply.fail(refusal);
+    }
+
+    private void propose(CallContext call, Credentials credentials,
+            Reply<AuthenticateResponse> reply, long checkedRevision) {
+        InternalAuthenticateRequest login = InternalAuthenticateRequest.newBuilder()
+                .setName(credentials.name()).setSimpleToken(tokens.newPrefix()).build();
+        try {
+            context.proposer().propose(call, InternalRaftRequest.newBuilder()
+                    .setAuthenticate(login), new PendingProposal.Waiter() {
+                        @Override
+                        public void applied(Object result) {
+                            Login applied = (Login) result;
+                            if (applied.user().authRevision() == checkedRevision) {
+                                answer(applied, reply);
+                            } else {
+                                checkPassword(call, credentials, reply);
+                            }
+                        }
+
+                        @Override
+                        public void refused(KvException refusal) {
+                            reply.fail(refusal);
+                        }
+                    });
+        } catch (KvException refusal) {
+            reply.fail(refusal);
+        }
+    }
+
+    private void answer(Login login, Reply<AuthenticateResponse> reply) {
+        context.pool().run(() -> reply.complete(AuthenticateResponse.newBuilder()
+                .setHeader(context.header())
+                .setToken(tokens.text(login.prefix(), login.index(), login.user())).build()),
+                reply::fail);
+    }
+}

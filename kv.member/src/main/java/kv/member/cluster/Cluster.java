@@ -1,0 +1,193 @@
+package kv.member.cluster;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import kv.api.KvException;
+import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
+import kv.api.spi.storage.Table;
+import kv.store.mvcc.WriteTxn;
+import kv.store.rows.TableRows;
+import kv.store.schema.ClusterRows;
+import kv.store.schema.ConfStateRow;
+import kv.store.schema.MemberRow;
+import kv.store.schema.MetaRows;
+import kv.transport.peer.PeerVersion;
+
+/// Owns the membership. Only applied entries change it, on `kvd-apply`; each change is written to
+/// the tables `members`, `members_removed`, `cluster` and `meta` in the transaction of its entry.
+/// Any thread may read [#membership()].
+public final class Cluster {
+
+    /// The assumed storage version if the tables contain none.
+    private static final String UNNAMED_STORAGE_VERSION = "3.5.0";
+    private static final PeerVersion FIRST_NAMED_STORAGE = new PeerVersion(3, 6);
+
+    private final LearnerLimit learners;
+    private volatile RefusedLearners refused;
+    private volatile Membership membership;
+    private volatile ClusterRows.Downgrade downgrade;
+    private volatile String storageVersion;
+    private Consumer<Membership> listener = changed -> { };
+    private LongConsumer lateLearners = id -> { };
+
+    /// Reads the cluster from the tables.
+    ///
+    /// @param learners limits the learners that etcd members add
+    public Cluster(TableRows stored, LearnerLimit learners) {
+        this.learners = learners;
+        this.refused = new RefusedLearners(stored);
+        this.membership = read(stored);
+        this.downgrade = downgrade(stored);
+        this.storageVersion = storageVersion(stored);
+    }
+
+    private static Membership read(TableRows stored) {
+        Collection<MemberRow> members = stored.rows(Table.MEMBERS).values().stream()
+                .map(MemberRow::decode).toList();
+        Collection<Long> removed = stored.rows(Table.MEMBERS_REMOVED).keySet().stream()
+                .map(MemberRow::id).toList();
+        String version = stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION))
+                .map(ClusterRows::version).orElse("");
+        return Membership.of(members, removed, version);
+    }
+
+    private static ClusterRows.Downgrade downgrade(TableRows stored) {
+        return stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.DOWNGRADE))
+                .map(ClusterRows.Downgrade::decode).filter(ClusterRows.Downgrade::enabled)
+                .orElse(ClusterRows.Downgrade.NONE);
+    }
+
+    private static String storageVersion(TableRows stored) {
+        return stored.get(Table.META, MetaRows.key(MetaRows.STORAGE_VERSION))
+                .map(ClusterRows::version).orElse(UNNAMED_STORAGE_VERSION);
+    }
+
+    /// Reads the cluster again, after a snapshot has replaced the tables.
+    public void reload(TableRows stored) {
+        refused = new RefusedLearners(stored);
+        membership = read(stored);
+        downgrade = downgrade(stored);
+        storageVersion = storageVersion(stored);
+        listener.accept(membership);
+    }
+
+    /// The membership after the newest applied entry. Any thread.
+    public Membership membership() {
+        return membership;
+    }
+
+    /// The members, and the newest learners that this member has refused but that others may have
+    /// accepted. A new member is told this list, because it must find itself there. It does not
+    /// start if the list contains more members than it knows. Any thread.
+    public List<MemberRow> possibleMembers() {
+        return Stream.concat(membership.members().stream(), refused.newest().stream()).toList();
+    }
+
+    /// The downgrade in progress, or [ClusterRows.Downgrade#NONE]. Any thread.
+    public ClusterRows.Downgrade downgrade() {
+        return downgrade;
+    }
+
+    /// The storage version, such as `3.7.0`. Any thread.
+    public String storageVersion() {
+        return storageVersion;
+    }
+
+    /// Sets the callback for changes of members, which runs on kvd-apply. Must be called before any
+    /// entry is applied.
+    public void listen(Consumer<Membership> changed) {
+        listener = changed;
+    }
+
+    /// Sets the callback that is called when a refused learner turns out to be a member. It runs on
+    /// kvd-apply. At this point, the log contains no change of the membership.
+    public void onLateLearner(LongConsumer added) {
+        lateLearners = added;
+    }
+
+    /// Applies a committed change of membership.
+    ///
+    /// @throws KvException if the change is invalid, with the same result on every member; then
+    ///         nothing has changed
+    public void apply(ConfChanges.Decoded decoded, WriteTxn txn) {
+        if (decoded.change().steps().size() != 1) {
+            return;
+        }
+        long id = decoded.change().steps().getFirst().nodeId();
+        try {
+            membership = MembershipChanges.apply(
+                    refused.before(decoded, membership), decoded, learners);
+        } catch (KvException refusal) {
+            refused.refused(decoded, refusal, txn);
+            throw refusal;
+        }
+        refused.forget(id, txn);
+        refused.membershipChanged();
+        write(id, txn);
+        writeConfState(txn);
+        listener.accept(membership);
+    }
+
+    /// Applies the name and client URLs that a member has published. Ignored if it is no longer a
+    /// member.
+    public void apply(ClusterMemberAttrSetRequest request, WriteTxn txn) {
+        long id = request.getMemberID();
+        membership = MembershipChanges.apply(refused.before(request, membership), request);
+        if (membership.find(id).isPresent()) {
+            write(id, txn);
+        }
+        if (refused.forget(id, txn)) {
+            writeConfState(txn);
+            lateLearners.accept(id);
+            listener.accept(membership);
+        }
+    }
+
+    /// Writes the rows of a member that was added, changed or removed.
+    private void write(long id, WriteTxn txn) {
+        Optional<MemberRow> member = membership.find(id);
+        if (member.isPresent()) {
+            txn.putRow(Table.MEMBERS, MemberRow.key(id), member.get().encode());
+        } else {
+            txn.deleteRow(Table.MEMBERS, MemberRow.key(id));
+            txn.putRow(Table.MEMBERS_REMOVED, MemberRow.key(id), MemberRow.removed());
+        }
+    }
+
+    /// Applies a new cluster version.
+    public void applyVersion(String version, WriteTxn txn) {
+        membership = membership.withVersion(version);
+        txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION),
+                ClusterRows.version(version));
+        PeerVersion.parse(version).ifPresent(spoken -> storeInFormOf(spoken, txn));
+    }
+
+    /// Stores the storage version that etcd uses at this cluster version, so that an etcd of that
+    /// version accepts a snapshot. Before 3.6, there is none.
+    private void storeInFormOf(PeerVersion spoken, WriteTxn txn) {
+        byte[] key = MetaRows.key(MetaRows.STORAGE_VERSION);
+        if (spoken.compareTo(FIRST_NAMED_STORAGE) < 0) {
+            storageVersion = UNNAMED_STORAGE_VERSION;
+            txn.deleteRow(Table.META, key);
+        } else {
+            storageVersion = ClusterVersions.text(spoken);
+            txn.putRow(Table.META, key, ClusterRows.version(storageVersion));
+        }
+    }
+
+    /// Applies the start or the end of a downgrade.
+    public void applyDowngrade(ClusterRows.Downgrade agreed, WriteTxn txn) {
+        downgrade = agreed.enabled() ? agreed : ClusterRows.Downgrade.NONE;
+        txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.DOWNGRADE), downgrade.encode());
+    }
+
+    private void writeConfState(WriteTxn txn) {
+        ConfStateRow row = new ConfStateRow(membership.voters(), List.of(),
+                membership.learners(), List.of(), false);
+        txn.putRow(Table.META, MetaRows.key(MetaRows.CONF_STATE), row.encode());
+    }
+}

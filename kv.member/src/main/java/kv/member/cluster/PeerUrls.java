@@ -1,0 +1,25 @@
+package kv.member.cluster;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Checks peer URLs, which consist of scheme, host and port only. Stateless.
+public final class PeerUrls {
+
+    private static final Pattern FORM =
+            Pattern.compile("https?://([^/\\s:@?#\\[\\]]*|\\[[0-9a-fA-F:.]+])"
+                    + ":([0-9]{1,5})|unixs?://[^\\s?#]+");
+
+    private PeerUrls() {
+    }
+
+    /// Whether there is at least one URL and each is well-formed.
+    public static boolean valid(List<String> urls) {
+        return !urls.isEmpty() && urls.stream().allMatch(url -> FORM.matcher(url).matches());
+    }
+
+    /// Returns the URLs trimmed and sorted, as they are stored.
+    public static List<String> sorted(List<String> urls) {
+        return urls.stream().map(String::strip).sorted().toList();
+    }
+}

@@ -1,0 +1,167 @@
+package kv.member.cluster.bootstrap;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.ClusterConfig;
+import kv.member.config.ClusterState;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.peer.Network;
+import kv.member.peer.RemoteCluster;
+import kv.member.peer.RemoteCluster.Described;
+import kv.store.file.FileAccess;
+import kv.store.schema.MemberRow;
+import kv.store.wal.WalDirectory;
+import kv.transport.peer.PeerIdentity;
+import kv.transport.peer.PeerVersion;
+
+/// Decides in which cluster a member starts. Confined to the starting thread, which waits for
+/// responses.
+///
+/// - With a log in its directory, it belongs to the cluster of that log, and the flags about the
+///   initial cluster are ignored.
+/// - Without one, it founds a new cluster or joins a running one, as `--initial-cluster-state`
+///   says. It refuses to start if the cluster knows that it has run before, because then it has
+///   lost its data.
+public final class ClusterStart {
+
+    private static final PeerVersion OWN = new PeerVersion(3, 7);
+
+    private final FileAccess files;
+    private final Network network;
+
+    public ClusterStart(FileAccess files, Network network) {
+        this.files = files;
+        this.network = network;
+    }
+
+    /// Returns the cluster for this member.
+    ///
+    /// @throws RefusedStart if the member must not start, with etcd's text
+    public ClusterBootstrap check(ServerConfig config) {
+        String name = config.member().name();
+        ClusterConfig cluster = config.cluster();
+        if (WalDirectory.of(files, config.member().walDirectory()).holdsLog()) {
+            return ClusterBootstrap.of(name, forgetting(name, cluster));
+        }
+        FoundingCheck.check(config);
+        ClusterBootstrap named = ClusterBootstrap.of(name, cluster);
+        RemoteCluster remote =
+                new RemoteCluster(network, config.timing().requestTimeoutMs());
+        if (cluster.state() == ClusterState.EXISTING) {
+            return join(named, remote);
+        }
+        refuseLostDisk(named, new RemoteCluster(network, bootstrapTimeoutMs(config)));
+        return named;
+    }
+
+    private static ClusterConfig forgetting(String name, ClusterConfig cluster) {
+        return cluster.with(new TreeMap<>(Map.of(name, cluster.advertisePeer())),
+                cluster.token());
+    }
+
+    private static long bootstrapTimeoutMs(ServerConfig config) {
+        return 1_000 + config.timing().electionMs();
+    }
+
+    private static void refuseLostDisk(ClusterBootstrap named, RemoteCluster remote) {
+        remote.describe(urls(named.others())).join()
+                .ifPresent(running -> refuseLostDisk(named.self().id(), running.members()));
+    }
+
+    /// Refuses a member that has run before: without its log it could vote twice in a term. A
+    /// member publishes its client URLs when it first starts, so they show that it has run.
+    private static void refuseLostDisk(long id, List<MemberRow> running) {
+        boolean known = running.stream()
+                .anyMatch(member -> member.id() == id && !member.clientUrls().isEmpty());
+        if (known) {
+            throw FoundingCheck.refused("member " + Long.toHexString(id)
+                    + " has already been bootstrapped")
+                    .advise("restore its data directory; or remove it from the cluster, add it"
+                            + " again, and start it with --initial-cluster-state=existing");
+        }
+    }
+
+    private static ClusterBootstrap join(ClusterBootstrap named, RemoteCluster remote) {
+        Described running = remote.describe(urls(named.others())).join().orElseThrow(
+                () -> FoundingCheck.refused("cannot fetch cluster info from peer urls: could not"
+                        + " retrieve cluster information from the given URLs")
+                        .advise("check that a member in --initial-cluster runs and is reachable"));
+        List<MemberRow> members = matched(named, running);
+        MemberRow self = members.stream()
+                .filter(member -> member.name().equals(named.self().name())).findFirst()
+                .orElseThrow();
+        refuseLostDisk(self.id(), members);
+        PeerVersion version = requireCompatible(members, self, remote);
+        return new ClusterBootstrap(self, members, running.id(), version + ".0", true);
+    }
+
+    /// Matches the members in the flags with those of the running cluster by their peer URLs, and
+    /// returns them with the ids that they have in the running cluster.
+    private static List<MemberRow> matched(ClusterBootstrap named, Described running) {
+        String failure = "error validating peerURLs " + describe(running) + ": ";
+        if (running.members().size() != named.members().size()) {
+            throw mismatch(failure + "member count is unequal");
+        }
+        List<MemberRow> members = new ArrayList<>();
+        for (MemberRow member : running.members()) {
+            MemberRow twin = named.members().stream()
+                    .filter(other -> new HashSet<>(other.peerUrls())
+                            .equals(new HashSet<>(member.peerUrls())))
+                    .findFirst()
+                    .orElseThrow(() -> mismatch(failure + "PeerURLs: no match found for existing"
+                            + " member (" + Long.toHexString(member.id()) + ", "
+                            + member.peerUrls() + ")"));
+            members.add(new MemberRow(member.id(), member.peerUrls(), member.learner(),
+                    twin.name(), member.clientUrls()));
+        }
+        return members;
+    }
+
+    private static RefusedStart mismatch(String reason) {
+        return FoundingCheck.refused(reason).advise(
+                "use the --initial-cluster value that `member add` printed");
+    }
+
+    private static String describe(Described running) {
+        return "{ClusterID:" + Long.toHexString(running.id()) + " Members:"
+                + running.members().size() + "}";
+    }
+
+    /// Checks that this member can run with the versions of the others.
+    ///
+    /// @return the lowest cluster version that a member reports
+    private static PeerVersion requireCompatible(
+            List<MemberRow> members, MemberRow self, RemoteCluster remote) {
+        PeerVersion lowest = null;
+        for (MemberRow member : members) {
+            if (member.id() == self.id()) {
+                continue;
+            }
+            Optional<PeerVersion> version = remote.clusterVersion(urls(List.of(member))).join();
+            if (lowest == null || version.isPresent() && version.get().compareTo(lowest) < 0) {
+                lowest = version.orElse(lowest);
+            }
+            boolean strange = version.isPresent() && (version.get().compareTo(OWN) > 0
+                    || version.get().compareTo(PeerIdentity.MIN_CLUSTER) < 0);
+            if (strange) {
+                throw FoundingCheck.refused("incompatible with current running cluster");
+            }
+        }
+        if (lowest == null) {
+            throw FoundingCheck.refused("incompatible with current running cluster");
+        }
+        return lowest;
+    }
+
+    private static List<URI> urls(List<MemberRow> members) {
+        return members.stream().flatMap(member -> member.peerUrls().stream())
+                .sorted().map(URI::create).toList();
+    }
+}

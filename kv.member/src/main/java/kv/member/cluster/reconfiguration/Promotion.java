@@ -1,0 +1,142 @@
+package kv.member.cluster.reconfiguration;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.member.cluster.Membership;
+import kv.member.consensus.RaftEvent;
+import kv.member.consensus.RaftLoop;
+import kv.member.peer.RemoteCluster;
+import kv.raft.Status;
+import kv.raft.model.ConfChange;
+import kv.store.schema.MemberRow;
+
+/// Promotes a learner to a voter if its log has at least 90 % of the leader's entries. Only the
+/// leader knows that, so other members forward the request to it. Any thread.
+public final class Promotion {
+
+    private static final double READY_SHARE = 0.9;
+
+    private final RaftLoop raft;
+    private final Supplier<Membership> membership;
+    private final Reconfiguration changes;
+    private final RemoteCluster remote;
+    private final Consumer<Membership> rules;
+    private final PromotionCounts counts;
+
+    /// @param rules checks whether a promotion could cost the cluster its quorum; empty if these
+    ///     checks are turned off
+    public Promotion(RaftLoop raft, Supplier<Membership> membership, Reconfiguration changes,
+            RemoteCluster remote, Consumer<Membership> rules, PromotionCounts counts) {
+        this.raft = raft;
+        this.membership = membership;
+        this.changes = changes;
+        this.remote = remote;
+        this.rules = rules;
+        this.counts = counts;
+    }
+
+    /// Promotes a learner, at this member or at the leader.
+    ///
+    /// @param token the caller's token, for the leader
+    /// @return a future with all members after the change; fails with a [KvException] if the
+    ///     promotion is refused
+    public CompletableFuture<List<MemberRow>> promote(long id, Optional<String> token) {
+        return promoteHere(id).exceptionallyCompose(failure -> {
+            Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+            boolean elsewhere = cause instanceof KvException refusal
+                    && refusal.code().filter(ErrorCode.NOT_LEADER::equals).isPresent();
+            return elsewhere ? promoteAtLeader(id, token) : CompletableFuture.failedFuture(cause);
+        });
+    }
+
+    /// Promotes a learner if this member leads.
+    ///
+    /// @return a future with all members after the change; fails with a [KvException], for example
+    ///     `not leader`
+    public CompletableFuture<List<MemberRow>> promoteHere(long id) {
+        CompletableFuture<List<MemberRow>> done = new CompletableFuture<>();
+        done.whenComplete((_, failure) -> counts.ended(failure));
+        raft.tell(new RaftEvent.Inspect(status -> {
+            try {
+                check(status, id);
+                changes.propose(ConfChange.Kind.ADD_VOTER, id, MemberRow.promotion(id),
+                        Runnable::run, new Waiting(done));
+            } catch (KvException refusal) {
+                done.completeExceptionally(refusal);
+            }
+        }));
+        return done;
+    }
+
+    private void check(Status status, long id) {
+        Status.Peer self = peer(status, status.id());
+        if (!status.isLeader() || self == null) {
+            throw new KvException(ErrorCode.NOT_LEADER);
+        }
+        Status.Peer learner = peer(status, id);
+        if (learner == null) {
+            throw new KvException(ErrorCode.MEMBER_NOT_FOUND);
+        }
+        long leaderMatch = Math.max(1, self.match());
+        if ((double) learner.match() / leaderMatch < READY_SHARE) {
+            throw new KvException(ErrorCode.LEARNER_NOT_READY);
+        }
+        rules.accept(membership.get());
+    }
+
+    private static Status.Peer peer(Status status, long id) {
+        return status.peers().stream().filter(peer -> peer.id() == id).findFirst().orElse(null);
+    }
+
+    private CompletableFuture<List<MemberRow>> promoteAtLeader(long id, Optional<String> token) {
+        List<URI> urls = membership.get().find(raft.view().leader())
+                .map(leader -> leader.peerUrls().stream().map(URI::create).toList())
+                .orElse(List.of());
+        if (urls.isEmpty()) {
+            return CompletableFuture.failedFuture(new KvException(ErrorCode.NO_LEADER));
+        }
+        return remote.promote(urls, id, token).thenCompose(answer -> switch (answer) {
+            case RemoteCluster.Promoted promoted ->
+                    CompletableFuture.completedFuture(promoted.members());
+            case RemoteCluster.Refused refused -> CompletableFuture.failedFuture(
+                    refusal(refused));
+        });
+    }
+
+    private static KvException refusal(RemoteCluster.Refused refused) {
+        if (refused.status() == 404) {
+            return new KvException(ErrorCode.MEMBER_NOT_FOUND);
+        }
+        if (refused.text().contains(ErrorCode.LEARNER_NOT_READY.text())) {
+            return new KvException(ErrorCode.LEARNER_NOT_READY);
+        }
+        if (refused.text().contains("can only promote a learner member")) {
+            return new KvException(ErrorCode.MEMBER_NOT_LEARNER);
+        }
+        return refused.status() == 0 || refused.status() == 408
+                ? new KvException(ErrorCode.TIMEOUT)
+                : new KvException(StatusCode.UNKNOWN,
+                        "member promote: unknown error(" + refused.text() + ")");
+    }
+
+    private record Waiting(CompletableFuture<List<MemberRow>> done)
+            implements Reconfiguration.Outcome {
+
+        @Override
+        public void changed(List<MemberRow> members) {
+            done.complete(members);
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            done.completeExceptionally(refusal);
+        }
+    }
+}

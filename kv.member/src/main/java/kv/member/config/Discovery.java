@@ -1,0 +1,44 @@
+package kv.member.config;
+
+import java.net.URI;
+import java.util.Optional;
+import kv.api.spi.client.ClientOptions;
+
+/// How a member with a new data directory finds the initial members of its cluster.
+public sealed interface Discovery {
+
+    /// The flag `--initial-cluster` lists the initial members.
+    record Flags() implements Discovery {
+    }
+
+    /// DNS has an SRV record for each initial member.
+    ///
+    /// @param domain the domain of the records
+    /// @param service suffix of the service's name; may be empty
+    record Srv(String domain, String service) implements Discovery {
+    }
+
+    /// The initial members register as keys of another cluster.
+    ///
+    /// @param token identifies the new cluster
+    /// @param client options for the connection to the other cluster
+    /// @param requestTimeoutNs timeout of a request
+    /// @param user the user's name; empty for no login
+    /// @param password the user's password
+    record Keys(String token, ClientOptions client, long requestTimeoutNs, String user,
+            String password) implements Discovery {
+
+        /// Formats the settings without the password.
+        @Override
+        public String toString() {
+            return "Keys[" + token + " at " + client.endpoints() + "]";
+        }
+    }
+
+    /// The initial members register at a URL with the discovery protocol of etcd 2.
+    ///
+    /// @param url the URL, which contains the token that identifies the new cluster
+    /// @param proxy the HTTP proxy for the requests, if one is needed
+    record Web(URI url, Optional<URI> proxy) implements Discovery {
+    }
+}

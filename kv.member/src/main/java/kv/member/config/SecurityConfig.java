@@ -1,0 +1,12 @@
+package kv.member.config;
+
+/// The TLS settings of all ports. They apply to `https` and `unixs` URLs only.
+///
+/// @param client settings of the client and metrics ports
+/// @param peer settings of the peer ports
+/// @param console settings of the console's addresses: those of the client ports, unless it has its
+///     own certificate
+/// @param ownCertificateYears validity of new self-signed certificates, in years
+public record SecurityConfig(
+        PortSecurity client, PortSecurity peer, PortSecurity console, int ownCertificateYears) {
+}

@@ -1,0 +1,29 @@
+package kv.member.config;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/// Settings of the storage engine.
+///
+/// @param engine name of the storage engine, `--storage-engine`
+/// @param options settings that the engine interprets, `--storage-option name=value`
+/// @param commitIntervalNs maximum time between two engine commits
+/// @param commitOperations number of operations that triggers an earlier commit
+/// @param compactionBatch number of revisions that a compaction deletes in one batch
+/// @param startDefragBytes unused space that triggers a defragmentation at the start; 0 for never
+/// @param fsync whether to call fsync; false with `--unsafe-no-fsync`, for tests only
+/// @param pluginDirectory directory with additional plugins, `--plugin-dir`
+public record StorageConfig(
+        String engine,
+        Map<String, String> options,
+        long commitIntervalNs,
+        int commitOperations,
+        int compactionBatch,
+        long startDefragBytes,
+        boolean fsync,
+        Optional<Path> pluginDirectory) {
+
+    /// The default engine.
+    public static final String DEFAULT_ENGINE = "rocksdb";
+}

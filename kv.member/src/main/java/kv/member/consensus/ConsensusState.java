@@ -1,0 +1,103 @@
+package kv.member.consensus;
+
+import kv.raft.model.HardState;
+import kv.raft.model.SoftState;
+
+/// The state of consensus for other threads. Written on kvd-raft; any thread may read it.
+public final class ConsensusState {
+
+    private volatile RaftView view = RaftView.UNKNOWN;
+    private volatile long commitIndex;
+    private volatile long leaderChanges;
+    private volatile long electedNs;
+    private volatile long proposalsFailed;
+    private volatile long readsAskedAgain;
+    private volatile long readsFailed;
+    private volatile long heartbeatsLate;
+    private boolean elected;
+
+    ConsensusState() {
+        // the initial values of the fields mean that no leader is known
+    }
+
+    /// Term, leader and role.
+    public RaftView view() {
+        return view;
+    }
+
+    /// Index of the newest entry known to be committed.
+    public long commitIndex() {
+        return commitIndex;
+    }
+
+    /// How often the leader has changed.
+    public long leaderChanges() {
+        return leaderChanges;
+    }
+
+    /// The time at which the current leader became known, from the member's clock; 0 if there was
+    /// no leader yet.
+    public long electedNs() {
+        return electedNs;
+    }
+
+    /// How many proposals have failed or timed out.
+    public long proposalsFailed() {
+        return proposalsFailed;
+    }
+
+    /// How often a read-index request was repeated because its response was late.
+    public long readsAskedAgain() {
+        return readsAskedAgain;
+    }
+
+    /// How many linearizable reads have timed out.
+    public long readsFailed() {
+        return readsFailed;
+    }
+
+    /// How many heartbeats this member has sent too late as the leader.
+    public long heartbeatsLate() {
+        return heartbeatsLate;
+    }
+
+    void heartbeatLate() {
+        heartbeatsLate = heartbeatsLate + 1;
+    }
+
+    void proposalFailed() {
+        proposalsFailed = proposalsFailed + 1;
+    }
+
+    void readAskedAgain() {
+        readsAskedAgain = readsAskedAgain + 1;
+    }
+
+    void readFailed() {
+        readsFailed = readsFailed + 1;
+    }
+
+    void observe(SoftState soft, HardState hard) {
+        commitIndex = hard.commit();
+        RaftView seen = view;
+        if (seen.term() != hard.term() || seen.leader() != soft.lead()
+                || seen.role() != soft.role()) {
+            if (soft.lead() != 0 && soft.lead() != seen.leader()) {
+                leaderChanges = leaderChanges + 1;
+                elected = true;
+            }
+            view = new RaftView(hard.term(), soft.lead(), soft.role());
+        }
+    }
+
+    /// Returns whether there is a new leader since the last call. If so, `nowNs` becomes the time
+    /// of its election.
+    boolean takeNewLeader(long nowNs) {
+        if (!elected) {
+            return false;
+        }
+        elected = false;
+        electedNs = nowNs;
+        return true;
+    }
+}

@@ -1,0 +1,52 @@
+package kv.member.consensus;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import kv.member.loop.Outbox;
+import kv.raft.RaftNode;
+import kv.raft.Status;
+
+/// Requests for a leader transfer that are waiting for the new leader. Confined to kvd-raft.
+final class LeaderTransfers {
+
+    private final List<RaftEvent.MoveLeader> waiting = new ArrayList<>();
+
+    /// Starts a leader transfer if this member leads.
+    void begin(RaftEvent.MoveLeader move, RaftNode node) {
+        node.transferLeadership(move.target());
+        waiting.add(move);
+    }
+
+    /// Id of the active follower with the most complete log; 0 if no follower is active.
+    static long transferTarget(Status status) {
+        return status.peers().stream()
+                .filter(peer -> peer.id() != status.id() && !peer.learner()
+                        && peer.recentActive() && peer.flow() == Status.Flow.REPLICATE)
+                .max(Comparator.comparingLong(Status.Peer::match))
+                .map(Status.Peer::id)
+                .orElse(0L);
+    }
+
+    /// Completes the requests whose target is the leader now, and fails those that have timed out.
+    void complete(long nowNs, RaftView view, Outbox outbox) {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        for (Iterator<RaftEvent.MoveLeader> i = waiting.iterator(); i.hasNext();) {
+            RaftEvent.MoveLeader move = i.next();
+            boolean moved = view.leader() == move.target();
+            if (moved || move.deadlineNs() - nowNs <= 0) {
+                i.remove();
+                outbox.add(move.loop(), () -> move.outcome().accept(moved));
+            }
+        }
+    }
+
+    /// Fails all requests, because the member is stopping.
+    void failAll(Outbox outbox) {
+        waiting.forEach(move -> outbox.add(move.loop(), () -> move.outcome().accept(false)));
+        waiting.clear();
+    }
+}

@@ -1,0 +1,52 @@
+package kv.member.consensus;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import kv.raft.model.Entry;
+
+/// A cache of entries that were read from log segments for members that are behind. It contains the
+/// results of the latest reads. The entries are applied, so they never change. Confined to
+/// kvd-raft.
+final class LoadedEntries {
+
+    private static final int MAX_SLICES = 8;
+
+    private final ArrayDeque<List<Entry>> slices = new ArrayDeque<>();
+
+    /// Adds consecutive entries.
+    void add(List<Entry> entries) {
+        slices.addFirst(entries);
+        if (slices.size() > MAX_SLICES) {
+            slices.removeLast();
+        }
+    }
+
+    /// Finds consecutive entries, beginning with `from`: as many as are cached and fit into
+    /// `maxBytes`, but at least one.
+    ///
+    /// @return the entries; empty if the entry `from` is not cached
+    List<Entry> find(long from, long to, long maxBytes) {
+        for (List<Entry> slice : slices) {
+            long first = slice.getFirst().index();
+            if (from >= first && from < first + slice.size()) {
+                int start = (int) (from - first);
+                int end = (int) Math.min(slice.size(), to - first);
+                return slice.subList(start, fit(slice, start, end, maxBytes));
+            }
+        }
+        return List.of();
+    }
+
+    private static int fit(List<Entry> slice, int start, int end, long maxBytes) {
+        long bytes = 0;
+        int next = start;
+        while (next < end) {
+            bytes += slice.get(next).sizeBytes();
+            if (bytes > maxBytes && next > start) {
+                return next;
+            }
+            next++;
+        }
+        return next;
+    }
+}

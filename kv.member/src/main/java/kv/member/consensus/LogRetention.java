@@ -1,0 +1,79 @@
+package kv.member.consensus;
+
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import kv.raft.Status;
+import kv.raft.model.Entry;
+
+/// Decides how much of its log a leader keeps for members that are behind. Confined to kvd-raft.
+///
+/// - The entries that an active member does not have yet, up to a million. If it needs more, a
+///   snapshot is faster.
+/// - All entries after a snapshot that was sent to a member, until it has caught up. Otherwise,
+///   under a steady load, it would need another snapshot as soon as it had installed the first,
+///   again and again.
+/// - At most [#MAX_BYTES], so that a slow member cannot fill the leader's disk.
+final class LogRetention {
+
+    static final long MAX_ENTRIES = 1_000_000;
+    static final long MAX_BYTES = 4L << 30;
+
+    private final long leastEntries;
+    private final Set<Long> recovering = new HashSet<>();
+    private final ArrayDeque<Mark> marks = new ArrayDeque<>();
+    private long writtenBytes;
+
+    /// The total number of bytes that were written to the log when `last` was its last entry.
+    private record Mark(long last, long writtenBytes) {
+    }
+
+    /// @param leastEntries number of entries that are always kept, even if no member is behind
+    LogRetention(long leastEntries) {
+        this.leastEntries = leastEntries;
+    }
+
+    /// Called when entries have been written to the log.
+    void wrote(List<Entry> entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            writtenBytes += entries.get(i).sizeBytes();
+        }
+    }
+
+    /// Returns the index of the newest entry that is no longer needed.
+    ///
+    /// @param index index of the newest entry that is durable in the storage engine
+    long keepAfter(long index, Status status) {
+        long needed = index;
+        for (Status.Peer peer : status.peers()) {
+            needed = Math.min(needed, neededAfter(peer, index));
+        }
+        return Math.min(index - leastEntries,
+                Math.max(needed, affordableAfter(status.indexes().last())));
+    }
+
+    private long neededAfter(Status.Peer peer, long index) {
+        if (peer.flow() == Status.Flow.SNAPSHOT) {
+            recovering.add(peer.id());
+            return peer.next() - 1;
+        }
+        boolean far = index - peer.match() > MAX_ENTRIES;
+        if (!far) {
+            recovering.remove(peer.id());
+        }
+        if (!peer.recentActive()) {
+            return index;
+        }
+        return far && !recovering.contains(peer.id()) ? index - MAX_ENTRIES : peer.match();
+    }
+
+    private long affordableAfter(long last) {
+        marks.add(new Mark(last, writtenBytes));
+        long after = 0;
+        while (writtenBytes - marks.peek().writtenBytes() > MAX_BYTES) {
+            after = marks.poll().last();
+        }
+        return after;
+    }
+}

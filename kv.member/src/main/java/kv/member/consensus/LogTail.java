@@ -1,0 +1,265 @@
+package kv.member.consensus;
+
+import java.util.Arrays;
+import java.util.List;
+import kv.raft.model.Entry;
+import kv.raft.model.InvariantError;
+import kv.raft.model.LogStorage;
+import kv.raft.model.SnapshotMeta;
+import kv.store.wal.WalPosition;
+
+/// The durable log as the Raft core reads it. It has the terms of all entries of the log, and the
+/// newest entries, from `floor` on, in memory. Older entries are read from the log segments.
+///
+/// ```
+///   snapshot   first            floor              last
+///      |p|     4   5   6   7  |  8   9   10   11   12
+///              terms only     |  terms and entries
+/// ```
+///
+/// The oldest applied entries are removed from memory when the limit in bytes is exceeded. Confined
+/// to kvd-raft.
+public final class LogTail implements LogStorage {
+
+    private static final int FIRST_CAPACITY = 1024;
+
+    private final InitialState initial;
+    private final long limitBytes;
+    private final TermRuns terms;
+    private long floor;
+    private Entry[] ring = new Entry[FIRST_CAPACITY];
+    private int head;
+    private int held;
+    private long heldBytes;
+    private SnapshotMeta snapshot;
+    private final LoadedEntries loaded = new LoadedEntries();
+    private Missing missing;
+    private boolean reading;
+
+    /// Creates the log of a starting member.
+    ///
+    /// @param initial the hard state, and the membership at the applied index
+    /// @param base the position before the first entry
+    /// @param entries all entries after `base`
+    /// @param limitBytes limit for applied entries in memory
+    public LogTail(
+            InitialState initial, SnapshotMeta base, List<Entry> entries, long limitBytes) {
+        this.initial = initial;
+        this.limitBytes = limitBytes;
+        this.terms = new TermRuns(base.index(), base.term());
+        this.floor = base.index() + 1;
+        this.snapshot = base;
+        entries.forEach(this::append);
+    }
+
+    /// Creates the log of a starting member, including older entries that are only in the segments.
+    ///
+    /// @param earlier the older positions at which the term changes, in order; see
+    ///     [kv.store.wal.WalContents#earlier()]
+    public static LogTail reachingBack(LogTail empty, List<WalPosition> earlier, WalPosition base,
+            List<Entry> entries) {
+        empty.reachBack(earlier, base);
+        entries.forEach(empty::append);
+        return empty;
+    }
+
+    /// A range of entries to read from the log segments.
+    ///
+    /// @param from index of the first entry
+    /// @param to index after the last entry
+    /// @param maxBytes limit for the total size; the first entry may exceed it
+    public record Missing(long from, long to, long maxBytes) {
+    }
+
+    /// Extends the log to older entries in the segments. Must be called while the log is empty.
+    /// Afterwards the log begins after the first of the positions in `terms`.
+    ///
+    /// @param terms positions where the term changes, in order
+    /// @param last the newest entry that is not in memory
+    private void reachBack(List<WalPosition> terms, WalPosition last) {
+        if (terms.isEmpty()) {
+            return;
+        }
+        WalPosition first = terms.getFirst();
+        boolean whole = first.index() == 1;
+        this.terms.beginAt(whole ? 0 : first.index(), whole ? 0 : first.term());
+        for (WalPosition change : terms) {
+            if (change.index() > this.terms.base()) {
+                this.terms.append(change.index(), change.term());
+            }
+        }
+        if (last.index() > this.terms.base()) {
+            this.terms.append(last.index(), last.term());
+        }
+    }
+
+    /// Returns the range that [#entries(long, long, long)] did not find in memory since the last
+    /// call; null if there is none.
+    public Missing takeMissing() {
+        Missing taken = missing;
+        reading |= taken != null;
+        missing = null;
+        return taken;
+    }
+
+    /// Called with the entries that were read from the segments; empty if they no longer exist.
+    public void loaded(List<Entry> entries) {
+        reading = false;
+        if (entries.isEmpty()) {
+            terms.compact(floor - 1);
+        } else {
+            loaded.add(entries);
+        }
+    }
+
+    @Override
+    public InitialState initialState() {
+        return initial;
+    }
+
+    @Override
+    public long firstIndex() {
+        return terms.base() + 1;
+    }
+
+    @Override
+    public long lastIndex() {
+        return terms.last();
+    }
+
+    @Override
+    public long term(long index) {
+        return terms.term(index);
+    }
+
+    @Override
+    public Slice entries(long from, long to, long maxBytes) {
+        if (from < firstIndex()) {
+            return new Compacted();
+        }
+        if (from < floor) {
+            return readBack(from, Math.min(to, floor), maxBytes);
+        }
+        int count = (int) (to - from);
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            bytes += at(from + i).sizeBytes();
+            if (bytes > maxBytes && i > 0) {
+                count = i;
+            }
+        }
+        Entry[] slice = new Entry[count];
+        for (int i = 0; i < count; i++) {
+            slice[i] = at(from + i);
+        }
+        return new Loaded(Arrays.asList(slice));
+    }
+
+    private Slice readBack(long from, long to, long maxBytes) {
+        List<Entry> found = loaded.find(from, to, maxBytes);
+        if (!found.isEmpty()) {
+            return new Loaded(found);
+        }
+        if (!reading) {
+            missing = new Missing(from, to, maxBytes);
+        }
+        return new NotLoaded();
+    }
+
+    @Override
+    public SnapshotMeta snapshot() {
+        return snapshot;
+    }
+
+    /// Appends durable entries. They may replace the end of the log.
+    public void append(List<Entry> entries) {
+        for (Entry entry : entries) {
+            append(entry);
+        }
+    }
+
+    /// Removes applied entries from memory while the limit is exceeded.
+    public void applied(long index) {
+        while (heldBytes > limitBytes && held > 0 && floor <= index) {
+            dropFirst();
+        }
+    }
+
+    /// Removes all entries up to `to`. They may no longer be in the segments.
+    public void compact(SnapshotMeta to) {
+        if (to.index() <= terms.base()) {
+            return;
+        }
+        while (floor <= to.index() && held > 0) {
+            dropFirst();
+        }
+        floor = Math.max(floor, to.index() + 1);
+        terms.compact(to.index());
+        snapshot = to;
+    }
+
+    /// Replaces all entries by a snapshot.
+    public void beginAnew(SnapshotMeta at) {
+        while (held > 0) {
+            dropFirst();
+        }
+        terms.beginAt(at.index(), at.term());
+        floor = at.index() + 1;
+        snapshot = at;
+        missing = null;
+    }
+
+    /// Size of the entries in memory, in bytes.
+    public long heldBytes() {
+        return heldBytes;
+    }
+
+    private void append(Entry entry) {
+        long index = entry.index();
+        if (index > lastIndex() + 1 || index < firstIndex()) {
+            throw new InvariantError("entry " + index + " appended to a log from "
+                    + firstIndex() + " to " + lastIndex());
+        }
+        while (held > 0 && floor + held > index) {
+            dropLast();
+        }
+        if (held == 0) {
+            floor = index;
+        }
+        terms.append(index, entry.term());
+        if (held == ring.length) {
+            grow();
+        }
+        ring[(head + held) & (ring.length - 1)] = entry;
+        held++;
+        heldBytes += entry.sizeBytes();
+    }
+
+    private Entry at(long index) {
+        return ring[(head + (int) (index - floor)) & (ring.length - 1)];
+    }
+
+    private void dropFirst() {
+        heldBytes -= ring[head].sizeBytes();
+        ring[head] = null;
+        head = (head + 1) & (ring.length - 1);
+        held--;
+        floor++;
+    }
+
+    private void dropLast() {
+        int last = (head + held - 1) & (ring.length - 1);
+        heldBytes -= ring[last].sizeBytes();
+        ring[last] = null;
+        held--;
+    }
+
+    private void grow() {
+        Entry[] larger = new Entry[ring.length * 2];
+        for (int i = 0; i < held; i++) {
+            larger[i] = ring[(head + i) & (ring.length - 1)];
+        }
+        ring = larger;
+        head = 0;
+    }
+}

@@ -1,0 +1,120 @@
+package kv.member.consensus;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import kv.raft.model.Ready.HardStateChange;
+import kv.raft.model.Ready.Persist;
+import kv.raft.model.SnapshotMeta;
+
+/// The log writes that the Raft core has requested and that are not finished, oldest first.
+/// Confined to kvd-raft.
+///
+/// - A change of only the commit index is not written at once, but with the next write or tick, or
+///   at shutdown.
+/// - A write that contains only messages is not sent to the disk. It is finished after the writes
+///   before it, because its messages acknowledge their data.
+/// - While a snapshot is being installed, no later write is finished.
+///
+/// ```
+///   held commit ─┐
+///   write ───────┴► in flight ── durable ──► finished, in order
+/// ```
+final class LogWrites {
+
+    private final ArrayDeque<Persist> underWay = new ArrayDeque<>();
+    private final Consumer<Persist> disk;
+    private Persist heldCommit;
+    private long handedOn;
+    private long durable;
+    private boolean installing;
+    private int ticksWithoutProgress;
+
+    /// @param disk receives the writes in order; [#durable] reports their completion
+    LogWrites(Consumer<Persist> disk) {
+        this.disk = disk;
+    }
+
+    /// Adds a write, and passes it to the disk unless it can wait.
+    void add(Persist write) {
+        if (write.isEmpty()) {
+            return;
+        }
+        if (write.mustSync()) {
+            handOn(heldCommit == null ? write : withCommit(write));
+            return;
+        }
+        if (write.change() != HardStateChange.NONE) {
+            heldCommit = commitOf(write);
+        }
+        if (!write.messages().isEmpty()) {
+            underWay.add(write);
+        }
+    }
+
+    private static Persist commitOf(Persist write) {
+        return new Persist(write.sequence(), HardStateChange.COMMIT,
+                write.hardState(), write.snapshot(), write.entries(), List.of());
+    }
+
+    private static Persist withCommit(Persist write) {
+        if (write.change() != HardStateChange.NONE) {
+            return write;
+        }
+        return new Persist(write.sequence(), HardStateChange.COMMIT,
+                write.hardState(), write.snapshot(), write.entries(), write.messages());
+    }
+
+    void handOnHeldCommit() {
+        if (heldCommit != null) {
+            handOn(heldCommit);
+        }
+    }
+
+    private void handOn(Persist write) {
+        heldCommit = null;
+        handedOn = write.sequence();
+        underWay.add(write);
+        disk.accept(write);
+    }
+
+    /// Called when every write up to this sequence number is durable.
+    void durable(long sequence) {
+        if (sequence > durable) {
+            durable = sequence;
+            ticksWithoutProgress = 0;
+        }
+    }
+
+    /// Returns the oldest write if it can be finished now, otherwise null. Only writes that must be
+    /// synced wait for the disk.
+    Persist peekDurable() {
+        Persist oldest = underWay.peek();
+        boolean waits = installing || oldest == null
+                || oldest.mustSync() && oldest.sequence() > durable;
+        return waits ? null : oldest;
+    }
+
+    /// Removes and returns the oldest write.
+    Persist finish() {
+        installing = false;
+        return underWay.poll();
+    }
+
+    /// Called when the state machine begins to install the snapshot of the oldest write.
+    void install() {
+        installing = true;
+    }
+
+    /// Whether an unfinished write contains this snapshot.
+    boolean holds(SnapshotMeta snapshot) {
+        return underWay.stream().anyMatch(write -> write.snapshot().equals(snapshot));
+    }
+
+    /// Called for each tick. Returns the number of ticks since the disk has finished a write; 0 if
+    /// no write is waiting.
+    int tick() {
+        ticksWithoutProgress = handedOn > durable ? ticksWithoutProgress + 1 : 0;
+        return ticksWithoutProgress;
+    }
+}

@@ -1,0 +1,473 @@
+package kv.member.consensus;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.member.command.PendingProposal;
+import kv.member.command.ProposalRegistry;
+import kv.member.log.Log;
+import kv.member.loop.Loop;
+import kv.member.loop.Mailbox;
+import kv.member.loop.Outbox;
+import kv.member.loop.Wakeup;
+import kv.raft.RaftNode;
+import kv.raft.Status;
+import kv.raft.model.Entry;
+import kv.raft.model.Message;
+import kv.raft.model.Outcome;
+import kv.raft.model.Payload;
+import kv.raft.model.ReadState;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+
+/// Owns the Raft node: passes ticks, proposals and events to it, and its output to the other loops.
+/// Confined to `kvd-raft`; other threads read [#state()].
+///
+/// Each turn first processes all waiting input and then the output of the node. So the proposals of
+/// a turn share one write and one sync, and its reads share one read-index request.
+public final class RaftLoop implements Loop {
+
+    private static final Log LOG = Log.of(RaftLoop.class);
+    private static final int MAX_PROPOSALS = 4096;
+    private static final long MAX_BATCH_BYTES = 8L << 20;
+    private static final int MAX_EVENTS = 1024;
+
+    private final RaftNode node;
+    private final LogTail log;
+    private final Timing timing;
+    private final RaftOutputs outputs;
+    private final WaitingProposals waiting;
+    private final Mailbox<PendingProposal> proposals;
+    private final Mailbox<ReadRequest> reads;
+    private final Mailbox<RaftEvent> events;
+    private final ReadIndexBatches readIndex;
+    private final Outbox outbox = new Outbox();
+    private final LogWrites writes;
+    private final CommittedEntries committed;
+    private final ArrayList<PendingProposal> batch = new ArrayList<>();
+    private long nextTickNs;
+    private final ConsensusState state = new ConsensusState();
+    private final ConfChangeQueue confChanges = new ConfChangeQueue();
+    private final LeaderTransfers moves = new LeaderTransfers();
+    private final LogRetention catchUp;
+
+    /// Time limits, and how much of the log to keep.
+    ///
+    /// @param tickNs length of a raft tick
+    /// @param electionTicks number of ticks that the log's disk may make no progress before a
+    ///     leader steps down
+    /// @param readRetryNs time after which a read-index request without a response is repeated
+    /// @param campaignAtStart whether to campaign at once, because no other member can lead
+    /// @param catchUpEntries number of applied entries that are always kept for members that are
+    ///     behind
+    /// @param firstReadContext number of the first read-index request. Neither another member nor
+    ///     an earlier run of this one uses the numbers from here on
+    public record Timing(
+            long tickNs, int electionTicks, long readRetryNs, boolean campaignAtStart,
+            long catchUpEntries, long firstReadContext) {
+    }
+
+    /// @param node a new Raft node
+    /// @param log the log that the node reads; this loop appends the entries that have become
+    ///     durable
+    /// @param registry contains the proposals that wait for their result
+    /// @param wakeup wakes this loop's thread
+    public RaftLoop(
+            RaftNode node,
+            LogTail log,
+            Timing timing,
+            RaftOutputs outputs,
+            ProposalRegistry registry,
+            Wakeup wakeup) {
+        this.node = node;
+        this.log = log;
+        this.timing = timing;
+        this.outputs = outputs;
+        this.writes = new LogWrites(outputs::write);
+        this.committed = new CommittedEntries(
+                outputs, log.initialState().hardState().commit());
+        this.catchUp = new LogRetention(timing.catchUpEntries());
+        this.waiting = new WaitingProposals(registry, outputs::timeout);
+        this.proposals = new Mailbox<>(wakeup);
+        this.reads = new Mailbox<>(wakeup);
+        this.events = new Mailbox<>(wakeup);
+        this.readIndex = new ReadIndexBatches(
+                timing.readRetryNs(), timing.firstReadContext());
+    }
+
+    /// Proposes a command. The proposal must be in the registry. Any thread.
+    public void propose(PendingProposal proposal) {
+        proposals.put(proposal);
+    }
+
+    /// Starts a linearizable read. Any thread.
+    public void read(ReadRequest read) {
+        reads.put(read);
+    }
+
+    /// Sends an event to this loop. Any thread.
+    public void tell(RaftEvent event) {
+        events.put(event);
+    }
+
+    /// The term, the leader, and this member's role. Any thread.
+    public RaftView view() {
+        return state.view();
+    }
+
+    /// Index of the newest entry known to be committed. Any thread.
+    public long commitIndex() {
+        return state.commitIndex();
+    }
+
+    /// More information about leaders, and counters. Any thread.
+    public ConsensusState state() {
+        return state;
+    }
+
+    /// Whether the member campaigns at once, because no other member can lead.
+    public boolean campaignsAtStart() {
+        return timing.campaignAtStart();
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-raft";
+    }
+
+    @Override
+    public void onStart() {
+        if (timing.campaignAtStart()) {
+            node.campaign();
+        }
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        int work = tickIfDue(nowNs);
+        work += events.drain(MAX_EVENTS, this::process);
+        confChanges.offer(node);
+        work += proposeBatch();
+        work += reads.drain(MAX_PROPOSALS, readIndex::join);
+        if (readIndex.ask(nowNs, node::readIndex)) {
+            state.readAskedAgain();
+        }
+        work += drainReady();
+        readBack();
+        if (state.takeNewLeader(nowNs)) {
+            readIndex.askAgain(nowNs);
+        }
+        moves.complete(nowNs, state.view(), outbox);
+        outbox.flush();
+        return work;
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return nextTickNs;
+    }
+
+    @Override
+    public void onClose() {
+        writes.handOnHeldCommit();
+        waiting.takeAll().forEach(p -> refuse(p, ErrorCode.STOPPED));
+        moves.failAll(outbox);
+        reads.drain(Integer.MAX_VALUE, readIndex::join);
+        readIndex.drain(read -> refuse(read, ErrorCode.STOPPED));
+        outbox.flush();
+    }
+
+    private int tickIfDue(long nowNs) {
+        if (nextTickNs == 0) {
+            nextTickNs = nowNs + timing.tickNs();
+            return 0;
+        }
+        if (nowNs - nextTickNs < 0) {
+            return 0;
+        }
+        if (state.view().leads() && nowNs - nextTickNs > timing.tickNs()) {
+            lateHeartbeat(nowNs - nextTickNs - timing.tickNs());
+        }
+        node.tick();
+        nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
+        writes.handOnHeldCommit();
+        stepDownIfDiskStalled(writes.tick());
+        waiting.tick(nowNs, proposal -> {
+            state.proposalFailed();
+            outbox.add(proposal.loop(), proposal);
+        });
+        readIndex.expire(nowNs, read -> {
+            state.readFailed();
+            refuse(read, ErrorCode.TIMEOUT);
+        });
+        return 1;
+    }
+
+    /// Called when a heartbeat is sent more than two intervals after the previous one.
+    private void lateHeartbeat(long exceededNs) {
+        Status status = node.status();
+        for (Status.Peer peer : status.peers()) {
+            if (peer.id() != status.id()) {
+                state.heartbeatLate();
+                LOG.warn("leader failed to send out heartbeat on time; took too long, leader is"
+                        + " overloaded likely from slow disk", "to", Long.toHexString(peer.id()),
+                        "heartbeat-interval", Duration.ofNanos(timing.tickNs()),
+                        "expected-duration", Duration.ofNanos(2 * timing.tickNs()),
+                        "exceeded-duration", Duration.ofNanos(exceededNs));
+            }
+        }
+    }
+
+    /// Makes a leader step down if its log's disk stalls. Such a leader cannot respond to clients,
+    /// but the others would not replace it, because it still sends heartbeats. After one election
+    /// timeout it transfers its leadership; if that fails, it steps down after the second. The only
+    /// voter continues to lead.
+    private void stepDownIfDiskStalled(int ticks) {
+        int limit = timing.electionTicks();
+        if (ticks < limit || node.leadingTerm() == 0) {
+            return;
+        }
+        Status status = node.status();
+        long target = LeaderTransfers.transferTarget(status);
+        if (ticks == limit && target != 0 && node.transferLeadership(target)) {
+            LOG.warn("transferring leadership because the log's disk is stalled",
+                    "ticks", ticks, "transferee-member-id", Long.toHexString(target));
+        } else if ((ticks >= 2 * limit || target == 0) && status.confState().voters().size() > 1) {
+            LOG.warn("stepped down because the log's disk is stalled", "ticks", ticks);
+            node.resign();
+        }
+    }
+
+    private void process(RaftEvent event) {
+        switch (event) {
+            case RaftEvent.Persisted(long sequence) -> persisted(sequence);
+            case RaftEvent.CommitDurable(long index) -> committed.durable(index);
+            case RaftEvent.Applied(long index) -> {
+                node.applied(index);
+                log.applied(index);
+                waiting.applied(log.term(index));
+            }
+            case RaftEvent.ConfChanged changed -> node.applyConfChange(changed.change());
+            case RaftEvent.Removed(Runnable known) -> {
+                node.leave();
+                confChanges.removed(known);
+            }
+            case RaftEvent.ProposeConfChange change -> confChanges.add(change);
+            case RaftEvent.Synced(SnapshotMeta at) -> cutLog(at);
+            case RaftEvent.Received(Message message, Runnable taken) -> {
+                node.step(message);
+                taken.run();
+                if (message instanceof Message.InstallSnapshot snapshot) {
+                    discardIfRejected(snapshot.snapshot());
+                }
+            }
+            case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);
+            case RaftEvent.Unreachable(long peer) -> node.reportUnreachable(peer);
+            case RaftEvent.SnapshotSent(long peer, boolean arrived) ->
+                    node.reportSnapshot(peer, arrived);
+            case RaftEvent.AdvanceTicks(int ticks) -> advance(ticks);
+            case RaftEvent.MoveLeader move -> moves.begin(move, node);
+            case RaftEvent.Loaded(List<Entry> entries) -> {
+                log.loaded(entries);
+                node.entriesLoaded();
+            }
+            case RaftEvent.Inspect(Consumer<Status> answer) -> answer.accept(node.status());
+        }
+    }
+
+    private void readBack() {
+        LogTail.Missing missing = log.takeMissing();
+        if (missing != null) {
+            outputs.load(missing);
+        }
+    }
+
+    private void advance(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            node.tick();
+        }
+    }
+
+    /// Called when writes are durable. Their entries must be readable before the node is told, and
+    /// a snapshot must be installed before the writes after it are finished.
+    private void persisted(long sequence) {
+        writes.durable(sequence);
+        finishWrites();
+    }
+
+    private void finishWrites() {
+        Ready.Persist next = writes.peekDurable();
+        while (next != null) {
+            if (next.snapshot().isNone()) {
+                written(writes.finish());
+            } else {
+                writes.install();
+                outputs.install(next.snapshot());
+            }
+            next = writes.peekDurable();
+        }
+    }
+
+    private void written(Ready.Persist written) {
+        log.append(written.entries());
+        catchUp.wrote(written.entries());
+        node.persisted(written.sequence());
+        send(written.messages());
+    }
+
+    private void installed(SnapshotMeta snapshot) {
+        log.beginAnew(snapshot);
+        outputs.mark(snapshot, snapshot.index());
+        Ready.Persist write = writes.finish();
+        written(write);
+        node.applied(snapshot.index());
+        persisted(write.sequence());
+    }
+
+    /// Discards a received snapshot if the node does not accept it. The node decides that in the
+    /// turn in which it gets the snapshot's message.
+    private void discardIfRejected(SnapshotMeta snapshot) {
+        drainReady();
+        if (!writes.holds(snapshot)) {
+            outputs.ignore(snapshot);
+        }
+    }
+
+    private void cutLog(SnapshotMeta at) {
+        if (at.index() < log.firstIndex()) {
+            return;
+        }
+        long keepAfter = catchUp.keepAfter(at.index(), node.status());
+        outputs.mark(at, keepAfter);
+        if (keepAfter >= log.firstIndex()) {
+            log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));
+        }
+    }
+
+    /// Proposes the waiting commands as one batch. If there is no leader, or it cannot be reached,
+    /// they stay in the batch and are proposed again when there is a new leader.
+    private int proposeBatch() {
+        if (!batch.isEmpty() && !state.view().hasLeader()) {
+            return 0;
+        }
+        batch.removeIf(PendingProposal::answered);
+        fillBatch();
+        batch.removeIf(this::refuseDeposed);
+        if (batch.isEmpty() || !leaderInReach()) {
+            return 0;
+        }
+        int taken = batch.size();
+        List<Payload> payloads = new ArrayList<>(taken);
+        for (PendingProposal proposal : batch) {
+            payloads.add(proposal.payload());
+        }
+        finishBatch(node.propose(payloads));
+        return batch.isEmpty() ? taken : 0;
+    }
+
+    private boolean leaderInReach() {
+        RaftView view = state.view();
+        return view.leads() || !view.hasLeader() || outputs.reaches(view.leader());
+    }
+
+    private void fillBatch() {
+        long bytes = 0;
+        while (batch.size() < MAX_PROPOSALS && bytes < MAX_BATCH_BYTES) {
+            PendingProposal next = proposals.poll();
+            if (next == null) {
+                return;
+            }
+            batch.add(next);
+            bytes += next.payload().sizeBytes();
+        }
+    }
+
+    /// Refuses a proposal that is valid only in a term in which this member no longer leads.
+    private boolean refuseDeposed(PendingProposal proposal) {
+        if (proposal.leaderTerm() == 0 || proposal.leaderTerm() == node.leadingTerm()) {
+            return false;
+        }
+        if (waiting.take(proposal)) {
+            refuse(proposal, ErrorCode.LEADER_CHANGED);
+        }
+        return true;
+    }
+
+    private void finishBatch(Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Accepted _, Outcome.Forwarded _ -> handedOver();
+            case Outcome.Dropped(Outcome.Reason reason) -> {
+                switch (reason) {
+                    case NO_LEADER, LEADER_TRANSFER -> { }
+                    case UNCOMMITTED_LIMIT -> refuseBatch(ErrorCode.TOO_MANY_REQUESTS);
+                    case CONF_CHANGE_PENDING -> refuseBatch(ErrorCode.STOPPED);
+                }
+            }
+        }
+    }
+
+    private void handedOver() {
+        long term = node.term();
+        batch.forEach(proposal -> proposal.handOver(term));
+        batch.clear();
+    }
+
+    /// Processes the output of the node until it has none left.
+    private int drainReady() {
+        int spoken = 0;
+        while (node.hasReady()) {
+            handleReady(node.ready());
+            spoken++;
+        }
+        return spoken;
+    }
+
+    private void handleReady(Ready ready) {
+        Ready.Persist write = ready.persist();
+        RaftView before = state.view();
+        state.observe(ready.softState(), write.hardState());
+        if (before.leader() != state.view().leader()) {
+            LOG.info("raft.node: " + Long.toHexString(node.status().id()) + " "
+                    + state.view().since(before));
+        }
+        send(ready.messages());
+        writes.add(write);
+        finishWrites();
+        committed.add(ready.committed(), write.hardState());
+        for (ReadState read : ready.readStates()) {
+            ReadBatch batch = readIndex.answered(read);
+            if (batch != null) {
+                outputs.confirmed(batch);
+            }
+        }
+        ready.losses().forEach(outputs::refused);
+    }
+
+    private void send(List<Message> messages) {
+        if (!messages.isEmpty()) {
+            outputs.send(messages);
+        }
+    }
+
+    private void refuseBatch(ErrorCode reason) {
+        for (PendingProposal proposal : batch) {
+            if (waiting.take(proposal)) {
+                refuse(proposal, reason);
+            }
+        }
+        batch.clear();
+    }
+
+    private void refuse(PendingProposal proposal, ErrorCode reason) {
+        proposal.refuse(new KvException(reason));
+        outbox.add(proposal.loop(), proposal);
+    }
+
+    private void refuse(ReadRequest read, ErrorCode reason) {
+        KvException refusal = new KvException(reason);
+        outbox.add(read.loop(), () -> read.refuse(refusal));
+    }
+}

@@ -1,0 +1,22 @@
+package kv.member.consensus;
+
+import java.util.concurrent.Executor;
+import kv.api.KvException;
+
+/// A linearizable read, which waits until consensus has confirmed it.
+public interface ReadRequest extends Runnable {
+
+    /// The executor on which [#run()] or [#refuse(KvException)] is called.
+    Executor loop();
+
+    /// The time at which the read times out, from the member's clock.
+    long deadlineNs();
+
+    /// Executes the read. The newest published view contains everything that was acknowledged
+    /// before the read was requested.
+    @Override
+    void run();
+
+    /// Called instead of [#run()] if the read was not confirmed in time.
+    void refuse(KvException refusal);
+}

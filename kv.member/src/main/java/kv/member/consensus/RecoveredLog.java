@@ -1,0 +1,154 @@
+package kv.member.consensus;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kv.api.pb.etcdserverpb.Metadata;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.Table;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.ConfChanges;
+import kv.member.cluster.ConfStates;
+import kv.raft.model.ConfChange;
+import kv.raft.model.ConfState;
+import kv.raft.model.EntryKind;
+import kv.raft.model.HardState;
+import kv.raft.model.LogStorage;
+import kv.raft.model.NodeIds;
+import kv.raft.model.SnapshotMeta;
+import kv.store.file.StoreRefusal;
+import kv.store.schema.ConfStateRow;
+import kv.store.schema.MemberRow;
+import kv.store.schema.MetaRows;
+import kv.store.wal.EncodedEntry;
+import kv.store.wal.OpenedWal;
+import kv.store.wal.Wal;
+import kv.store.wal.WalContents;
+import kv.store.wal.WalDirectory;
+import kv.store.wal.WalPosition;
+import kv.store.wal.WalState;
+
+/// The log and ids with which a member starts, and the position of its storage engine.
+///
+/// As with etcd, the log of a new cluster begins with the initial members as committed conf changes
+/// of term 1. The log of a member that joins a cluster begins empty.
+///
+/// @param memberId id of this member
+/// @param clusterId id of its cluster
+/// @param wal the log, positioned for appending
+/// @param found content of the log after the entries that the engine has applied
+/// @param applied position of the newest entry that the engine has applied
+/// @param confState the membership at that entry
+public record RecoveredLog(
+        long memberId,
+        long clusterId,
+        Wal wal,
+        WalContents found,
+        WalPosition applied,
+        ConfState confState) {
+
+    private static final long FOUNDING_TERM = 1;
+
+    /// Opens the log in a directory, or creates one for a new member.
+    ///
+    /// @param engine the open storage engine, which has not been changed since it was opened
+    /// @param bootstrap the initial state if there is no log
+    /// @param forced whether a member with a log restarts as a cluster of its own
+    /// @throws StoreRefusal when log and engine do not fit together, or the log is damaged
+    public static RecoveredLog open(WalDirectory directory, StorageEngine engine,
+            ClusterBootstrap bootstrap, boolean forced) {
+        WalPosition applied = appliedTo(engine);
+        boolean founded = !directory.holdsLog();
+        if (founded) {
+            refuseEngineWithoutLog(directory, applied);
+            found(directory, bootstrap);
+        }
+        OpenedWal opened = Wal.open(directory, applied, applied.index());
+        Metadata metadata = metadata(directory, opened.contents().metadata());
+        RecoveredLog found = new RecoveredLog(metadata.getNodeID(), metadata.getClusterID(),
+                opened.wal(), opened.contents(), applied, confState(engine));
+        return forced && !founded ? ForcedCluster.force(found, bootstrap) : found;
+    }
+
+    /// Creates the log in the form in which the Raft core reads it.
+    ///
+    /// @param limitBytes limit for applied entries in memory
+    public LogTail tail(long limitBytes) {
+        WalState state = found.state();
+        LogStorage.InitialState initial = new LogStorage.InitialState(
+                new HardState(state.term(), state.vote(), state.commit()), confState);
+        LogTail empty = new LogTail(initial,
+                new SnapshotMeta(applied.index(), applied.term(), confState), List.of(),
+                limitBytes);
+        return LogTail.reachingBack(
+                empty, found.earlier(), applied, WalLoop.decode(found.entries()));
+    }
+
+    /// Whether this member is the only voter. This is false if a log entry that the engine has not
+    /// applied adds another voter.
+    public boolean soleVoter() {
+        NodeIds voters = confState.voters();
+        for (EncodedEntry entry : found.entries()) {
+            if (entry.type() == EntryKind.CONF_CHANGE.ordinal()) {
+                voters = voters.union(added(entry));
+            }
+        }
+        return voters.equals(NodeIds.of(memberId));
+    }
+
+    private static NodeIds added(EncodedEntry entry) {
+        ConfChange.Step step = ConfChanges.decode(EntryKind.CONF_CHANGE, entry.content())
+                .change().steps().getFirst();
+        return step.kind() == ConfChange.Kind.ADD_VOTER ? NodeIds.of(step.nodeId()) : NodeIds.of();
+    }
+
+    private static WalPosition appliedTo(StorageEngine engine) {
+        long index = engine.lastCommit().consistentIndex();
+        long term = MetaRows.number(engine.get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
+        return new WalPosition(index, index == 0 ? 0 : term);
+    }
+
+    private static void refuseEngineWithoutLog(WalDirectory directory, WalPosition applied) {
+        if (applied.index() > 0) {
+            throw new StoreRefusal(directory.path(), "contains no log, but the storage engine has"
+                    + " applied entries up to " + applied.index(),
+                    "restore the log segments, or use a new --data-dir.");
+        }
+    }
+
+    private static void found(WalDirectory directory, ClusterBootstrap bootstrap) {
+        ByteString metadata = Metadata.newBuilder()
+                .setNodeID(bootstrap.self().id())
+                .setClusterID(bootstrap.clusterId())
+                .build()
+                .toByteString();
+        if (bootstrap.joins()) {
+            Wal.create(directory, metadata).close();
+            return;
+        }
+        List<EncodedEntry> entries = new ArrayList<>();
+        for (MemberRow member : bootstrap.members()) {
+            entries.add(EncodedEntry.of(entries.size() + 1, FOUNDING_TERM,
+                    EntryKind.CONF_CHANGE.ordinal(), ConfChanges.founding(member)));
+        }
+        Wal.create(directory, metadata, entries,
+                new WalState(FOUNDING_TERM, 0, entries.size())).close();
+    }
+
+    private static Metadata metadata(WalDirectory directory, ByteString encoded) {
+        try {
+            return Metadata.parseFrom(encoded);
+        } catch (InvalidProtocolBufferException e) {
+            throw new StoreRefusal(directory.path(), "does not identify the member that wrote it",
+                    "remove this member from the cluster and add it again with a new directory.");
+        }
+    }
+
+    private static ConfState confState(StorageEngine engine) {
+        byte[] row = engine.get(Table.META, MetaRows.key(MetaRows.CONF_STATE));
+        Optional<ConfStateRow> stored = Optional.ofNullable(row).map(ConfStateRow::decode);
+        return stored.map(ConfStates::of).orElse(ConfState.EMPTY);
+    }
+}

@@ -1,0 +1,94 @@
+package kv.member.consensus;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.member.command.PendingProposal;
+import kv.member.command.ProposalRegistry;
+
+/// Decides when proposals without a result fail. Confined to kvd-raft.
+///
+/// 1. A proposal fails at its deadline.
+/// 2. A proposal that was sent to an earlier leader fails shortly after this member has applied the
+///    first entry of a new leader. As it is not among the entries before that one, it was probably
+///    lost with the earlier leader. This is not certain, because the proposal may still be on its
+///    way to the new leader, so it must not be proposed again. In etcd, the client waits until the
+///    deadline.
+final class WaitingProposals {
+
+    /// Number of ticks to wait longer, in case the proposal was forwarded from the old leader to
+    /// the new one.
+    private static final int GRACE_TICKS = 5;
+
+    private final ProposalRegistry registry;
+    private final LongFunction<ErrorCode> timeout;
+    private long settledTerm;
+    private int ticksLeft;
+
+    /// @param timeout returns the error for a proposal that has timed out, given the time when it
+    ///     was made
+    WaitingProposals(ProposalRegistry registry, LongFunction<ErrorCode> timeout) {
+        this.registry = registry;
+        this.timeout = timeout;
+    }
+
+    /// Removes a proposal from the registry. Returns false if it already had a result.
+    boolean take(PendingProposal proposal) {
+        return registry.take(proposal.id()) != null;
+    }
+
+    List<PendingProposal> takeAll() {
+        return registry.takeAll();
+    }
+
+    /// Called when an entry of this term has been applied.
+    void applied(long term) {
+        if (term > settledTerm) {
+            settledTerm = term;
+            ticksLeft = GRACE_TICKS;
+        }
+    }
+
+    /// Fails the proposals that have timed out or are probably lost. Called for each tick.
+    ///
+    /// @param refused receives each failed proposal
+    void tick(long nowNs, Consumer<PendingProposal> refused) {
+        for (PendingProposal proposal : registry.takeExpired(nowNs)) {
+            proposal.refuse(late(proposal));
+            refused.accept(proposal);
+        }
+        if (ticksLeft > 0) {
+            ticksLeft--;
+            if (ticksLeft == 0) {
+                giveUpLost(refused);
+            }
+        }
+    }
+
+    /// Chooses the error. A proposal that was never sent to a leader certainly has no effect, so it
+    /// gets another error than the others.
+    private KvException late(PendingProposal proposal) {
+        return proposal.handedTerm() == 0
+                ? new KvException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded")
+                : new KvException(timeout.apply(proposal.startNs()));
+    }
+
+    private void giveUpLost(Consumer<PendingProposal> refused) {
+        List<PendingProposal> lost = new ArrayList<>();
+        registry.forEach(proposal -> {
+            if (proposal.handedTerm() != 0 && proposal.handedTerm() < settledTerm) {
+                lost.add(proposal);
+            }
+        });
+        for (PendingProposal proposal : lost) {
+            if (take(proposal)) {
+                proposal.refuse(new KvException(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL));
+                refused.accept(proposal);
+            }
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package kv.member.consensus;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import kv.member.cluster.ConfStates;
+import kv.member.command.CommandPayload;
+import kv.member.log.Log;
+import kv.member.loop.Loop;
+import kv.member.loop.Mailbox;
+import kv.member.loop.Stopwatch;
+import kv.member.loop.Wakeup;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryKind;
+import kv.raft.model.HardState;
+import kv.raft.model.Payload;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+import kv.store.wal.EncodedEntry;
+import kv.store.wal.Wal;
+import kv.store.wal.WalSnapshot;
+import kv.store.wal.WalState;
+
+/// Owns the log segments, on `kvd-wal`: writes the output of the raft loop in order, with one sync
+/// for all waiting writes, and reports what is durable.
+///
+/// Any thread may read [#durableIndex()].
+public final class WalLoop implements Loop {
+
+    private static final Log LOG = Log.of(WalLoop.class);
+    private static final int MAX_WRITES = 256;
+    private static final byte[] NO_BYTES = {};
+
+    private final Wal wal;
+    private final Consumer<RaftEvent> raft;
+    private final Stopwatch writes;
+    private final Stopwatch syncs;
+    private final Mailbox<WalTask> tasks;
+    private final ArrayList<EncodedEntry> encoded = new ArrayList<>();
+    private boolean mustSync;
+    private boolean reportsCommit;
+    private long sequence;
+    private volatile long durableIndex;
+
+    /// A task for this loop.
+    private sealed interface WalTask {
+    }
+
+    private record Write(Ready.Persist write) implements WalTask {
+    }
+
+    private record SyncCommit(WalState state) implements WalTask {
+    }
+
+    private record Read(LogTail.Missing missing) implements WalTask {
+    }
+
+    private record Mark(WalSnapshot snapshot, long releaseBelow) implements WalTask {
+    }
+
+    /// @param raft receives events when writes are durable
+    /// @param writes measures the writes before a sync
+    /// @param syncs measures each sync
+    public WalLoop(Wal wal, Consumer<RaftEvent> raft, Stopwatch writes, Stopwatch syncs,
+            Wakeup wakeup) {
+        this.wal = wal;
+        this.raft = raft;
+        this.writes = writes;
+        this.syncs = syncs;
+        this.tasks = new Mailbox<>(wakeup);
+        this.durableIndex = wal.lastIndex();
+    }
+
+    /// Writes to the log, in the order of the calls. Any thread.
+    public void write(Ready.Persist write) {
+        tasks.put(new Write(write));
+    }
+
+    /// Writes the commit index and syncs it. Any thread.
+    public void syncCommit(HardState state) {
+        tasks.put(new SyncCommit(record(state)));
+    }
+
+    private static WalState record(HardState state) {
+        return new WalState(state.term(), state.vote(), state.commit());
+    }
+
+    /// Records in the log that all entries up to `at` are durable in the storage engine, and
+    /// deletes the segments that contain only entries up to `releaseBelow`. Any thread.
+    public void mark(SnapshotMeta at, long releaseBelow) {
+        tasks.put(new Mark(record(at), releaseBelow));
+    }
+
+    private static WalSnapshot record(SnapshotMeta at) {
+        return new WalSnapshot(at.index(), at.term(), ConfStates.encode(at.confState()));
+    }
+
+    /// Reads entries for a member that is behind. Any thread.
+    public void read(LogTail.Missing missing) {
+        tasks.put(new Read(missing));
+    }
+
+    /// Number of bytes written since the start. Any thread.
+    public long writtenBytes() {
+        return wal.writtenBytes();
+    }
+
+    /// Index of the newest durable entry. Any thread.
+    public long durableIndex() {
+        return durableIndex;
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-wal";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        int taken = tasks.drain(MAX_WRITES, this::take);
+        if (taken > 0) {
+            finishBatch();
+        }
+        return taken;
+    }
+
+    @Override
+    public void onClose() {
+        tasks.drain(Integer.MAX_VALUE, this::take);
+        mustSync = true;
+        finishBatch();
+        wal.close();
+    }
+
+    private void take(WalTask task) {
+        switch (task) {
+            case Write(Ready.Persist write) -> append(write);
+            case SyncCommit(WalState state) -> {
+                wal.append(List.of(), state);
+                mustSync = true;
+                reportsCommit = true;
+            }
+            case Read(LogTail.Missing missing) -> raft.accept(new RaftEvent.Loaded(decode(
+                    wal.read(missing.from(), missing.to(), missing.maxBytes()))));
+            case Mark(WalSnapshot snapshot, long releaseBelow) -> {
+                finishBatch();
+                wal.saveSnapshot(snapshot);
+                wal.releaseBelow(releaseBelow);
+                LOG.info("saved snapshot to disk", "snapshot-index", snapshot.index());
+            }
+        }
+    }
+
+    private void append(Ready.Persist write) {
+        if (!write.snapshot().isNone()) {
+            finishBatch();
+            wal.beginAnew(record(write.snapshot()));
+            durableIndex = wal.lastIndex();
+        }
+        for (Entry entry : write.entries()) {
+            encoded.add(encode(entry));
+        }
+        WalState state = write.change() == Ready.HardStateChange.NONE
+                ? null : record(write.hardState());
+        wal.append(encoded, state);
+        encoded.clear();
+        mustSync |= write.mustSync();
+        sequence = write.sequence();
+    }
+
+    private void finishBatch() {
+        if (mustSync) {
+            long startNs = writes.start();
+            wal.write();
+            long writtenNs = startNs + writes.stop(startNs);
+            wal.sync();
+            syncs.stop(writtenNs);
+            mustSync = false;
+            durableIndex = wal.lastIndex();
+        }
+        if (reportsCommit) {
+            raft.accept(new RaftEvent.CommitDurable(wal.commitIndex()));
+            reportsCommit = false;
+        }
+        if (sequence > 0) {
+            raft.accept(new RaftEvent.Persisted(sequence));
+            sequence = 0;
+        }
+    }
+
+    private static EncodedEntry encode(Entry entry) {
+        return EncodedEntry.of(entry.index(), entry.term(), entry.kind().ordinal(),
+                bytes(entry.payload()));
+    }
+
+    private static byte[] bytes(Payload payload) {
+        return payload instanceof CommandPayload command ? command.bytes() : NO_BYTES;
+    }
+
+    /// Converts entries of the log to those of the Raft core.
+    public static List<Entry> decode(List<EncodedEntry> stored) {
+        List<Entry> entries = new ArrayList<>(stored.size());
+        for (EncodedEntry entry : stored) {
+            Payload payload = entry.content().length == 0
+                    ? Payload.EMPTY : CommandPayload.ofBytes(entry.content());
+            entries.add(new Entry(entry.term(), entry.index(),
+                    EntryKind.values()[entry.type()], payload));
+        }
+        return entries;
+    }
+}

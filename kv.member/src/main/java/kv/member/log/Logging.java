@@ -1,0 +1,138 @@
+package kv.member.log;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.LogManager;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import kv.member.config.LogConfig;
+import kv.member.config.LogRotation;
+import kv.member.config.RefusedStart;
+
+/// Configures java.util.logging for the process.
+public final class Logging {
+
+    /// The parent of kvd's loggers. This reference keeps it in memory: java.util.logging holds
+    /// loggers weakly, and a collected logger loses its level.
+    private static final Logger OURS = Logger.getLogger("kv");
+
+    /// Records changes through the console. A higher log level must not hide them.
+    private static final Logger AUDIT = Logger.getLogger("kv.admin.audit");
+
+    /// The logger of a Netty class that logs a warning for each connection through a Unix socket,
+    /// because the gRPC library sets a TCP option on every connection. A filter drops this warning.
+    private static final Logger NETTY_BOOTSTRAP =
+            Logger.getLogger("io.netty.bootstrap.ServerBootstrap");
+    private static final String NO_SUCH_OPTION = "Unknown channel option 'SO_KEEPALIVE'";
+
+    private static volatile RecordHandler handler;
+    private static volatile boolean stopping;
+
+    private Logging() {
+    }
+
+    /// Sends all log records to the configured outputs. Replaces an earlier configuration.
+    ///
+    /// @param terminal the default format if none is configured: console format if true, else JSON
+    /// @throws RefusedStart if an output cannot be opened
+    public static void install(LogConfig config, boolean terminal) {
+        LogConfig.Format standard =
+                terminal ? LogConfig.Format.CONSOLE : LogConfig.Format.JSON;
+        RecordForm form = switch (config.format().orElse(standard)) {
+            case JSON -> new JsonForm();
+            case CONSOLE -> new ConsoleForm();
+        };
+        List<OutputStream> outputs = new ArrayList<>();
+        config.outputs().forEach(output -> outputs.add(open(output, config.rotation())));
+        LogManager.getLogManager().reset();
+        Logger root = Logger.getLogger("");
+        handler = new RecordHandler(form, outputs);
+        root.addHandler(handler);
+        root.setLevel(Level.WARNING);
+        AUDIT.setLevel(Level.INFO);
+        NETTY_BOOTSTRAP.setFilter(record -> !record.getMessage().startsWith(NO_SUCH_OPTION));
+        level(config.level());
+    }
+
+    /// Keeps the records that follow in memory too, except those of level debug.
+    public static RecentRecords keep() {
+        var recent = new RecentRecords();
+        var keeper = new RecordHandler(new JsonForm(), List.of(recent));
+        keeper.setLevel(Level.INFO);
+        Logger.getLogger("").addHandler(keeper);
+        return recent;
+    }
+
+    /// Changes the minimum level of kvd's own records. Any thread.
+    public static void level(System.Logger.Level level) {
+        OURS.setLevel(switch (level) {
+            case ALL, TRACE -> Level.ALL;
+            case DEBUG -> Level.FINE;
+            case INFO -> Level.INFO;
+            case WARNING -> Level.WARNING;
+            case ERROR -> Level.SEVERE;
+            case OFF -> Level.OFF;
+        });
+    }
+
+    /// Makes [Log] bypass java.util.logging from now on. Called at the start of a shutdown, because
+    /// java.util.logging removes its handlers as soon as the JVM begins to shut down.
+    public static void keepThroughStop() {
+        stopping = handler != null;
+    }
+
+    static boolean stopping() {
+        return stopping;
+    }
+
+    /// Writes a record directly to the outputs, see [#keepThroughStop()].
+    static void writeLast(String logger, System.Logger.Level level, String message, Fields fields) {
+        var record = new LogRecord(switch (level) {
+            case ALL, TRACE, DEBUG -> Level.FINE;
+            case INFO -> Level.INFO;
+            case WARNING -> Level.WARNING;
+            case ERROR, OFF -> Level.SEVERE;
+        }, message);
+        record.setLoggerName(logger);
+        record.setParameters(new Object[] {fields});
+        handler.publish(record);
+    }
+
+    private static OutputStream open(String output, Optional<LogRotation> rotation) {
+        return switch (output) {
+            case "stderr" -> new FileOutputStream(FileDescriptor.err);
+            case "stdout" -> new FileOutputStream(FileDescriptor.out);
+            case "systemd/journal" -> JournalStream.open(JournalStream.SOCKET);
+            default -> file(output, rotation);
+        };
+    }
+
+    private static OutputStream file(String output, Optional<LogRotation> rotation) {
+        try {
+            if (rotation.isPresent()) {
+                return new RotatingFile(
+                        Path.of(output), rotation.get(), InstantSource.system());
+            }
+            return Files.newOutputStream(
+                    Path.of(output), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            String reason = e instanceof NoSuchFileException
+                    ? "no such file or directory" : e.getMessage();
+            throw RefusedStart.because("failed to verify flags",
+                    "open sink \"" + output + "\": open " + output + ": " + reason)
+                    .advise("choose a file in an existing, writable directory, or omit "
+                            + "--log-outputs");
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package kv.member.log;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import kv.member.config.LogRotation;
+
+/// A log file with rotation by size: when `kvd.log` is full, it is renamed to
+/// `kvd-2026-01-31T23-59-59.999.log`, and a new `kvd.log` is created. A write is never split
+/// between two files. Writes need external synchronization.
+///
+/// Full files are compressed and deleted on a separate thread, so logging does not wait for it.
+final class RotatingFile extends OutputStream {
+
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
+    private static final String STAMP_PATTERN =
+            "-[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}\\.[0-9]{3}";
+    private static final String COMPRESSED = ".gz";
+
+    private final Path file;
+    private final LogRotation rotation;
+    private final InstantSource clock;
+    private final String stem;
+    private final String ending;
+    private OutputStream out;
+    private long sizeBytes;
+
+    RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
+        this.file = file.toAbsolutePath();
+        this.rotation = rotation;
+        this.clock = clock;
+        String name = file.getFileName().toString();
+        int dot = name.lastIndexOf('.');
+        stem = dot < 0 ? name : name.substring(0, dot);
+        ending = dot < 0 ? "" : name.substring(dot);
+        open();
+    }
+
+    private void open() throws IOException {
+        out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        sizeBytes = Files.size(file);
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        if (sizeBytes > 0 && sizeBytes + length > rotation.maxBytes()) {
+            rotate();
+        }
+        out.write(bytes, from, length);
+        sizeBytes += length;
+    }
+
+    /// If the file cannot be renamed, logging continues in it, and the next attempt follows after
+    /// another `maxBytes`.
+    private void rotate() throws IOException {
+        ZoneId zone = rotation.localTime() ? ZoneId.systemDefault() : ZoneOffset.UTC;
+        Path full = file.resolveSibling(
+                stem + "-" + STAMP.format(clock.instant().atZone(zone)) + ending);
+        out.close();
+        boolean renamed = rename(full);
+        open();
+        if (!renamed) {
+            sizeBytes = 0;
+        }
+        Thread.ofPlatform().daemon().name("kvd-log-files").start(this::tidy);
+    }
+
+    private boolean rename(Path full) {
+        try {
+            Files.move(file, full);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /// Deletes full files beyond the configured number or age, and compresses the others. After an
+    /// error, the remaining files are processed at the next rotation. Synchronized, because two
+    /// threads would compress the same file.
+    synchronized void tidy() {
+        try {
+            List<Path> full = full();
+            for (int i = 0; i < full.size(); i++) {
+                if (rotation.maxBackups() > 0 && i >= rotation.maxBackups() || old(full.get(i))) {
+                    Files.deleteIfExists(full.get(i));
+                } else if (rotation.compress() && !full.get(i).toString().endsWith(COMPRESSED)) {
+                    compress(full.get(i));
+                }
+            }
+        } catch (IOException e) {
+            System.getLogger(RotatingFile.class.getName()).log(
+                    System.Logger.Level.WARNING, "failed to compress or delete old log files", e);
+        }
+    }
+
+    /// The renamed files of this log, newest first.
+    private List<Path> full() throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote(stem) + STAMP_PATTERN + Pattern.quote(ending)
+                + "(" + Pattern.quote(COMPRESSED) + ")?");
+        try (Stream<Path> files = Files.list(file.getParent())) {
+            return files.filter(path -> name.matcher(path.getFileName().toString()).matches())
+                    .sorted(Comparator.reverseOrder()).toList();
+        }
+    }
+
+    private boolean old(Path full) throws IOException {
+        Instant oldest = clock.instant().minus(Duration.ofDays(rotation.maxAgeDays()));
+        return rotation.maxAgeDays() > 0
+                && Files.getLastModifiedTime(full).toInstant().isBefore(oldest);
+    }
+
+    private static void compress(Path full) throws IOException {
+        Path target = full.resolveSibling(full.getFileName() + COMPRESSED);
+        try (InputStream in = Files.newInputStream(full);
+                OutputStream compressed = new GZIPOutputStream(Files.newOutputStream(target))) {
+            in.transferTo(compressed);
+        }
+        Files.delete(full);
+    }
+
+    @Override
+    public void close() throws IOException {
+        out.close();
+    }
+}

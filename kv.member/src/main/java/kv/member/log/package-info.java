@@ -1,0 +1,9 @@
+/// The server's log. Our code and all libraries log through java.util.logging; one handler writes
+/// the records in zap's formats, JSON or console, as etcd does.
+///
+/// Read [Log], the API for server code, then [Logging] (configuration), [RecordHandler], the two
+/// [formats][RecordForm], [RotatingFile] and [JournalStream]. Other modules of kvd use
+/// [System.Logger]; their records have the same format, without fields.
+///
+/// Levels: kvd's own loggers (`kv.…`) follow `--log-level`; libraries log warnings and errors only.
+package kv.member.log;

@@ -1,0 +1,60 @@
+package kv.member.loop;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/// The input queue of a loop: any thread adds items, the owning loop takes them in order.
+///
+/// The queue has no limit of its own, so adding never blocks. Admission control in the services
+/// limits how many requests are in progress, and thereby the queue's length.
+///
+/// @param <T> type of the items
+public final class Mailbox<T> {
+
+    private final ConcurrentLinkedQueue<T> queue = new ConcurrentLinkedQueue<>();
+    private final Wakeup owner;
+
+    /// @param owner wakes the owning loop; called after each put
+    public Mailbox(Wakeup owner) {
+        this.owner = owner;
+    }
+
+    /// Adds an item and wakes the owner.
+    public void put(T item) {
+        queue.add(item);
+        owner.wake();
+    }
+
+    /// Removes and returns the next item; null if the queue is empty. Only the owning loop may call
+    /// this.
+    public T poll() {
+        return queue.poll();
+    }
+
+    /// Removes up to `limit` items and passes each to `action`. Only the owning loop may call this.
+    ///
+    /// @return the number of items
+    public int drain(int limit, Consumer<? super T> action) {
+        int taken = 0;
+        while (taken < limit) {
+            T item = queue.poll();
+            if (item == null) {
+                break;
+            }
+            action.accept(item);
+            taken++;
+        }
+        return taken;
+    }
+
+    /// Moves up to `limit` items to `target`. Only the owning loop may call this.
+    public int drainTo(ArrayDeque<? super T> target, int limit) {
+        return drain(limit, target::add);
+    }
+
+    /// Whether the queue is empty.
+    public boolean isEmpty() {
+        return queue.isEmpty();
+    }
+}

@@ -1,0 +1,20 @@
+/// Assembles one cluster member from its parts:
+///
+/// - [Member] opens the state and creates the loops ([MemberLoops]), the services
+///   ([MemberServices]) and the background tasks ([BackgroundTasks]).
+/// - [KvServer] runs the loops on threads. A simulation runs the loops of a [Member] on a single
+///   thread instead.
+/// - [RunningMember] is what the server and its HTTP handlers see of it.
+///
+/// Read [MemberLoops] first: its diagram shows the path of a write. Further packages, by topic:
+///
+/// | Topic | Package |
+/// |---|---|
+/// | requests of clients | `service`; who may make them: `auth` |
+/// | a write on its way | `command`, `consensus`, `apply` |
+/// | leases and their expiry | `lease` |
+/// | membership, and messages to other members | `cluster`, `peer` |
+/// | the data directory, and snapshots of it | `storage`, `snapshot` |
+/// | compactions and checks for corruption | `upkeep` |
+/// | what all of them use | `config`, `loop`, `log` |
+package kv.member;

@@ -1,0 +1,125 @@
+package kv.member.service;
+
+import com.google.protobuf.ByteString;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchCreateRequest.FilterType;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.CallContext;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.api.service.WatchService;
+import kv.api.spi.protocol.ProtocolLimits;
+import kv.member.loop.Clock;
+import kv.store.range.Interval;
+import kv.store.watch.WatchFeed;
+import kv.store.watch.WatchHub;
+import kv.store.watch.WatchLimits;
+import kv.store.watch.WatchOptions;
+import kv.store.watch.WatchStream;
+
+/// `etcdserverpb.Watch`: decodes requests and passes them to the watch hub of the connection's
+/// event loop, which owns the watchers. Any event loop.
+public final class MemberWatch implements WatchService {
+
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    private final WatchFeed feed;
+    private final ServiceContext context;
+    private final WatchHub.Shared shared;
+    private final Map<Executor, WatchHub> hubs = new ConcurrentHashMap<>();
+
+    public MemberWatch(
+            WatchFeed feed, ServiceContext context, Clock clock, WatchLimits limits) {
+        this.feed = feed;
+        this.context = context;
+        shared = new WatchHub.Shared(
+                context.pool().threads(ReadLane.WATCH), clock::nowNs, limits);
+    }
+
+    /// Creates the limits of a server.
+    ///
+    /// @param maxRequestBytes `--max-request-bytes`; larger responses are split if the client
+    ///        allows it
+    /// @param progressNs `--watch-progress-notify-interval`
+    public static WatchLimits limits(int maxRequestBytes, long progressNs) {
+        return new WatchLimits(maxRequestBytes + ProtocolLimits.GRPC_OVERHEAD_BYTES, progressNs);
+    }
+
+    @Override
+    public RequestSink<WatchRequest> watch(CallContext call, ReplyStream<WatchResponse> reply) {
+        WatchHub hub = hubs.computeIfAbsent(
+                call.loop(), loop -> new WatchHub(feed, loop, shared));
+        WatchStream stream = hub.open(reply);
+        call.onCancel(stream::close);
+        return new Requests(call, stream, context);
+    }
+
+    /// Handles the requests of one client stream in order. Events continue after the client has
+    /// closed its sending side.
+    private record Requests(CallContext call, WatchStream stream, ServiceContext context)
+            implements RequestSink<WatchRequest> {
+
+        @Override
+        public void next(WatchRequest request) {
+            switch (request.getRequestUnionCase()) {
+                case CREATE_REQUEST -> create(request.getCreateRequest());
+                case CANCEL_REQUEST -> stream.cancel(request.getCancelRequest().getWatchId());
+                case PROGRESS_REQUEST -> stream.progress();
+                case REQUESTUNION_NOT_SET -> {
+                    // other requests are ignored, as in etcd
+                }
+            }
+        }
+
+        private void create(WatchCreateRequest request) {
+            ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
+            if (request.getStartRevision() >= 0) {
+                try {
+                    context.viewFor(call, access -> access.read(key, request.getRangeEnd()));
+                } catch (KvException refusal) {
+                    stream.refuse(reason(refusal));
+                    return;
+                }
+            }
+            List<FilterType> filters = request.getFiltersList();
+            stream.create(request.getWatchId(), new WatchOptions(
+                    Interval.of(key, request.getRangeEnd()), request.getStartRevision(),
+                    !filters.contains(FilterType.NOPUT), !filters.contains(FilterType.NODELETE),
+                    request.getPrevKv(), request.getProgressNotify(), request.getFragment()));
+        }
+
+        /// Returns the error in the format of Go's gRPC library, because clients search for that
+        /// text.
+        private static String reason(KvException refusal) {
+            String code = Arrays.stream(refusal.status().name().split("_"))
+                    .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                    .collect(Collectors.joining());
+            return "rpc error: code = " + code + " desc = " + refusal.getMessage();
+        }
+
+        /// Whether to read more requests. False while the client does not accept the responses.
+        @Override
+        public boolean takesMore() {
+            return stream.hasRoom();
+        }
+
+        @Override
+        public void halfClosed() {
+            // nothing to do: events are still sent
+        }
+
+        @Override
+        public boolean outlivesRequests() {
+            return true;
+        }
+    }
+}

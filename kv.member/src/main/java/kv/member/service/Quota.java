@@ -1,0 +1,98 @@
+package kv.member.service;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmType;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.apply.Alarms;
+import kv.member.command.PendingProposal;
+import kv.member.command.Proposer;
+
+/// Enforces `--quota-backend-bytes`. Refuses client requests that would exceed it, and raises the
+/// alarm `NOSPACE`. Also checks each applied command, because members may differ in their quota and
+/// in the size of their data. Any thread.
+public final class Quota {
+
+    private final long quotaBytes;
+    private final LongSupplier storedBytes;
+    private final Alarms alarms;
+    private final Proposer proposer;
+    private final long memberId;
+    private final AtomicBoolean raising = new AtomicBoolean();
+
+    /// @param quotaBytes maximum size of the data; 0 or less means no limit
+    /// @param storedBytes returns the size of the live data in the storage engine. Free space does
+    ///     not count, because the engine reuses it
+    public Quota(long quotaBytes, LongSupplier storedBytes, Alarms alarms, Proposer proposer,
+            long memberId) {
+        this.quotaBytes = quotaBytes;
+        this.storedBytes = storedBytes;
+        this.alarms = alarms;
+        this.proposer = proposer;
+        this.memberId = memberId;
+    }
+
+    /// The quota in bytes, for the response to `Status`.
+    public long quotaBytes() {
+        return quotaBytes;
+    }
+
+    /// Checks a client's request.
+    ///
+    /// @param costBytes the bytes that the request adds, see [kv.member.apply.GrowthCost]
+    /// @throws KvException if the request would exceed the quota
+    public void check(long costBytes) {
+        if (exceeds(costBytes)) {
+            raise();
+            throw new KvException(ErrorCode.NO_SPACE);
+        }
+    }
+
+    /// Raises the alarm if an applied command exceeds the quota. The command remains applied, as on
+    /// all members.
+    public void applied(long costBytes) {
+        if (exceeds(costBytes)) {
+            raise();
+        }
+    }
+
+    private boolean exceeds(long costBytes) {
+        return costBytes > 0 && quotaBytes > 0
+                && storedBytes.getAsLong() + costBytes >= quotaBytes;
+    }
+
+    /// Proposes to raise the alarm, unless such a proposal is already in progress: many commands
+    /// may exceed the quota before the alarm is applied.
+    private void raise() {
+        if (alarms.raised(AlarmType.NOSPACE) || !raising.compareAndSet(false, true)) {
+            return;
+        }
+        AlarmRequest alarm = AlarmRequest.newBuilder()
+                .setMemberID(memberId)
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
+        try {
+            proposer.proposeInternal(
+                    Runnable::run, InternalRaftRequest.newBuilder().setAlarm(alarm), new Raised());
+        } catch (KvException busy) {
+            raising.set(false);
+        }
+    }
+
+    private final class Raised implements PendingProposal.Waiter {
+
+        @Override
+        public void applied(Object result) {
+            raising.set(false);
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            raising.set(false);
+        }
+    }
+}

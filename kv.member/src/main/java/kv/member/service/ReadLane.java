@@ -1,0 +1,64 @@
+package kv.member.service;
+
+import java.util.concurrent.Executor;
+import kv.store.range.RangeSize;
+
+/// The kinds of work that run outside the event loops. Each kind has its own threads, so that long
+/// reads cannot delay short ones or watchers. Idle threads end after a while.
+public enum ReadLane {
+
+    /// Reads that take milliseconds: few keys, pieces of a stream, health checks.
+    SHORT("kvd-read", 2),
+    /// Ranges and transactions that may read thousands of rows.
+    LARGE("kvd-range", 2),
+    /// Ranges and transactions that may read millions of rows.
+    HUGE("kvd-scan", 2),
+    /// Reads of past events, for watchers that are behind.
+    WATCH("kvd-watch", 2),
+    /// Hashes of the whole state.
+    HASH("kvd-hash", 1),
+    /// Computation of password hashes, which are slow by design.
+    PASSWORD("kvd-password", 2),
+    /// Defragmentations, which may take minutes.
+    UPKEEP("kvd-upkeep", 1);
+
+    private final String threads;
+    private final int size;
+
+    ReadLane(String threads, int size) {
+        this.threads = threads;
+        this.size = size;
+    }
+
+    /// Selects the lane for a range or a transaction.
+    static ReadLane of(RangeSize size) {
+        return switch (size) {
+            case SMALL -> SHORT;
+            case LARGE -> LARGE;
+            case HUGE -> HUGE;
+        };
+    }
+
+    /// A task with its lane, so that [ReadThreads] can choose the threads. Any other executor runs
+    /// it like a plain task.
+    record Task(ReadLane lane, Runnable work) implements Runnable {
+
+        @Override
+        public void run() {
+            work.run();
+        }
+    }
+
+    /// Creates an executor that assigns this lane to its tasks before it passes them on.
+    Executor over(Executor threads) {
+        return task -> threads.execute(new Task(this, task));
+    }
+
+    String threads() {
+        return threads;
+    }
+
+    int size() {
+        return size;
+    }
+}

@@ -1,0 +1,70 @@
+package kv.member.service;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.spi.storage.StorageException;
+import kv.member.loop.StallCheck;
+
+/// Runs reads that may block or take long outside the event loops, and reports their errors to the
+/// caller. Any thread.
+public final class ReadPool {
+
+    private final Executor threads;
+    private final StallCheck stalls = new StallCheck();
+
+    /// @param threads the executor that runs the reads; may reject them
+    public ReadPool(Executor threads) {
+        this.threads = threads;
+    }
+
+    /// Runs a short read; see [#run(ReadLane, Runnable, Reads.Refusal)].
+    public void run(Runnable task, Reads.Refusal refusal) {
+        run(ReadLane.SHORT, task, refusal);
+    }
+
+    /// Runs a read. `refusal` receives
+    ///
+    /// - a [KvException] that the task throws,
+    /// - `too many requests` if the queue is full,
+    /// - an internal error for any other exception, which is then thrown again to be logged.
+    ///
+    /// A [StorageException] is only thrown again: it stops the member, because the engine can no
+    /// longer be read.
+    public void run(ReadLane lane, Runnable task, Reads.Refusal refusal) {
+        try {
+            lane.over(threads).execute(() -> guard(task, refusal));
+        } catch (RejectedExecutionException full) {
+            refusal.refuse(new KvException(ErrorCode.TOO_MANY_REQUESTS));
+        }
+    }
+
+    /// Returns the threads of a lane, for tasks that report their errors themselves.
+    public Executor threads(ReadLane lane) {
+        return lane.over(threads);
+    }
+
+    /// The task that ends reads whose client does not take the response.
+    public StallCheck stalls() {
+        return stalls;
+    }
+
+    private static void guard(Runnable task, Reads.Refusal refusal) {
+        try {
+            task.run();
+        } catch (KvException refused) {
+            refusal.refuse(refused);
+        } catch (StorageException broken) {
+            throw broken;
+        } catch (IllegalStateException closed) {
+            // The engine was closed because a snapshot has replaced it.
+            refusal.refuse(new KvException(StatusCode.UNAVAILABLE, closed.getMessage()));
+        } catch (RuntimeException fault) {
+            refusal.refuse(new KvException(
+                    StatusCode.UNKNOWN, "internal error: " + fault.getMessage()));
+            throw fault;
+        }
+    }
+}

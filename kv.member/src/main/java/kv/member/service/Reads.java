@@ -1,0 +1,51 @@
+package kv.member.service;
+
+import java.util.concurrent.Executor;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.member.consensus.RaftLoop;
+import kv.member.consensus.ReadRequest;
+import kv.member.loop.Clock;
+
+/// Makes reads linearizable: a read runs when the published view contains everything that was
+/// acknowledged before the read arrived (Raft thesis, section 6.4). Any thread.
+public final class Reads {
+
+    private final RaftLoop raft;
+    private final Clock clock;
+    private final long timeoutNs;
+
+    /// @param timeoutNs time limit for a read in nanoseconds
+    public Reads(RaftLoop raft, Clock clock, long timeoutNs) {
+        this.raft = raft;
+        this.clock = clock;
+        this.timeoutNs = timeoutNs;
+    }
+
+    /// Runs `read` on the call's event loop when the view is recent enough.
+    public void linearizable(CallContext call, Runnable read, Refusal refusal) {
+        raft.read(new Waiting(call.loop(), clock.nowNs() + timeoutNs, read, refusal));
+    }
+
+    /// Receives the error of a read that cannot be served.
+    @FunctionalInterface
+    public interface Refusal {
+
+        /// Called when the read has failed or timed out.
+        void refuse(KvException reason);
+    }
+
+    private record Waiting(Executor loop, long deadlineNs, Runnable read, Refusal refusal)
+            implements ReadRequest {
+
+        @Override
+        public void run() {
+            read.run();
+        }
+
+        @Override
+        public void refuse(KvException reason) {
+            refusal.refuse(reason);
+        }
+    }
+}

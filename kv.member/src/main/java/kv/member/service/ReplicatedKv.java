@@ -1,0 +1,224 @@
+package kv.member.service;
+
+import java.util.Optional;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.RangeStreamResponse;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.CallContext;
+import kv.api.service.KvService;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.member.apply.GrowthCost;
+import kv.member.command.PendingProposal;
+import kv.member.command.RequestMeters;
+import kv.store.mvcc.ReadView;
+import kv.store.mvcc.RequestChecks;
+import kv.store.mvcc.WriteTxn;
+import kv.store.range.RangeAnswer;
+import kv.store.range.RangeParts;
+import kv.store.range.RangeResult;
+
+/// `etcdserverpb.KV`: writes go through consensus, reads are served from the published view. Any
+/// thread. Never blocks the caller, which is an event loop.
+public final class ReplicatedKv implements KvService {
+
+    /// Maximum size of the rows of a response that is not sent in parts.
+    private static final long WHOLE_BYTES = 1 << 20;
+
+    /// Maximum size of the previous pairs in a response. Protocols cannot send more than 2 GiB.
+    private static final long MAX_RESPONSE_BYTES = Integer.MAX_VALUE - (1L << 24);
+
+    private final ServiceContext context;
+    private final Limits limits;
+
+    /// Limits for requests.
+    ///
+    /// @param maxTxnOps `--max-txn-ops`
+    /// @param maxRequestBytes `--max-request-bytes`
+    /// @param quota limits the stored data
+    /// @param meters measures reads
+    public record Limits(int maxTxnOps, int maxRequestBytes, Quota quota, RequestMeters meters) {
+    }
+
+    public ReplicatedKv(ServiceContext context, Limits limits) {
+        this.context = context;
+        this.limits = limits;
+    }
+
+    @Override
+    public void range(CallContext call, RangeRequest request, Reply<RangeResponse> reply) {
+        RequestChecks.check(request);
+        long startNs = limits.meters().start();
+        if (request.getSerializable()) {
+            serve(call, request, reply, startNs);
+        } else {
+            context.reads().linearizable(
+                    call, () -> serve(call, request, reply, startNs), reply::fail);
+        }
+    }
+
+    /// Serves a range request on the event loop if that cannot block, otherwise on a read thread.
+    private void serve(CallContext call, RangeRequest request, Reply<RangeResponse> reply,
+            long startNs) {
+        Optional<RangeResult> result;
+        long readNs = limits.meters().start();
+        try {
+            result = viewFor(call, request).rangeInline(request);
+        } catch (KvException refusal) {
+            limits.meters().rangeRead(false, readNs);
+            reply.fail(refusal);
+            return;
+        }
+        if (result.isPresent()) {
+            limits.meters().rangeRead(true, readNs);
+            answer(request, result.get(), reply, startNs);
+        } else {
+            ReadLane lane = ReadLane.of(context.view().get().size(request));
+            context.pool().run(lane, () -> serveLarge(call, request, reply, startNs), reply::fail);
+        }
+    }
+
+    private void serveLarge(CallContext call, RangeRequest request, Reply<RangeResponse> reply,
+            long startNs) {
+        switch (read(call, request)) {
+            case RangeResult whole -> answer(request, whole, reply, startNs);
+            case RangeParts parts -> {
+                ResponseHeader header = context.headers().at(parts.revision());
+                PieceSending.unary(call, context.pool(), new Pieces.OfRange(parts, header),
+                        () -> reply.inParts(parts.sizeBytes(header), parts.count()),
+                        () -> reply.completeEncoded(parts.whole().encode(header)));
+                limits.meters().range(request, parts.rowCount(), startNs);
+            }
+        }
+    }
+
+    private RangeAnswer read(CallContext call, RangeRequest request) {
+        long readNs = limits.meters().start();
+        boolean success = false;
+        RangeAnswer result = null;
+        try {
+            result = viewFor(call, request).answer(request, WHOLE_BYTES);
+            // Check the permission again: after a compaction, the read may have switched to a newer
+            // view.
+            viewFor(call, request);
+            success = true;
+            return result;
+        } finally {
+            limits.meters().rangeRead(success, readNs);
+            if (!success && result != null) {
+                result.close();
+            }
+        }
+    }
+
+    private ReadView viewFor(CallContext call, RangeRequest request) {
+        return context.viewFor(
+                call, access -> access.read(request.getKey(), request.getRangeEnd()));
+    }
+
+    private void answer(RangeRequest request, RangeResult result, Reply<RangeResponse> reply,
+            long startNs) {
+        reply.completeEncoded(result.encode(context.headers().at(result.revision())));
+        limits.meters().range(request, result.kvs().size(), startNs);
+    }
+
+    @Override
+    public void rangeStream(
+            CallContext call, RangeRequest request, ReplyStream<RangeStreamResponse> reply) {
+        RequestChecks.checkStream(request);
+        limits.meters().counts().range();
+        Runnable stream = () -> context.pool().run(() -> new PieceSending<>(
+                call, reply, context.pool(), new Pieces.OfStream(
+                        viewFor(call, request).rangeStream(request, limits.maxRequestBytes()),
+                        context.headers(), () -> viewFor(call, request))).start(), reply::fail);
+        if (request.getSerializable()) {
+            stream.run();
+        } else {
+            context.reads().linearizable(call, stream, reply::fail);
+        }
+    }
+
+    @Override
+    public void put(CallContext call, PutRequest request, Reply<PutResponse> reply) {
+        limits.quota().check(GrowthCost.of(request));
+        RequestChecks.check(request);
+        context.proposer().propose(call, InternalRaftRequest.newBuilder().setPut(request),
+                new CommandReply<>(reply, PutResponse.class::cast));
+    }
+
+    @Override
+    public void deleteRange(
+            CallContext call, DeleteRangeRequest request, Reply<DeleteRangeResponse> reply) {
+        RequestChecks.check(request);
+        RangeDeletion deletion = new RangeDeletion(context, call, request, reply);
+        if (!request.getPrevKv() || request.getRangeEnd().isEmpty()) {
+            deletion.propose();
+            return;
+        }
+        ReadLane lane = ReadLane.of(context.view().get().size(RangeDeletion.pairs(request)));
+        context.pool().run(lane, () -> {
+            deletion.requireSizeBelow(MAX_RESPONSE_BYTES);
+            deletion.propose();
+        }, reply::fail);
+    }
+
+    @Override
+    public void txn(CallContext call, TxnRequest request, Reply<TxnResponse> reply) {
+        limits.quota().check(GrowthCost.of(request));
+        RequestChecks.check(request, limits.maxTxnOps());
+        if (!RequestChecks.readOnly(request)) {
+            context.proposer().propose(call, InternalRaftRequest.newBuilder().setTxn(request),
+                    new CommandReply<>(reply, TxnResponse.class::cast));
+        } else if (RequestChecks.serializable(request)) {
+            serve(call, request, reply);
+        } else {
+            context.reads().linearizable(call, () -> serve(call, request, reply), reply::fail);
+        }
+    }
+
+    private void serve(CallContext call, TxnRequest request, Reply<TxnResponse> reply) {
+        long startNs = limits.meters().start();
+        ReadLane lane = ReadLane.of(context.view().get().size(request));
+        context.pool().run(lane, () -> {
+            TxnResponse response = context.viewFor(call, access -> access.txn(request))
+                    .txn(request, context.headers());
+            context.viewFor(call, access -> access.txn(request));
+            reply.complete(response);
+            limits.meters().txn(request, response, startNs);
+        }, reply::fail);
+    }
+
+    @Override
+    public void compact(
+            CallContext call, CompactionRequest request, Reply<CompactionResponse> reply) {
+        context.proposer().propose(call, InternalRaftRequest.newBuilder().setCompaction(request),
+                new PendingProposal.Waiter() {
+                    @Override
+                    public void applied(Object result) {
+                        WriteTxn.Compaction accepted = (WriteTxn.Compaction) result;
+                        if (request.getPhysical()) {
+                            accepted.finished().thenRunAsync(
+                                    () -> reply.complete(accepted.response()), call.loop());
+                        } else {
+                            reply.complete(accepted.response());
+                        }
+                    }
+
+                    @Override
+                    public void refused(KvException refusal) {
+                        reply.fail(refusal);
+                    }
+                });
+    }
+}

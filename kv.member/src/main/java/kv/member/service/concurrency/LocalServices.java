@@ -1,0 +1,205 @@
+package kv.member.service.concurrency;
+
+import com.google.protobuf.MessageLite;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.CallContext;
+import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.Services;
+import kv.api.service.WatchService;
+
+/// Calls this member's KV, lease and watch services on behalf of a client's call. Confined to the
+/// call's event loop: each response is delivered there as a new task. All errors go to one
+/// callback, with code `UNKNOWN`.
+final class LocalServices {
+
+    private static final long SESSION_SECONDS = 60;
+
+    private final Backend backend;
+    private final CallContext call;
+    private final Consumer<KvException> refused;
+
+    /// The services that locks and elections use.
+    ///
+    /// @param kv stores the keys of the queue
+    /// @param lease deletes a client's key when the client stops renewing its lease
+    /// @param watch reports deleted keys
+    record Backend(KvService kv, LeaseService lease, WatchService watch) {
+
+        static Backend of(Services services) {
+            return new Backend(services.find(KvService.class).orElseThrow(),
+                    services.find(LeaseService.class).orElseThrow(),
+                    services.find(WatchService.class).orElseThrow());
+        }
+    }
+
+    /// Pauses and resumes a watch, depending on whether the client's stream can accept more
+    /// responses. Confined to the call's event loop.
+    static final class Flow {
+
+        private final BooleanSupplier ready;
+        private Runnable onReady = () -> { };
+
+        /// @param ready returns whether the client's stream can accept more responses
+        Flow(BooleanSupplier ready) {
+            this.ready = ready;
+        }
+
+        /// Creates the flow of a watch whose events are not sent to a client, so that it never
+        /// pauses.
+        static Flow unlimited() {
+            return new Flow(() -> true);
+        }
+
+        /// Called when the client's stream can accept more responses again.
+        void resume() {
+            onReady.run();
+        }
+    }
+
+    /// @param refused called when a service rejects a request or ends a watch
+    LocalServices(Backend backend, CallContext call, Consumer<KvException> refused) {
+        this.backend = backend;
+        this.call = call;
+        this.refused = refused;
+    }
+
+    void range(RangeRequest request, Consumer<RangeResponse> answered) {
+        start(() -> backend.kv().range(new NestedCall(call), request, reply(answered)));
+    }
+
+    void txn(TxnRequest request, Consumer<TxnResponse> answered) {
+        start(() -> backend.kv().txn(new NestedCall(call), request, reply(answered)));
+    }
+
+    void delete(DeleteRangeRequest request, Consumer<DeleteRangeResponse> answered) {
+        start(() -> backend.kv().deleteRange(new NestedCall(call), request, reply(answered)));
+    }
+
+    /// Passes the lease that the client's request names to `opened`. If it names none, grants a
+    /// lease of 60 seconds, which is never renewed.
+    void session(long leaseId, Consumer<Long> opened) {
+        if (leaseId != 0) {
+            opened.accept(leaseId);
+            return;
+        }
+        LeaseGrantRequest request =
+                LeaseGrantRequest.newBuilder().setTTL(SESSION_SECONDS).build();
+        start(() -> backend.lease().leaseGrant(new NestedCall(call), request,
+                reply(granted -> opened.accept(granted.getID()))));
+    }
+
+    /// Watches keys until [NestedCall#end] is called on the returned call.
+    ///
+    /// @param events receives each response that contains events
+    /// @param flow pauses the watch while the client cannot accept more
+    NestedCall watch(
+            WatchCreateRequest request, Consumer<WatchResponse> events, Flow flow) {
+        NestedCall part = new NestedCall(call);
+        start(() -> backend.watch().watch(part, new Events(part, events, flow))
+                .next(WatchRequest.newBuilder().setCreateRequest(request).build()));
+        return part;
+    }
+
+    private void start(Runnable request) {
+        try {
+            request.run();
+        } catch (KvException refusal) {
+            refuse(refusal);
+        }
+    }
+
+    private void refuse(KvException refusal) {
+        refused.accept(new KvException(StatusCode.UNKNOWN, refusal.getMessage()));
+    }
+
+    private <M extends MessageLite> Reply<M> reply(Consumer<M> answered) {
+        return new Reply<>() {
+            @Override
+            public void complete(M message) {
+                call.loop().execute(() -> answered.accept(message));
+            }
+
+            @Override
+            public void fail(KvException refusal) {
+                call.loop().execute(() -> refuse(refusal));
+            }
+        };
+    }
+
+    /// Receives the responses of one watcher.
+    private final class Events implements ReplyStream<WatchResponse> {
+
+        private final NestedCall part;
+        private final Consumer<WatchResponse> events;
+        private final Flow flow;
+
+        Events(NestedCall part, Consumer<WatchResponse> events, Flow flow) {
+            this.part = part;
+            this.events = events;
+            this.flow = flow;
+        }
+
+        @Override
+        public boolean ready() {
+            return flow.ready.getAsBoolean();
+        }
+
+        @Override
+        public void onReady(Runnable action) {
+            flow.onReady = action;
+        }
+
+        @Override
+        public void next(WatchResponse response) {
+            call.loop().execute(() -> {
+                if (part.cancelled()) {
+                    return;
+                }
+                if (response.getCanceled()) {
+                    part.end();
+                    refuse(reason(response));
+                } else if (response.getEventsCount() > 0) {
+                    events.accept(response);
+                }
+            });
+        }
+
+        @Override
+        public void complete() {
+            fail(new KvException(StatusCode.UNKNOWN, "lost watcher waiting for delete"));
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+            call.loop().execute(() -> {
+                if (!part.cancelled()) {
+                    part.end();
+                    refuse(refusal);
+                }
+            });
+        }
+    }
+
+    private static KvException reason(WatchResponse response) {
+        return response.getCompactRevision() > 0
+                ? new KvException(ErrorCode.COMPACTED)
+                : new KvException(StatusCode.UNKNOWN, response.getCancelReason());
+    }
+}

@@ -1,0 +1,108 @@
+package kv.member.service.concurrency;
+
+import com.google.protobuf.ByteString;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.pb.v3lockpb.LockRequest;
+import kv.api.pb.v3lockpb.LockResponse;
+import kv.api.service.CallContext;
+import kv.api.service.Reply;
+
+/// One `Lock` call. It puts the client's key into the queue, waits until the key is first, and
+/// responds. Confined to the call's event loop.
+///
+/// If the call fails or is cancelled, the key is removed. A client that already holds the lock gets
+/// it at once.
+final class LockAttempt {
+
+    private final LocalServices services;
+    private final KeyQueue queue;
+    private final Reply<LockResponse> reply;
+    private ByteString key = ByteString.EMPTY;
+    private boolean queued;
+    private boolean ended;
+
+    LockAttempt(LocalServices.Backend backend, CallContext call, LockRequest request,
+            Reply<LockResponse> reply) {
+        services = new LocalServices(backend, call, this::fail);
+        queue = new KeyQueue(services, request.getName());
+        this.reply = reply;
+        call.onCancel(this::abandon);
+        services.session(request.getLease(), this::enqueue);
+    }
+
+    private void enqueue(long lease) {
+        key = queue.key(lease);
+        TxnRequest enter = TxnRequest.newBuilder()
+                .addCompare(KeyQueue.createdAt(key, 0))
+                .addSuccess(KeyQueue.put(key, ByteString.EMPTY, lease))
+                .addSuccess(KeyQueue.get(queue.first()))
+                .addFailure(KeyQueue.get(key))
+                .addFailure(KeyQueue.get(queue.first())).build();
+        services.txn(enter, this::entered);
+    }
+
+    private void entered(TxnResponse response) {
+        queued = true;
+        if (ended) {
+            if (response.getSucceeded()) {
+                leave();
+            }
+            return;
+        }
+        long createRevision = response.getSucceeded() ? response.getHeader().getRevision()
+                : response.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+        boolean first = response.getResponses(1).getResponseRange().getKvs(0)
+                .getCreateRevision() == createRevision;
+        if (first) {
+            complete(response.getHeader());
+        } else {
+            queue.awaitTurn(createRevision, this::confirm);
+        }
+    }
+
+    /// Checks that the client's key still exists. Its lease may have expired while the call was
+    /// waiting, which deletes the key.
+    private void confirm() {
+        services.range(RangeRequest.newBuilder().setKey(key).build(), found -> {
+            if (found.getKvsCount() == 0) {
+                fail(new KvException(StatusCode.UNKNOWN, "mutex: session is expired"));
+            } else {
+                complete(found.getHeader());
+            }
+        });
+    }
+
+    private void complete(ResponseHeader header) {
+        if (!ended) {
+            ended = true;
+            reply.complete(LockResponse.newBuilder().setHeader(header).setKey(key).build());
+        }
+    }
+
+    private void fail(KvException refusal) {
+        if (!ended) {
+            abandon();
+            reply.fail(refusal);
+        }
+    }
+
+    private void abandon() {
+        if (!ended) {
+            ended = true;
+            queue.stopWaiting();
+            if (queued) {
+                leave();
+            }
+        }
+    }
+
+    private void leave() {
+        services.delete(DeleteRangeRequest.newBuilder().setKey(key).build(), deleted -> { });
+    }
+}

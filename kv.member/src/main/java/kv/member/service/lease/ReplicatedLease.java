@@ -1,0 +1,104 @@
+package kv.member.service.lease;
+
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantResponse;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
+import kv.api.pb.etcdserverpb.LeaseLeasesRequest;
+import kv.api.pb.etcdserverpb.LeaseLeasesResponse;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import kv.api.service.CallContext;
+import kv.api.service.LeaseService;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.member.apply.GrowthCost;
+import kv.member.service.CommandReply;
+import kv.member.service.Quota;
+import kv.member.service.ReadLane;
+import kv.member.service.ServiceContext;
+import kv.store.auth.AccessCheck;
+
+/// `etcdserverpb.Lease`. Any thread.
+///
+/// All requests except grants and revocations start with a linearizable read. So a member that has
+/// lost the leadership neither renews a lease nor reports its remaining time.
+public final class ReplicatedLease implements LeaseService {
+
+    private final ServiceContext context;
+    private final Quota quota;
+    private final LeaseRouting routing;
+    private final LeaseTimes times;
+
+    /// @param routing forwards requests to the leader
+    /// @param times creates the responses of this member
+    public ReplicatedLease(
+            ServiceContext context, Quota quota, LeaseRouting routing, LeaseTimes times) {
+        this.context = context;
+        this.quota = quota;
+        this.routing = routing;
+        this.times = times;
+    }
+
+    @Override
+    public void leaseGrant(
+            CallContext call, LeaseGrantRequest request, Reply<LeaseGrantResponse> reply) {
+        quota.check(GrowthCost.LEASE_GRANT);
+        LeaseGrantRequest named = request;
+        while (named.getID() == 0) {
+            named = named.toBuilder().setID(context.proposer().nextLeaseId()).build();
+        }
+        context.proposer().propose(call, InternalRaftRequest.newBuilder().setLeaseGrant(named),
+                new CommandReply<>(reply, LeaseGrantResponse.class::cast));
+    }
+
+    @Override
+    public void leaseRevoke(
+            CallContext call, LeaseRevokeRequest request, Reply<LeaseRevokeResponse> reply) {
+        context.proposer().propose(call, InternalRaftRequest.newBuilder().setLeaseRevoke(request),
+                new CommandReply<>(reply, LeaseRevokeResponse.class::cast));
+    }
+
+    @Override
+    public RequestSink<LeaseKeepAliveRequest> leaseKeepAlive(
+            CallContext call, ReplyStream<LeaseKeepAliveResponse> reply) {
+        return new KeepAliveStream(call, reply, routing, context);
+    }
+
+    @Override
+    public void leaseTimeToLive(CallContext call, LeaseTimeToLiveRequest request,
+            Reply<LeaseTimeToLiveResponse> reply) {
+        routing.timeToLive(request, () -> times.missing(request),
+                answer -> call.loop().execute(() -> complete(call, answer, reply)),
+                refusal -> call.loop().execute(() -> reply.fail(refusal)));
+    }
+
+    /// Checks the permissions again and completes the call, because keys may have been attached to
+    /// the lease since the call was admitted.
+    private void complete(CallContext call, LeaseTimeToLiveResponse answer,
+            Reply<LeaseTimeToLiveResponse> reply) {
+        try {
+            if (answer.getKeysCount() > 0) {
+                context.viewFor(call, access -> access.leaseKeysReadable(answer.getKeysList()));
+            }
+            reply.complete(answer.toBuilder().setHeader(context.header()).build());
+        } catch (KvException refusal) {
+            reply.fail(refusal);
+        }
+    }
+
+    @Override
+    public void leaseLeases(
+            CallContext call, LeaseLeasesRequest request, Reply<LeaseLeasesResponse> reply) {
+        context.reads().linearizable(call, () -> times.leases().whenCurrent(call.loop(),
+                () -> context.pool().run(ReadLane.LARGE, () -> {
+                    context.viewFor(call, AccessCheck::leasesReadable);
+                    reply.complete(times.list());
+                }, reply::fail)), reply::fail);
+    }
+}

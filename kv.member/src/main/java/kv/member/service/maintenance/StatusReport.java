@@ -1,0 +1,53 @@
+package kv.member.service.maintenance;
+
+import java.util.function.Supplier;
+import kv.api.ErrorCode;
+import kv.api.pb.etcdserverpb.AlarmMember;
+import kv.api.pb.etcdserverpb.DowngradeInfo;
+import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.spi.storage.StorageEngine;
+import kv.member.apply.Alarms;
+import kv.member.apply.EngineLoop;
+import kv.member.consensus.RaftLoop;
+import kv.member.consensus.RaftView;
+import kv.member.service.ServiceContext;
+
+/// Creates the response to `Status`. Any thread.
+///
+/// @param quotaBytes the quota for the response
+public record StatusReport(ServiceContext context, RaftLoop raft, EngineLoop engine,
+        Alarms alarms, long quotaBytes) implements Supplier<StatusResponse> {
+
+    /// The version reported to clients: the etcd version whose behaviour kvd implements.
+    public static final String ETCD_VERSION = "3.7.1";
+
+    @Override
+    public StatusResponse get() {
+        RaftView view = raft.view();
+        StorageEngine.Sizes sizes = engine.sizes();
+        StatusResponse.Builder answer = StatusResponse.newBuilder()
+                .setHeader(context.header())
+                .setVersion(ETCD_VERSION)
+                .setDbSize(sizes.totalBytes())
+                .setDbSizeInUse(sizes.inUseBytes())
+                .setDbSizeQuota(quotaBytes)
+                .setLeader(view.leader())
+                .setRaftIndex(raft.commitIndex())
+                .setRaftTerm(view.term())
+                .setRaftAppliedIndex(context.view().get().appliedIndex())
+                .setIsLearner(context.cluster().membership().learners()
+                        .contains(context.headers().memberId()))
+                .setStorageVersion(context.cluster().storageVersion())
+                .setDowngradeInfo(DowngradeInfo.newBuilder()
+                        .setEnabled(context.cluster().downgrade().enabled())
+                        .setTargetVersion(context.cluster().downgrade().target()));
+        if (!view.hasLeader()) {
+            answer.addErrors(ErrorCode.NO_LEADER.text());
+        }
+        for (AlarmMember alarm : alarms.active()) {
+            answer.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID())
+                    + " alarm:" + Alarms.name(alarm));
+        }
+        return answer.build();
+    }
+}

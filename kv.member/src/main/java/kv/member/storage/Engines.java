@@ -1,0 +1,42 @@
+package kv.member.storage;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import kv.api.spi.storage.StorageEngine;
+import kv.store.wal.WalPosition;
+
+/// The storage engine of a member, and its replacement when a snapshot of another member is
+/// installed. Only one replacement is prepared at a time.
+public interface Engines {
+
+    /// The engine with which the member starts.
+    StorageEngine current();
+
+    /// Whether the engine keeps its data on disk. Otherwise it is loaded from the snapshot file at
+    /// each start, so the file must not be deleted.
+    boolean durable();
+
+    /// Creates a second engine and loads data into it. It is durable on return. The name of its
+    /// directory contains its position in the log; the next start ignores it unless the log has a
+    /// snapshot record for this position. This takes long, so it must run on a thread that nothing
+    /// else waits for.
+    ///
+    /// @param fill loads the data into the new engine and syncs it
+    /// @throws IOException if the engine cannot be created
+    StorageEngine prepare(WalPosition at, Consumer<StorageEngine> fill) throws IOException;
+
+    /// Makes the prepared engine the current one. Atomic, and durable on return. The log must
+    /// contain the snapshot record for its position. Called on kvd-engine.
+    void adopt(WalPosition at);
+
+    /// Closes and deletes the prepared engine, which is not needed. Does nothing if there is none.
+    void discard(WalPosition at);
+
+    /// Closes a replaced engine and deletes its files.
+    void retire(StorageEngine replaced);
+
+    /// Creates an instance with a single engine, for a member that never installs snapshots.
+    static Engines only(StorageEngine engine) {
+        return new SingleEngine(engine);
+    }
+}

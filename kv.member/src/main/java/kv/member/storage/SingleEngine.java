@@ -1,0 +1,37 @@
+package kv.member.storage;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import kv.api.spi.storage.StorageEngine;
+import kv.store.wal.WalPosition;
+
+/// A single engine that is never replaced.
+///
+/// @param current the engine
+record SingleEngine(StorageEngine current) implements Engines {
+
+    @Override
+    public boolean durable() {
+        return true;
+    }
+
+    @Override
+    public StorageEngine prepare(WalPosition at, Consumer<StorageEngine> fill) throws IOException {
+        throw new IOException("this member cannot install snapshots");
+    }
+
+    @Override
+    public void adopt(WalPosition at) {
+        throw new IllegalStateException("no engine was prepared");
+    }
+
+    @Override
+    public void discard(WalPosition at) {
+        // nothing to discard: no engine is ever prepared
+    }
+
+    @Override
+    public void retire(StorageEngine replaced) {
+        throw new IllegalStateException("no engine was replaced");
+    }
+}

@@ -1,0 +1,10 @@
+/// Manages the storage engine in the data directory, and replaces it atomically when a snapshot is
+/// installed: after a crash, the member has either the old or the new engine.
+///
+/// [Engines][kv.member.storage.Engines] is the interface;
+/// [DirectoryEngines][kv.member.storage.DirectoryEngines] implements it on disk, and completes an
+/// interrupted replacement at start. [LoadedSnapshot][kv.member.storage.LoadedSnapshot] fills an
+/// engine with a database file.
+///
+/// Not here: how a snapshot is received (kv.member.snapshot).
+package kv.member.storage;

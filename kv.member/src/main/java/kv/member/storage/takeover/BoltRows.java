@@ -1,0 +1,32 @@
+package kv.member.storage.takeover;
+
+import java.util.Arrays;
+import java.util.Optional;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
+import kv.store.bolt.BoltBucket;
+import kv.store.bolt.BoltFile;
+import kv.store.schema.MetaRows;
+
+/// The rows of a database file. Every call reads its table from the start.
+///
+/// @param file an open file. If it is damaged, calls throw [kv.store.bolt.BoltDamage]
+public record BoltRows(BoltFile file) implements StorageReads {
+
+    @Override
+    public byte[] get(Table table, byte[] key) {
+        return bucket(table).flatMap(bucket -> bucket.get(key)).orElse(null);
+    }
+
+    @Override
+    public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+        bucket(table).ifPresent(bucket -> bucket.forEach((key, value) ->
+                Arrays.compareUnsigned(key, from) < 0
+                        || (to == null || Arrays.compareUnsigned(key, to) < 0)
+                                && visitor.row(key, value)));
+    }
+
+    private Optional<BoltBucket> bucket(Table table) {
+        return file.root().bucket(MetaRows.key(table.bucket()));
+    }
+}

@@ -1,0 +1,14 @@
+/// Takes over the data directory of a stopped etcd member (3.4 to 3.7), so that kvd continues as
+/// the same member.
+///
+/// Read [EtcdTakeover]: the steps, and what is valid after a crash
+/// between them. `EtcdMemberReader` reads from the database and the log what etcd had applied. The
+/// members come from the database (`ListedMembers`) or, before etcd 3.6, from a snapshot file and
+/// the log (`ReplayedMembers`). `OriginalFiles` keeps etcd's files, and `KeptVersion` makes sure
+/// that the operator can return to etcd. [ReturnToEtcd] marks a
+/// directory whose member has done so.
+///
+/// kvd continues etcd's log in place, because both have the same format (kv.store.wal). Not here:
+/// the format of the database (kv.store.bolt), and the conversion back to a directory of etcd
+/// (kv.daemon.offline).
+package kv.member.storage.takeover;

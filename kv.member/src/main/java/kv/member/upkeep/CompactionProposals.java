@@ -1,0 +1,56 @@
+package kv.member.upkeep;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.command.PendingProposal;
+import kv.member.command.Proposer;
+
+/// Proposes compactions that are refused if this member no longer leads.
+public final class CompactionProposals implements LongFunction<CompletableFuture<Void>> {
+
+    private final Proposer proposer;
+    private final LongSupplier leadingTerm;
+
+    /// @param leadingTerm returns the term in which this member leads; 0 if it does not lead
+    public CompactionProposals(Proposer proposer, LongSupplier leadingTerm) {
+        this.proposer = proposer;
+        this.leadingTerm = leadingTerm;
+    }
+
+    /// Proposes a compaction.
+    ///
+    /// @return a future that completes on kvd-apply when the revision is compacted for readers; old
+    ///     versions may still be deleted in the background
+    @Override
+    public CompletableFuture<Void> apply(long revision) {
+        long term = leadingTerm.getAsLong();
+        if (term == 0) {
+            return CompletableFuture.failedFuture(new KvException(ErrorCode.NOT_LEADER));
+        }
+        CompletableFuture<Void> outcome = new CompletableFuture<>();
+        try {
+            proposer.proposeAsLeader(term, Runnable::run,
+                    InternalRaftRequest.newBuilder().setCompaction(
+                            CompactionRequest.newBuilder().setRevision(revision)),
+                    new PendingProposal.Waiter() {
+                        @Override
+                        public void applied(Object result) {
+                            outcome.complete(null);
+                        }
+
+                        @Override
+                        public void refused(KvException refusal) {
+                            outcome.completeExceptionally(refusal);
+                        }
+                    });
+        } catch (KvException refusal) {
+            outcome.completeExceptionally(refusal);
+        }
+        return outcome;
+    }
+}

@@ -1,0 +1,110 @@
+package kv.member.upkeep;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import kv.member.cluster.Membership;
+import kv.member.log.Log;
+import kv.member.peer.Network;
+import kv.store.engine.KvHash;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerIdentity;
+import kv.transport.peer.client.PeerAnswer;
+import kv.transport.peer.client.PeerRequest;
+
+/// Requests the hashes of all other members, from `/members/hashkv` on their peer ports. Any
+/// thread; does not block.
+public final class PeerHashes {
+
+    private static final Log LOG = Log.of(PeerHashes.class);
+    private static final Gson GSON = new Gson();
+    private static final String PATH = "/members/hashkv";
+    private static final int OK = 200;
+
+    private final Network network;
+    private final Supplier<Membership> membership;
+    private final long selfId;
+    private final String clusterId;
+    private final long timeoutMs;
+
+    /// @param clusterId the cluster's id in hexadecimal
+    /// @param timeoutMs time limit for each request
+    public PeerHashes(Network network, Supplier<Membership> membership, long selfId,
+            String clusterId, long timeoutMs) {
+        this.network = network;
+        this.membership = membership;
+        this.selfId = selfId;
+        this.clusterId = clusterId;
+        this.timeoutMs = timeoutMs;
+    }
+
+    /// Requests the hashes of the other members up to a revision. The result is sorted by member
+    /// id.
+    public CompletableFuture<List<PeerHash>> ask(long revision) {
+        List<CompletableFuture<PeerHash>> asked = membership.get().members().stream()
+                .filter(member -> member.id() != selfId && !member.peerUrls().isEmpty())
+                .map(member -> ask(member, member.peerUrls(), revision, ""))
+                .toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> asked.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<PeerHash> ask(
+            MemberRow member, List<String> urls, long revision, String refusal) {
+        if (urls.isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    new PeerHash(member.id(), member.peerUrls(), Optional.empty(), refusal));
+        }
+        return network.ask(question(URI.create(urls.getFirst()), revision))
+                .handle((answer, failure) -> {
+                    Optional<MemberHash> held = failure == null ? held(answer) : Optional.empty();
+                    return held.isPresent() ? CompletableFuture.completedFuture(
+                            new PeerHash(member.id(), member.peerUrls(), held, ""))
+                            : next(member, urls, revision,
+                                    failure == null ? answer.text() : failure.getMessage());
+                })
+                .thenCompose(hash -> hash);
+    }
+
+    private CompletableFuture<PeerHash> next(
+            MemberRow member, List<String> urls, long revision, String refusal) {
+        LOG.warn("failed hash kv request", "local-member-id", Long.toHexString(selfId),
+                "requested-revision", revision, "remote-peer-endpoint", urls.getFirst(),
+                "error", refusal);
+        return ask(member, urls.subList(1, urls.size()), revision, String.valueOf(refusal));
+    }
+
+    private PeerRequest question(URI url, long revision) {
+        byte[] body = ("{\"revision\":" + revision + "}").getBytes(StandardCharsets.UTF_8);
+        return new PeerRequest("GET", url, PATH, Map.of("Content-Type", "application/json",
+                PeerIdentity.CLUSTER_ID, clusterId), body, timeoutMs);
+    }
+
+    private static Optional<MemberHash> held(PeerAnswer answer) {
+        if (answer.status() != OK) {
+            return Optional.empty();
+        }
+        try {
+            JsonObject json = GSON.fromJson(answer.text(), JsonObject.class);
+            JsonObject header = json.getAsJsonObject("header");
+            return Optional.of(new MemberHash(new KvHash((int) number(json, "hash"),
+                    number(json, "hash_revision"), number(json, "compact_revision")),
+                    header == null ? 0 : number(header, "revision")));
+        } catch (JsonParseException | IllegalStateException | ClassCastException
+                | NumberFormatException | NullPointerException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Returns a number in the response. A missing field means 0.
+    private static long number(JsonObject json, String name) {
+        return json.has(name) ? json.get(name).getAsLong() : 0;
+    }
+}

@@ -1,0 +1,79 @@
+package kv.member.consensus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.ConfChanges;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.raft.model.ConfChange;
+import kv.raft.model.EntryKind;
+import kv.store.file.DiskFiles;
+import kv.store.schema.MemberRow;
+import kv.store.wal.EncodedEntry;
+import kv.store.wal.WalDirectory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Forces a new cluster from a log that ends with removals which are not known to be committed.
+class ForcedClusterTest {
+
+    private static final List<MemberRow> MEMBERS = List.of(member(1), member(2), member(3));
+    private static final ClusterBootstrap THREE =
+            new ClusterBootstrap(MEMBERS.getFirst(), MEMBERS, 7, "", false);
+
+    @TempDir
+    private Path temp;
+
+    private static MemberRow member(long id) {
+        return new MemberRow(id, List.of("http://h:" + id), false, "m" + id, List.of());
+    }
+
+    private RecoveredLog open(boolean forced) {
+        return RecoveredLog.open(
+                WalDirectory.of(DiskFiles.INSTANCE, temp.resolve("wal")),
+                new HeapEngine(HeapState.EMPTY), THREE, forced);
+    }
+
+    private void propose(long... removed) {
+        RecoveredLog log = open(false);
+        List<EncodedEntry> removals = new ArrayList<>();
+        for (long id : removed) {
+            removals.add(EncodedEntry.of(log.wal().lastIndex() + removals.size() + 1, 1,
+                    EntryKind.CONF_CHANGE.ordinal(), ConfChanges.encode(
+                            0, new ConfChange.Step(ConfChange.Kind.REMOVE, id), new byte[0])));
+        }
+        log.wal().append(removals, null);
+        log.wal().sync();
+        log.wal().close();
+    }
+
+    /// Returns the members that are removed in the log of the forced cluster.
+    private List<Long> removedAfterForce() {
+        open(true).wal().close();
+        RecoveredLog log = open(false);
+        log.wal().close();
+        assertEquals(log.wal().lastIndex(), log.found().state().commit());
+        return log.found().entries().stream().skip(MEMBERS.size())
+                .map(entry -> ConfChanges.decode(EntryKind.CONF_CHANGE, entry.content())
+                        .change().steps().getFirst())
+                .filter(step -> step.kind() == ConfChange.Kind.REMOVE)
+                .map(ConfChange.Step::nodeId).toList();
+    }
+
+    /// The others did not confirm their removal, or this member crashed when it was forced before.
+    @Test
+    void needsNoVotesForTheRemovalOfTheOthers() {
+        propose(2, 3);
+        assertEquals(List.of(2L, 3L), removedAfterForce());
+    }
+
+    @Test
+    void dropsTheProposalToRemoveTheLastMember() {
+        propose(1);
+        assertEquals(List.of(2L, 3L), removedAfterForce());
+    }
+}

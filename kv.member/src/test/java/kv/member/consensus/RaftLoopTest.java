@@ -1,0 +1,328 @@
+package kv.member.consensus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.loop.Wakeup;
+import kv.raft.RaftNode;
+import kv.raft.model.ConfChange;
+import kv.raft.model.ConfState;
+import kv.raft.model.Context;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryId;
+import kv.raft.model.EntryKind;
+import kv.raft.model.HardState;
+import kv.raft.model.LogStorage.InitialState;
+import kv.raft.model.Message;
+import kv.raft.model.Message.Append;
+import kv.raft.model.Message.AppendResponse;
+import kv.raft.model.Message.Heartbeat;
+import kv.raft.model.Message.HeartbeatResponse;
+import kv.raft.model.Message.TimeoutNow;
+import kv.raft.model.Message.VoteResponse;
+import kv.raft.model.Payload;
+import kv.raft.model.RaftConfig;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+import org.junit.jupiter.api.Test;
+
+/// Runs the raft loop of member 1. The test controls its disk and plays the other members.
+class RaftLoopTest {
+
+    private static final long TICK_NS = 100;
+    private static final int ELECTION_TICKS = 10;
+
+    private final Outside outside = new Outside();
+    private RaftLoop loop;
+    private long nowNs = 1;
+
+    @Test
+    void aLeaderWithAStalledDiskTransfersLeadership() {
+        lead(1, 2, 3);
+        outside.diskWorks = false;
+        loop.tell(new RaftEvent.Received(
+                AppendResponse.accept(1, 2, 1, 1), RaftLoopTest::nothing));
+        stall(ELECTION_TICKS - 1);
+        assertTrue(outside.sent(TimeoutNow.class).isEmpty());
+        stall(2);
+        assertEquals(List.of(new TimeoutNow(2, 1, 1)), outside.sent(TimeoutNow.class));
+        assertTrue(loop.view().leads(), "it waits for the other to take over");
+    }
+
+    @Test
+    void aLeaderWithAStalledDiskStepsDownIfTheTransferFails() {
+        lead(1, 2, 3);
+        outside.diskWorks = false;
+        loop.tell(new RaftEvent.Received(
+                AppendResponse.accept(1, 2, 1, 1), RaftLoopTest::nothing));
+        stall(2 * ELECTION_TICKS + 1);
+        assertFalse(loop.view().leads());
+    }
+
+    @Test
+    void lateHeartbeatsAreCounted() {
+        lead(1, 2, 3);
+        stall(3);
+        assertEquals(0, loop.state().heartbeatsLate());
+        nowNs += 3 * TICK_NS;
+        loop.doWork(nowNs);
+        assertEquals(2, loop.state().heartbeatsLate(), "one to each of the others");
+        stall(1);
+        assertEquals(2, loop.state().heartbeatsLate());
+    }
+
+    @Test
+    void aSoleVoterHasNoLateHeartbeats() {
+        lead(1);
+        nowNs += 3 * TICK_NS;
+        loop.doWork(nowNs);
+        assertEquals(0, loop.state().heartbeatsLate());
+    }
+
+    @Test
+    void aSoleVoterStaysLeaderWithAStalledDisk() {
+        lead(1);
+        outside.diskWorks = false;
+        stall(5 * ELECTION_TICKS);
+        assertTrue(loop.view().leads());
+    }
+
+    @Test
+    void nothingIsAcknowledgedBeforeItsWriteIsDurable() {
+        begin(1, 2, 3);
+        outside.diskWorks = false;
+        loop.tell(new RaftEvent.Received(new Append(1, 2, 1, EntryId.ZERO,
+                List.of(new Entry(1, 1, EntryKind.NORMAL, Payload.EMPTY)), 0),
+                RaftLoopTest::nothing));
+        turn();
+        assertTrue(outside.sent(AppendResponse.class).isEmpty());
+        outside.diskWorks = true;
+        outside.report(loop);
+        turn();
+        assertEquals(List.of(AppendResponse.accept(2, 1, 1, 1)),
+                outside.sent(AppendResponse.class));
+    }
+
+    @Test
+    void aReadWaitsForAMajorityOfLaterHeartbeats() {
+        lead(1, 2, 3);
+        loop.tell(new RaftEvent.Received(
+                AppendResponse.accept(1, 2, 1, 1), RaftLoopTest::nothing));
+        turn();
+        loop.tell(new RaftEvent.Received(
+                new HeartbeatResponse(1, 2, 1, Context.EMPTY), RaftLoopTest::nothing));
+        loop.read(new Read());
+        turn();
+        assertTrue(outside.confirmed.isEmpty(), "the answer is older than the read");
+        Context question = outside.sent(Heartbeat.class).getLast().context();
+        loop.tell(new RaftEvent.Received(
+                new HeartbeatResponse(1, 2, 1, question), RaftLoopTest::nothing));
+        turn();
+        assertEquals(1, outside.confirmed.size());
+        assertEquals(1, outside.confirmed.getFirst().index());
+    }
+
+    /// If the removed leader stopped earlier, the remaining member could not be elected, because it
+    /// would still need the vote of the removed one.
+    @Test
+    void aRemovedLeaderContinuesUntilTheOtherMemberKnows() {
+        lead(1, 2);
+        boolean[] known = new boolean[1];
+        loop.tell(new RaftEvent.Removed(() -> known[0] = true));
+        loop.tell(new RaftEvent.ConfChanged(ConfChange.single(ConfChange.Kind.REMOVE, 1)));
+        turn();
+        assertFalse(known[0]);
+        loop.tell(new RaftEvent.Received(
+                AppendResponse.accept(1, 2, 1, 2), RaftLoopTest::nothing));
+        turn();
+        assertTrue(known[0]);
+        assertFalse(loop.view().leads());
+    }
+
+    /// If the change were applied earlier, a power failure could make the member forget it.
+    @Test
+    void aChangeOfMembershipIsAppliedWhenItsCommitIsDurable() {
+        begin(1, 2, 3);
+        Entry change = new Entry(1, 1, EntryKind.CONF_CHANGE, Payload.EMPTY);
+        Entry later = new Entry(1, 2, EntryKind.NORMAL, Payload.EMPTY);
+        loop.tell(new RaftEvent.Received(
+                new Append(1, 2, 1, EntryId.ZERO, List.of(change), 1), RaftLoopTest::nothing));
+        turn();
+        loop.tell(new RaftEvent.Received(
+                new Append(1, 2, 1, change.id(), List.of(later), 2), RaftLoopTest::nothing));
+        turn();
+        assertEquals(1, outside.syncedCommit);
+        assertEquals(List.of(), outside.applied);
+
+        loop.tell(new RaftEvent.CommitDurable(1));
+        turn();
+        assertEquals(List.of(change, later), outside.applied);
+    }
+
+    private static void nothing() {
+        // the test does not need this callback
+    }
+
+    private void begin(long... voters) {
+        LogTail log = new LogTail(
+                new InitialState(HardState.EMPTY, ConfState.ofVoters(voters)),
+                SnapshotMeta.NONE, List.of(), 1 << 20);
+        RaftNode node = new RaftNode(RaftConfig.of(1, bound -> 0), log, 0);
+        RaftLoop.Timing timing =
+                new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, 1000 * TICK_NS, true, 100, 0);
+        loop = new RaftLoop(node, log, timing, outside,
+                new ProposalRegistry(new ProposalBudget(1 << 20)), Wakeup.NONE);
+        loop.doWork(nowNs);
+    }
+
+    /// Makes the member lead term 1, with its first entry only on its own disk.
+    private void lead(long... voters) {
+        begin(voters);
+        loop.onStart();
+        turn();
+        for (long voter : voters) {
+            if (voter != 1) {
+                loop.tell(new RaftEvent.Received(new Message.PreVoteResponse(1, voter, 1, false),
+                        RaftLoopTest::nothing));
+                turn();
+                loop.tell(new RaftEvent.Received(
+                        new VoteResponse(1, voter, 1, false), RaftLoopTest::nothing));
+                turn();
+            }
+        }
+        turn();
+        assertTrue(loop.view().leads());
+    }
+
+    /// Runs ticks while the disk is stalled and member 2 responds to every heartbeat.
+    private void stall(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            nowNs += TICK_NS;
+            loop.doWork(nowNs);
+            loop.tell(new RaftEvent.Received(
+                    new HeartbeatResponse(1, 2, 1, Context.EMPTY), RaftLoopTest::nothing));
+            turn();
+        }
+    }
+
+    private void turn() {
+        while (loop.doWork(nowNs) > 0) {
+            outside.report(loop);
+        }
+    }
+
+    private static final class Read implements ReadRequest {
+
+        @Override
+        public Executor loop() {
+            return Runnable::run;
+        }
+
+        @Override
+        public long deadlineNs() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public void run() {
+            // the apply loop is not part of this test
+        }
+
+        @Override
+        public void refuse(KvException refusal) {
+            throw new AssertionError(refusal);
+        }
+    }
+
+    /// Records the output of the loop.
+    private static final class Outside implements RaftOutputs {
+
+        private final List<Message> sent = new ArrayList<>();
+        private final List<ReadBatch> confirmed = new ArrayList<>();
+        private final List<Entry> applied = new ArrayList<>();
+        private long syncedCommit;
+        private boolean diskWorks = true;
+        private long written;
+        private long reported;
+
+        /// Reports the writes as durable, unless the disk is stalled.
+        void report(RaftLoop loop) {
+            if (diskWorks && written > reported) {
+                reported = written;
+                loop.tell(new RaftEvent.Persisted(written));
+            }
+        }
+
+        <M extends Message> List<M> sent(Class<M> kind) {
+            return sent.stream().filter(kind::isInstance).map(kind::cast).toList();
+        }
+
+        @Override
+        public void write(Ready.Persist write) {
+            written = write.sequence();
+        }
+
+        @Override
+        public void syncCommit(HardState state) {
+            syncedCommit = state.commit();
+        }
+
+        @Override
+        public void apply(List<Entry> committed) {
+            applied.addAll(committed);
+        }
+
+        @Override
+        public void confirmed(ReadBatch batch) {
+            confirmed.add(batch);
+        }
+
+        @Override
+        public void mark(SnapshotMeta at, long releaseBelow) {
+            throw new AssertionError("nothing is cut");
+        }
+
+        @Override
+        public void install(SnapshotMeta snapshot) {
+            throw new AssertionError("no snapshot came");
+        }
+
+        @Override
+        public void ignore(SnapshotMeta snapshot) {
+            throw new AssertionError("no snapshot came");
+        }
+
+        @Override
+        public void load(LogTail.Missing missing) {
+            throw new AssertionError("everything is in memory");
+        }
+
+        @Override
+        public void send(List<Message> messages) {
+            sent.addAll(messages);
+        }
+
+        @Override
+        public void refused(Ready.LogLoss loss) {
+            throw new AssertionError(loss);
+        }
+
+        @Override
+        public boolean reaches(long id) {
+            return true;
+        }
+
+        @Override
+        public ErrorCode timeout(long startNs) {
+            return ErrorCode.TIMEOUT;
+        }
+    }
+}

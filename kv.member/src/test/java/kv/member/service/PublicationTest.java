@@ -1,0 +1,60 @@
+package kv.member.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import kv.member.command.Callers;
+import kv.member.command.PendingProposal;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.Proposer;
+import kv.member.command.RequestIds;
+import kv.member.loop.Clock;
+import org.junit.jupiter.api.Test;
+
+class PublicationTest {
+
+    private static final int LIMIT_BYTES = 1_000;
+
+    /// A clock that records scheduled tasks instead of running them.
+    private static final class Later implements Clock {
+
+        private final List<Runnable> tasks = new ArrayList<>();
+
+        @Override
+        public long nowNs() {
+            return 0;
+        }
+
+        @Override
+        public long unixMs() {
+            return 0;
+        }
+
+        @Override
+        public void after(long delayMs, Runnable task) {
+            tasks.add(task);
+        }
+    }
+
+    /// The second attempt runs on kvd-raft, where an exception would stop the member.
+    @Test
+    void triesAgainLaterWhenTheMemberIsOverloaded() {
+        Later clock = new Later();
+        ProposalBudget budget = new ProposalBudget(LIMIT_BYTES);
+        List<PendingProposal> proposed = new ArrayList<>();
+        Proposer proposer = new Proposer(new RequestIds(1, 1), new ProposalRegistry(budget),
+                proposed::add, clock, Callers.UNKNOWN,
+                new Proposer.Limits(() -> 0, LIMIT_BYTES, 1, () -> false));
+        ServiceContext context = new ServiceContext(
+                proposer, Callers.UNKNOWN, null, null, null, null, new Headers(1, 1, null));
+        budget.admitInternal(LIMIT_BYTES);
+        new Publication(context, clock, "a", List.of()).begin(new CompletableFuture<>());
+        assertEquals(0, proposed.size());
+        budget.release(LIMIT_BYTES);
+        clock.tasks.removeFirst().run();
+        assertEquals(1, proposed.size());
+    }
+}

@@ -1,0 +1,97 @@
+package kv.member.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.service.AwaitedReply;
+import kv.api.service.ClientCall;
+import kv.api.service.Reply;
+import kv.member.command.Callers;
+import kv.member.command.PendingProposal;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.Proposer;
+import kv.member.command.RequestIds;
+import kv.member.loop.Clock;
+import org.junit.jupiter.api.Test;
+
+class ReplicatedKvTest {
+
+    private static final int KEYS = 8;
+
+    private final List<PendingProposal> proposed = new ArrayList<>();
+
+    private final ServiceContext context =
+            new StoredKeys(KEYS, 1_000).context(new Proposer(new RequestIds(1, 1),
+                    new ProposalRegistry(new ProposalBudget(1 << 20)), proposed::add, Clock.SYSTEM,
+                    Callers.UNKNOWN, new Proposer.Limits(() -> 0, 1_000, 1, () -> false)),
+                    Runnable::run);
+
+    private final Reply<DeleteRangeResponse> reply = new Reply<>() {
+        @Override
+        public void complete(DeleteRangeResponse response) {
+            throw new AssertionError("nothing has been applied");
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+            throw refusal;
+        }
+    };
+
+    private static DeleteRangeRequest all(boolean previous) {
+        return DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("0"))
+                .setRangeEnd(ByteString.copyFromUtf8("a")).setPrevKv(previous).build();
+    }
+
+    @Test
+    void refusesADeletionWhoseResponseCannotBeSent() {
+        RangeDeletion deletion =
+                new RangeDeletion(context, ClientCall.unlimited(), all(true), reply);
+        deletion.requireSizeBelow(KEYS * 1_100);
+        KvException refusal = assertThrows(
+                KvException.class, () -> deletion.requireSizeBelow(KEYS * 1_000));
+        assertEquals(StatusCode.RESOURCE_EXHAUSTED, refusal.status());
+    }
+
+    @Test
+    void proposesDeletions() {
+        ReplicatedKv kv = new ReplicatedKv(context, null);
+        kv.deleteRange(ClientCall.unlimited(), all(true), reply);
+        kv.deleteRange(ClientCall.unlimited(), all(false), reply);
+        assertEquals(2, proposed.size());
+    }
+
+    /// Plugins of earlier versions and callers in the same process cannot take parts.
+    @Test
+    void sendsManyPreviousPairsAtOnceToACallerThatNeedsThemWhole() {
+        assertEquals(KEYS, deleteLargeValues(Runnable::run).await().getPrevKvsCount());
+    }
+
+    @Test
+    void tellsThatTheKeysWereDeletedIfTheResponseFails() {
+        AwaitedReply<DeleteRangeResponse> overloaded = deleteLargeValues(_ -> {
+            throw new RejectedExecutionException();
+        });
+        assertEquals("kvd: the keys were deleted, but their previous pairs cannot be sent"
+                + " (etcdserver: too many requests)",
+                assertThrows(KvException.class, overloaded::await).getMessage());
+    }
+
+    private static AwaitedReply<DeleteRangeResponse> deleteLargeValues(Executor threads) {
+        var keys = new StoredKeys(KEYS, 200_000);
+        var response = new AwaitedReply<DeleteRangeResponse>();
+        new RangeDeletion(keys.context(null, threads), ClientCall.unlimited(), all(true), response)
+                .applied(keys.delete(all(true)));
+        return response;
+    }
+}

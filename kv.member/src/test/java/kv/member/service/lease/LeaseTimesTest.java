@@ -1,0 +1,48 @@
+package kv.member.service.lease;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.member.command.Callers;
+import kv.member.consensus.RaftView;
+import kv.member.lease.LeaseLoop;
+import kv.member.loop.Clock;
+import kv.member.loop.Wakeup;
+import kv.member.service.Headers;
+import kv.member.service.ReadPool;
+import kv.member.service.ServiceContext;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import org.junit.jupiter.api.Test;
+
+class LeaseTimesTest {
+
+    @Test
+    void listsTheKeysOfALeaseOnAReadThread() {
+        MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
+                revision -> ResponseHeader.getDefaultInstance());
+        LeaseLoop loop = new LeaseLoop(store.lessor(), () -> 0, null,
+                LeaseLoop.Timing.from(Clock.SYSTEM, 0), seconds -> { }, Wakeup.NONE);
+        ArrayDeque<Runnable> readThreads = new ArrayDeque<>();
+        ServiceContext context = new ServiceContext(null, Callers.UNKNOWN, null,
+                new ReadPool(readThreads::add), store::view, null,
+                new Headers(1, 1, () -> RaftView.UNKNOWN));
+        List<LeaseTimeToLiveResponse> responses = new ArrayList<>();
+        new LeaseTimes(context, loop).timeToLive(
+                LeaseTimeToLiveRequest.newBuilder().setID(7).setKeys(true).build(),
+                responses::add, refusal -> {
+                    throw refusal;
+                });
+        loop.doWork(Clock.SYSTEM.nowNs());
+        assertEquals(0, responses.size());
+        readThreads.remove().run();
+        assertEquals(-1, responses.getFirst().getTTL());
+    }
+}

@@ -1,0 +1,201 @@
+package kv.member.storage.takeover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import kv.api.pb.raftpb.Snapshot;
+import kv.api.pb.snappb.snapshot;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.StorageProvider;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.ClusterConfig;
+import kv.member.config.ClusterState;
+import kv.member.config.Discovery;
+import kv.member.consensus.RecoveredLog;
+import kv.plugin.storage.rocksdb.RocksProvider;
+import kv.raft.model.NodeIds;
+import kv.store.engine.KvHash;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.FileAccess;
+import kv.store.file.StoreRefusal;
+import kv.store.mvcc.StateSnapshot;
+import kv.store.wal.WalDirectory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EtcdTakeoverTest {
+
+    private static final StorageProvider ROCKSDB = new RocksProvider();
+    private static final StorageProvider HEAP = DurableHeap.create();
+    private static final List<URI> PEER = List.of(URI.create("http://127.0.0.1:1"));
+    private static final ClusterBootstrap UNUSED = ClusterBootstrap.of("default",
+            new ClusterConfig(new TreeMap<>(Map.of("default", PEER)), "token", ClusterState.NEW,
+                    true, PEER, List.of(), new Discovery.Flags()));
+
+    @TempDir
+    Path temp;
+
+    private static void takeOver(FileAccess files, Path path, StorageProvider engine) {
+        try (DataDirectory directory = DataDirectory.open(CrashingFiles.never(), path)) {
+            EtcdTakeover.run(
+                    files, directory, WalDirectory.of(files, directory.walDirectory()), engine,
+                    () -> { });
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v3.4.23-basic-kill9", "v3.4.23-full-kill9",
+        "v3.4.23-joined-by-snapshot-clean", "v3.7.1-full-kill9", "v3.7.1-restored",
+        "v3.4.23-restored"})
+    void continuesAsTheSameMember(String name) throws IOException {
+        GoldenMember golden = GoldenMember.unpack(name, temp.resolve("data"));
+        final Map<String, Integer> before =
+                GoldenMember.files(golden.directory().resolve("member"));
+
+        takeOver(DiskFiles.INSTANCE, golden.directory(), ROCKSDB);
+
+        assertEquals(before,
+                GoldenMember.files(golden.directory().resolve("etcd-original/member")));
+        try (DataDirectory directory =
+                DataDirectory.open(DiskFiles.INSTANCE, golden.directory());
+                StorageEngine engine = ROCKSDB.open(
+                        directory.engineDirectory("rocksdb"), StorageOptions.small())) {
+            RecoveredLog log = RecoveredLog.open(WalDirectory.of(
+                    DiskFiles.INSTANCE, directory.walDirectory()), engine, UNUSED, false);
+            log.wal().close();
+            assertEquals(golden.id(), log.memberId());
+            assertEquals(golden.clusterId(), log.clusterId());
+            assertEquals(golden.lastIndex(), log.found().last().index());
+            boolean replaysAll = log.applied().index() == 0;
+            assertEquals(!replaysAll, log.confState().voters().contains(golden.id()));
+            KvHash hash = StateSnapshot.hashKv(engine, 0);
+            assertEquals(golden.hash(hash.revision()).orElseThrow(), hash);
+        }
+    }
+
+    /// The database of etcd 3.4 still lists a learner that was removed, so the members must come
+    /// from the log.
+    @Test
+    void takesTheMembersOfOldVersionsFromTheLog() throws IOException {
+        GoldenMember golden = GoldenMember.unpack("v3.4.23-full-kill9", temp.resolve("data"));
+        Path member = golden.directory().resolve("member");
+        EtcdMember read = new EtcdMemberReader(DiskFiles.INSTANCE, member.resolve("snap"),
+                WalDirectory.of(DiskFiles.INSTANCE, member.resolve("wal"))).read();
+        assertEquals(NodeIds.of(golden.id()), NodeIds.of(read.members().members()
+                .stream().mapToLong(each -> each.id()).toArray()));
+        assertEquals("3.4.0", read.members().version());
+        assertEquals(1, read.members().removed().size());
+    }
+
+    /// The newest snapshot files are lost, and entries that follow the oldest one are missing in
+    /// the log.
+    @Test
+    void refusesASnapshotFileThatTheLogDoesNotContinue() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.4.23-joined-by-snapshot-clean", path);
+        Path snap = path.resolve("member/snap");
+        Path received = snap.resolve("0000000000000002-0000000000000029.snap");
+        Snapshot state = Snapshot.parseFrom(snapshot.parseFrom(Files.readAllBytes(received))
+                .getData()).toBuilder().clearMetadata().build();
+        CRC32C crc = new CRC32C();
+        crc.update(state.toByteArray());
+        Files.write(snap.resolve("0000000000000000-0000000000000000.snap"), snapshot.newBuilder()
+                .setCrc((int) crc.getValue()).setData(state.toByteString()).build().toByteArray());
+        Files.delete(received);
+        Files.delete(snap.resolve("0000000000000002-000000000000003e.snap"));
+
+        StoreRefusal refusal = assertThrows(StoreRefusal.class,
+                () -> takeOver(CrashingFiles.never(), path, HEAP));
+        assertTrue(refusal.getMessage().contains("members of the cluster are unknown"));
+    }
+
+    /// After a crash at any operation, the directory belongs either to etcd, with all of its files
+    /// unchanged, or to kvd. The next start completes the takeover.
+    @Test
+    void survivesACrashAtAnyMoment() throws IOException {
+        int crashes = 0;
+        for (boolean crashed = true; crashed; crashes++) {
+            Path path = temp.resolve("crash" + crashes);
+            GoldenMember.unpack("v3.4.23-full-kill9", path);
+            final Map<String, Integer> before = GoldenMember.files(path.resolve("member"));
+            CrashingFiles files = new CrashingFiles(crashes + 1);
+            crashed = false;
+            try {
+                takeOver(files, path, HEAP);
+            } catch (CrashingFiles.Crash expected) {
+                crashed = true;
+            }
+            if (!Files.exists(path.resolve("member/storage-engine"))) {
+                assertEquals(before, GoldenMember.files(path.resolve("member")));
+            }
+
+            takeOver(CrashingFiles.never(), path, HEAP);
+
+            assertTrue(Files.exists(path.resolve("member/storage-engine")));
+            assertEquals(before, GoldenMember.files(path.resolve("etcd-original/member")));
+        }
+        assertTrue(crashes > 10, "only " + crashes + " operations");
+    }
+
+    @Test
+    void refusesDamagedFilesByNameAndKeepsThem() throws IOException {
+        SplittableRandom random = new SplittableRandom(3);
+        for (int round = 0; round < 40; round++) {
+            Path path = temp.resolve("damaged" + round);
+            GoldenMember.unpack(round % 2 == 0 ? "v3.4.23-full-kill9" : "v3.7.1-full-kill9", path);
+            Path file = anyFile(path.resolve("member"), random);
+            byte[] content = Files.readAllBytes(file);
+            damage(content, random);
+            Files.write(file, random.nextInt(4) > 0 ? content
+                    : Arrays.copyOf(content, random.nextInt(content.length)));
+            final Map<String, Integer> before = GoldenMember.files(path.resolve("member"));
+            try {
+                takeOver(CrashingFiles.never(), path, HEAP);
+            } catch (StoreRefusal refusal) {
+                assertTrue(refusal.getMessage().startsWith(path.toString()), refusal::getMessage);
+                assertEquals(before, GoldenMember.files(path.resolve("member")));
+                assertFalse(Files.exists(path.resolve("member/durable")));
+            }
+        }
+    }
+
+    private static Path anyFile(Path member, SplittableRandom random) throws IOException {
+        List<String> names = List.copyOf(GoldenMember.files(member).keySet());
+        return member.resolve(names.get(random.nextInt(names.size())));
+    }
+
+    private static void damage(byte[] content, SplittableRandom random) {
+        for (int flips = 1 + random.nextInt(8); flips > 0; flips--) {
+            int at = random.nextInt(content.length);
+            while (content[at] == 0) { // most of it is unused
+                at = random.nextInt(content.length);
+            }
+            content[at] = (byte) random.nextInt(256);
+        }
+    }
+
+    @Test
+    void refusesAnEngineWithoutFiles() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        StoreRefusal refusal = assertThrows(StoreRefusal.class,
+                () -> takeOver(DiskFiles.INSTANCE, path, GoldenMember.engine("heap")));
+        assertTrue(refusal.nextStep().contains("--storage-engine"));
+    }
+}

@@ -1,9 +1,0 @@
-/// Authentication: who makes a call, and which calls require a user or the role `root`.
-///
-/// [TokenCallers] identifies the caller. [AccessGate] checks every call before its service runs, by
-/// the table in [CallRules]. [ReplicatedAuth] is the service that manages users and roles; [Logins]
-/// handles its logins.
-///
-/// Not here: access to keys. Every member checks commands when it applies them (kv.server.apply);
-/// the services check reads and watches (kv.server.service). Both use kv.store.auth.
-package kv.server.auth;

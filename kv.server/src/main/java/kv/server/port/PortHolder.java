@@ -1,0 +1,76 @@
+package kv.server.port;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the process that listens on a TCP port, from `/proc` on Linux. Processes of other users
+/// and in other network namespaces are not found.
+public final class PortHolder {
+
+    private static final String LISTENING = "0A";
+    private static final int LOCAL_ADDRESS = 1;
+    private static final int STATE = 3;
+    private static final int INODE = 9;
+
+    private PortHolder() {
+    }
+
+    /// Describes the process, such as `pid 4711 (etcd)`; empty if it is not found.
+    public static Optional<String> of(int port) {
+        try {
+            Set<String> sockets = sockets(port);
+            return sockets.isEmpty() ? Optional.empty() : holder(sockets);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Set<String> sockets(int port) throws IOException {
+        String ending = String.format(Locale.ROOT, ":%04X", port);
+        Set<String> sockets = new HashSet<>();
+        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+            if (Files.isReadable(table)) {
+                Files.readAllLines(table).stream().map(line -> line.strip().split("\\s+"))
+                        .filter(columns -> columns.length > INODE
+                                && columns[STATE].equals(LISTENING)
+                                && columns[LOCAL_ADDRESS].endsWith(ending))
+                        .forEach(columns -> sockets.add("socket:[" + columns[INODE] + "]"));
+            }
+        }
+        return sockets;
+    }
+
+    private static Optional<String> holder(Set<String> sockets) throws IOException {
+        try (DirectoryStream<Path> processes =
+                Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
+            for (Path process : processes) {
+                if (holds(process, sockets)) {
+                    String name = Files.readString(process.resolve("comm")).strip();
+                    return Optional.of("pid " + process.getFileName() + " (" + name + ")");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean holds(Path process, Set<String> sockets) {
+        try (DirectoryStream<Path> open = Files.newDirectoryStream(process.resolve("fd"))) {
+            for (Path descriptor : open) {
+                if (sockets.contains(Files.readSymbolicLink(descriptor).toString())) {
+                    return true;
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            return false; // not ours to see, or gone meanwhile
+        }
+        return false;
+    }
+}

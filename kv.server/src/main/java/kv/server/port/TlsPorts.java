@@ -1,0 +1,227 @@
+package kv.server.port;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.config.PortSecurity;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.log.Log;
+import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsPort;
+import kv.transport.tls.TlsSettings;
+import kv.transport.tls.file.BadTlsFile;
+import kv.transport.tls.file.OwnCertificate;
+
+/// Loads the certificates that the configured URLs need, and gives each port its TLS settings.
+/// Confined to the main thread, except where noted.
+public final class TlsPorts {
+
+    private static final Log LOG = Log.of(TlsPorts.class);
+
+    private final ServerConfig config;
+    private final PortSecurity clients;
+    private final PortSecurity peers;
+    private final Optional<TlsContext> client;
+    private final Optional<TlsContext> peer;
+    private TlsContext toPeers;
+
+    /// @throws RefusedStart if a certificate is missing or cannot be used
+    public TlsPorts(ServerConfig config) {
+        this.config = config;
+        List<URI> clientUrls = Stream.concat(config.listen().client().stream(),
+                config.listen().clientHttp().stream()).toList();
+        clients = certified("client", config.security().client(), Stream.concat(
+                clientUrls.stream(), config.listen().metrics().stream()).toList(), config);
+        peers = certified("peer", config.security().peer(), config.listen().peer(), config);
+        client = open(clients, Stream.concat(
+                missing(clientUrls, "TLS key/cert (--cert-file, --key-file) must be"
+                        + " provided for client url %s with HTTPS scheme"),
+                missing(config.listen().metrics(), "client TLS key/cert (--cert-file, --key-file)"
+                        + " must be provided for metrics secure url")).findFirst());
+        peer = open(peers, config.listen().peer().stream().filter(TlsPorts::secure).findFirst()
+                .map(url -> "cannot listen on TLS for " + url.getRawAuthority()
+                        + ": KeyFile and CertFile are not presented (--peer-cert-file,"
+                        + " --peer-key-file)"));
+        if (client.isPresent() && !clients.caller().certificate()
+                .equals(clients.server().certificate())) {
+            toClientPorts(); // etcd opens connections with this certificate, kvd only verifies it
+        }
+        peer.ifPresent(context -> {
+            context.refusalByEqual().ifPresent(refusal -> LOG.warn(
+                    "other members will refuse this member's certificate", "error", refusal));
+            toPeers();
+        });
+    }
+
+    /// Registers when the certificates of the ports expire.
+    public void bind(MetricRegistry metrics) {
+        client.ifPresent(context -> bind(metrics, "client", context));
+        peer.ifPresent(context -> bind(metrics, "peer", context));
+    }
+
+    private static void bind(MetricRegistry metrics, String port, TlsContext context) {
+        metrics.gauge("kvd_tls_certificate_expiry_timestamp_seconds", "When the certificate of a"
+                + " port expires, in seconds since 1970.", Map.of("port", port),
+                () -> context.expiry().map(Instant::getEpochSecond).orElse(0L));
+    }
+
+    /// Loads the certificate of the console. Without one of its own, the console has that of the
+    /// client ports.
+    ///
+    /// @return creates the server side of each connection
+    /// @throws RefusedStart if a file cannot be used
+    public static Supplier<SSLEngine> console(ServerConfig config) {
+        PortSecurity security =
+                certified("client", config.security().console(), config.listen().admin(), config);
+        TlsContext context = open(security, missing(config.listen().admin(), "TLS key/cert"
+                + " (--admin-cert-file, --admin-key-file) must be provided for the console's url"
+                + " %s").findFirst()).orElseThrow();
+        return () -> context.engine(security.asksCallers(), List.of("http/1.1"));
+    }
+
+    /// For each URL that requires TLS, returns the error message of a missing certificate.
+    private static Stream<String> missing(List<URI> urls, String text) {
+        return urls.stream().filter(TlsPorts::secure).map(text::formatted);
+    }
+
+    /// Loads the certificates of the client or the peer ports.
+    ///
+    /// @param missing the error message for a missing certificate; empty if no URL needs one
+    private static Optional<TlsContext> open(PortSecurity security, Optional<String> missing) {
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        if (security.server().certificate().isEmpty() && security.server().key().isEmpty()) {
+            throw RefusedStart.because("no certificate", missing.get())
+                    .advise("set a certificate file and its key file, or use an http:// URL");
+        }
+        TlsSettings server = security.server();
+        if (!server.names().isEmpty() && !server.hosts().isEmpty()) {
+            throw RefusedStart.because("discovery failed", "AllowedCNs and AllowedHostnames are"
+                    + " mutually exclusive (cns=" + quoted(server.names()) + ", hostnames="
+                    + quoted(server.hosts()) + ")").advise("set only one of the two flags");
+        }
+        try {
+            return Optional.of(TlsContext.forServer(server));
+        } catch (BadTlsFile e) {
+            throw unusable(e);
+        }
+    }
+
+    private static String quoted(Set<String> words) {
+        return words.stream().map(word -> '"' + word + '"')
+                .collect(Collectors.joining(" ", "[", "]"));
+    }
+
+    private static RefusedStart unusable(BadTlsFile file) {
+        return RefusedStart.because("a certificate cannot be used", file)
+                .advise("correct that file and start again; later changes need no restart");
+    }
+
+    /// The TLS context for connections to other members. It is loaded at the first call. Any
+    /// thread.
+    ///
+    /// @throws RefusedStart if a file cannot be used
+    public synchronized TlsContext toPeers() {
+        if (toPeers == null) {
+            try {
+                toPeers = TlsContext.forClient(peers.caller());
+            } catch (BadTlsFile e) {
+                throw unusable(e);
+            }
+        }
+        return toPeers;
+    }
+
+    /// TLS for outgoing connections to the client ports of members. As in etcd, the settings for
+    /// peers apply if there are none for clients.
+    ///
+    /// @throws RefusedStart if a file cannot be used
+    public TlsContext toClientPorts() {
+        try {
+            TlsSettings settings = clients.caller();
+            return settings.certificate().isEmpty() && settings.authorities().isEmpty()
+                    ? toPeers() : TlsContext.forClient(settings);
+        } catch (BadTlsFile e) {
+            throw unusable(e);
+        }
+    }
+
+    /// TLS settings of a client or metrics URL; empty for a plain URL.
+    ///
+    /// @param comparesAddresses whether a client's address must match its certificate
+    public Optional<TlsPort> client(URI url, boolean comparesAddresses) {
+        return client.filter(_ -> secure(url)).map(context -> new TlsPort(context,
+                clients.asksCallers(), comparesAddresses, shared(url, config.listen().client())));
+    }
+
+    /// TLS settings of a peer URL; empty for a plain URL.
+    public Optional<TlsPort> peer(URI url) {
+        return peer.filter(_ -> secure(url)).map(context -> new TlsPort(context,
+                peers.asksCallers(), peers.checksAddresses(), shared(url, config.listen().peer())));
+    }
+
+    /// Whether `urls` contains the same address with and without TLS. Then one port serves both.
+    public static boolean shared(URI url, List<URI> urls) {
+        return !url.toString().endsWith(":0") && urls.stream().anyMatch(other ->
+                secure(other) != secure(url) && address(other).equals(address(url)));
+    }
+
+    private static String address(URI url) {
+        return url.toString().replaceFirst("^(http|unix)s?:", "$1:");
+    }
+
+    /// Whether the URL's scheme requires TLS: `https` or `unixs`.
+    public static boolean secure(URI url) {
+        return url.getScheme().endsWith("s");
+    }
+
+    /// Returns the settings of the client or the peer ports. If a flag requests a self-signed
+    /// certificate, it is created and added.
+    ///
+    /// @param kind `client` or `peer`
+    private static PortSecurity certified(
+            String kind, PortSecurity asked, List<URI> urls, ServerConfig config) {
+        boolean named = asked.server().certificate().isPresent()
+                || asked.server().key().isPresent();
+        if (named && urls.stream().noneMatch(TlsPorts::secure)) {
+            LOG.warn("scheme is http or unix while key and cert files are present; ignoring key and"
+                    + " cert files", kind + "-urls", urls);
+        }
+        if (!asked.ownCertificate() || named) {
+            return asked;
+        }
+        String option = kind.equals("peer") ? "--peer-auto-tls" : "--auto-tls";
+        if (config.security().ownCertificateYears() == 0) {
+            throw RefusedStart.because("failed to get " + kind + " self-signed certs",
+                    "selfSignedCertValidity is invalid,it should be greater than 0");
+        }
+        try {
+            TlsSettings own = TlsSettings.selfSigned(OwnCertificate.files(option,
+                    config.member().dataDirectory().resolve("fixtures").resolve(kind),
+                    urls.stream().map(TlsPorts::host).distinct().toList(),
+                    config.security().ownCertificateYears()), asked.server().protocols());
+            if (asked.asksCallers()) {
+                LOG.warn("clients need no certificate, because " + option + " is set and no"
+                        + " certificate is named", kind + "-urls", urls);
+            }
+            return new PortSecurity(own, own, false, false, true);
+        } catch (IOException e) {
+            throw RefusedStart.because("cannot make a certificate for " + option, e);
+        }
+    }
+
+    private static String host(URI url) {
+        return url.getHost() == null ? "localhost" : url.getHost().replaceAll("[\\[\\]]", "");
+    }
+}

@@ -1,9 +1,0 @@
-/// Tokens: a client logs in with its password once and then sends a token with each call.
-///
-/// [Tokens] is the interface, with one implementation per kind of `--auth-token`: [SimpleTokens]
-/// are random and stored by every member, [SignedTokens] are JSON Web Tokens that every member with
-/// the key can verify, and [NoTokens] disables tokens. [TokenOptions] parses the flag.
-/// [SigningMethod] lists the signature algorithms, [TokenKeys] reads the key files.
-///
-/// Not here: passwords and permissions (kv.server.auth).
-package kv.server.token;
