@@ -8,13 +8,14 @@ import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.plugin.storage.heap.HeapProvider;
 
 /// The heap engine, declared as durable. For tests that load many engines and never open them
 /// again.
 record DurableHeap(StorageProvider heap) implements StorageProvider {
 
     static StorageProvider create() {
-        return new DurableHeap(GoldenMember.engine("heap"));
+        return new DurableHeap(new HeapProvider());
     }
 
     @Override

@@ -25,6 +25,7 @@ import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
 import kv.member.consensus.RecoveredLog;
+import kv.plugin.storage.heap.HeapProvider;
 import kv.plugin.storage.rocksdb.RocksProvider;
 import kv.raft.model.NodeIds;
 import kv.store.engine.KvHash;
@@ -195,7 +196,7 @@ class EtcdTakeoverTest {
         Path path = temp.resolve("data");
         GoldenMember.unpack("v3.7.1-full-kill9", path);
         StoreRefusal refusal = assertThrows(StoreRefusal.class,
-                () -> takeOver(DiskFiles.INSTANCE, path, GoldenMember.engine("heap")));
+                () -> takeOver(DiskFiles.INSTANCE, path, new HeapProvider()));
         assertTrue(refusal.nextStep().contains("--storage-engine"));
     }
 }
