@@ -75,8 +75,7 @@ public final class KeyLevels {
     }
 
     private Found found(ByteString common) {
-        return new Found(names(), false, common.isValidUtf8() ? common.toStringUtf8()
-                : prefix.toStringUtf8());
+        return new Found(names(), false, (isText(common) ? common : prefix).toStringUtf8());
     }
 
     private List<Name> names() {

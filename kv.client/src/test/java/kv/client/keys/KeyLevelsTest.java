@@ -66,6 +66,12 @@ class KeyLevelsTest {
         assertEquals("/", find("/").common());
     }
 
+    @Test
+    void offersNoBeginningWithControlCharacters() {
+        IntStream.range(100, 200).forEach(i -> put("app/a\nput\rb\r" + i));
+        assertEquals(new Found(List.of(), false, "app/"), find("app/"));
+    }
+
     /// Compares the result with that of a search through all keys.
     @Test
     void findsEachNameOnce() {

@@ -116,15 +116,18 @@ public final class ShellCompleter implements Completer {
 
     /// Offers names that begin with the typed text. If not all names are known, an additional
     /// candidate prevents JLine from completing a beginning that only the known ones share.
+    /// Other people choose names and descriptions, so those with control characters are left out.
     ///
     /// @param before text that is inserted before each name
     private static void add(
             Found found, String before, String typed, List<Candidate> candidates) {
         for (Name name : found.names()) {
             String word = before + name.text();
-            if (word.startsWith(typed)) {
+            if (word.startsWith(typed) && isPrintable(word)) {
+                boolean described =
+                        !name.description().isEmpty() && isPrintable(name.description());
                 candidates.add(new Candidate(word, shown(name.text()), null,
-                        name.description().isEmpty() ? null : name.description(), null, null,
+                        described ? name.description() : null, null, null,
                         name.whole(), candidates.size() + 1));
             }
         }
@@ -132,6 +135,10 @@ public final class ShellCompleter implements Completer {
             candidates.add(new Candidate(before + found.common(), "... and more", null, null, null,
                     null, false, Integer.MAX_VALUE));
         }
+    }
+
+    private static boolean isPrintable(String text) {
+        return text.chars().noneMatch(Character::isISOControl);
     }
 
     /// Returns the last part of a path, which shells show in lists of files.

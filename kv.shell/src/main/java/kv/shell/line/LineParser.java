@@ -130,7 +130,9 @@ public final class LineParser implements Parser {
             String end = complete ? String.valueOf(quote) : "";
             return switch (quote) {
                 case '\'' -> "'" + text.replace("'", "'\\''") + end;
-                case '"' -> "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + end;
+                // In double quotes, the meaning of \$ depends on which variables exist.
+                case '"' -> "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"")
+                        .replace("$", "\"\\$\"") + end;
                 default -> escaped(text);
             };
         }
@@ -140,7 +142,11 @@ public final class LineParser implements Parser {
             for (int i = 0; i < text.length(); i++) {
                 char c = text.charAt(i);
                 boolean operator = i == 0 && "|<>#&".indexOf(c) >= 0 || i == 1 && c == '>';
-                raw.append(operator || SPECIAL.indexOf(c) >= 0 ? "\\" : "").append(c);
+                if (c == '\n' || c == '\r') {
+                    raw.append('\'').append(c).append('\''); // a backslash would join two lines
+                } else {
+                    raw.append(operator || SPECIAL.indexOf(c) >= 0 ? "\\" : "").append(c);
+                }
             }
             return raw.toString();
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class WordsTest {
 
-    private static final String LETTERS = "ab2/ \t'\"\\;|>#&é\n";
+    private static final String LETTERS = "ab2/ \t'\"\\;|>#&é\n\r$";
 
     @Test
     void quotesAndBackslashesKeepTextTogether() {
@@ -78,13 +78,12 @@ class WordsTest {
                     + "b".repeat(random.nextInt(2));
             CompletingParsedLine line = (CompletingParsedLine) new LineParser()
                     .parse(before + " rest", before.length(), ParseContext.COMPLETE);
-            if (word.contains("\n") && Words.of(before).open() == 0) {
-                continue; // is not offered: a backslash and a line feed join two lines
-            }
             String completed = before.substring(0, before.length() - line.rawWordCursor())
                     + line.escape(word, true);
             assertEquals(List.of("get", word), Words.of(completed).texts(), completed);
             assertFalse(Words.of(completed).list().getLast().isRedirection(), completed);
+            assertEquals(List.of("get", word),
+                    Command.at(completed, 0, Map.of("a", "1", "z", "2"), true).words(), completed);
         }
     }
 
