@@ -46,13 +46,15 @@ final class PortCertificates {
 
     private static TlsSettings settings(URI url, ProgramPort.Tls tls, TlsProtocols protocols)
             throws IOException {
-        if (tls.certificate().isEmpty() && tls.key().isEmpty() && tls.own().isPresent()) {
-            return TlsSettings.selfSigned(OwnCertificate.files(
-                    "--auto-tls", tls.own().get(), List.of(url.getHost()), tls.ownYears()),
-                    protocols);
+        Optional<TlsFile> certificate = file("--cert-file", tls.certificate());
+        Optional<TlsFile> key = file("--key-file", tls.key());
+        if (certificate.isEmpty() && key.isEmpty() && tls.own().isPresent()) {
+            List<TlsFile> own = OwnCertificate.files(
+                    "--auto-tls", tls.own().get(), List.of(url.getHost()), tls.ownYears());
+            certificate = Optional.of(own.getFirst());
+            key = Optional.of(own.getLast());
         }
-        return new TlsSettings(file("--cert-file", tls.certificate()),
-                file("--key-file", tls.key()), file("--trusted-ca-file", tls.authorities()),
+        return new TlsSettings(certificate, key, file("--trusted-ca-file", tls.authorities()),
                 file("--client-crl-file", tls.revoked()), Set.of(), Set.of(), false, protocols);
     }
 

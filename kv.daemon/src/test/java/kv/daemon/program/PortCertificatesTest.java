@@ -2,13 +2,19 @@ package kv.daemon.program;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
+import kv.transport.tls.TlsPort;
+import kv.transport.tls.file.OwnCertificate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PortCertificatesTest {
 
@@ -25,5 +31,29 @@ class PortCertificatesTest {
                 () -> plain("TLS1.3", "TLS1.2"));
         assertEquals("min version (TLS1.3) is greater than max version (TLS1.2)",
                 refusal.getMessage());
+    }
+
+    @Test
+    void aGeneratedCertificateLeavesTheAuthoritiesInForce(@TempDir Path directory)
+            throws IOException {
+        Path own = directory.resolve("own");
+        Path ownCertificate = certificate(own);
+        assertEquals(Optional.empty(), refusalOfOwnCertificate(own, ownCertificate));
+        assertTrue(refusalOfOwnCertificate(own, certificate(directory.resolve("other")))
+                .isPresent());
+    }
+
+    private static Path certificate(Path directory) throws IOException {
+        return OwnCertificate.files("--auto-tls", directory, List.of("127.0.0.1"), 1)
+                .getFirst().path();
+    }
+
+    /// Returns why a port with `--auto-tls` refuses a client that has the port's own certificate.
+    private static Optional<String> refusalOfOwnCertificate(Path own, Path authorities) {
+        TlsPort port = PortCertificates.of(URI.create("https://127.0.0.1:0"), new ProgramPort.Tls(
+                Optional.empty(), Optional.empty(), Optional.of(authorities), Optional.empty(),
+                Optional.of(own), 1, List.of(), "", "")).orElseThrow();
+        assertTrue(port.asksClients());
+        return port.context().refusalByEqual();
     }
 }
