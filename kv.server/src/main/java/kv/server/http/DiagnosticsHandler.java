@@ -15,6 +15,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.log.Log;
@@ -23,7 +24,8 @@ import kv.transport.http.PlainText;
 /// `/debug/pprof/` (`--enable-pprof`): diagnostics of the JVM, in place of Go's profiles.
 ///
 /// - `profile?seconds=30` records for that time and returns a flight recording, which JDK Mission
-///   Control and `jfr` read. One recording at a time.
+///   Control and `jfr` read. One recording at a time. It needs no login, so it contains neither
+///   the environment nor command lines.
 /// - `threads` returns the stacks of all threads.
 public final class DiagnosticsHandler implements HttpHandler {
 
@@ -32,6 +34,12 @@ public final class DiagnosticsHandler implements HttpHandler {
     private static final long MAX_SECONDS = 600;
     private static final long MAX_BYTES = 64L << 20;
     private static final int PIECE_BYTES = 64 << 10;
+    /// Events that may contain passwords. They are removed from the file, because disabling them
+    /// has no effect while another recording of this JVM enables them.
+    private static final Set<String> SECRET_EVENTS = Set.of("jdk.InitialEnvironmentVariable",
+            "jdk.InitialSystemProperty", "jdk.JVMInformation", "jdk.StringFlag",
+            "jdk.StringFlagChanged", "jdk.JavaAgent", "jdk.NativeAgent", "jdk.ProcessStart",
+            "jdk.SystemProcess");
     private static final String INDEX = """
             profile?seconds=30   a flight recording of the next 30 seconds: open it with JDK Mission
                                  Control, or with: jfr summary FILE
@@ -99,7 +107,7 @@ public final class DiagnosticsHandler implements HttpHandler {
             flight.stop();
             Path file = Files.createTempFile("kvd", ".jfr");
             try {
-                flight.dump(file);
+                dumpWithoutSecrets(flight, file);
                 send(exchange, file);
             } finally {
                 Files.delete(file);
@@ -109,6 +117,19 @@ public final class DiagnosticsHandler implements HttpHandler {
             PlainText.error(exchange, 500, "the recording failed: " + e.getMessage());
         } finally {
             recording.set(false);
+        }
+    }
+
+    private static void dumpWithoutSecrets(Recording flight, Path file) throws IOException {
+        Path whole = Files.createTempFile("kvd", ".jfr");
+        try {
+            flight.dump(whole);
+            try (var events = new RecordingFile(whole)) {
+                events.write(file,
+                        event -> !SECRET_EVENTS.contains(event.getEventType().getName()));
+            }
+        } finally {
+            Files.delete(whole);
         }
     }
 
