@@ -1,10 +1,13 @@
 package kv.transport.netty;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -19,10 +22,12 @@ public final class EventLoops implements AutoCloseable {
 
     private final EventLoopGroup group;
     private final boolean epoll;
+    private final ChannelGroup owned;
 
     private EventLoops(EventLoopGroup group, boolean epoll) {
         this.group = group;
         this.epoll = epoll;
+        this.owned = new DefaultChannelGroup(group.next(), true);
     }
 
     /// Starts `threads` event loops named `kvd-net-…`, with epoll if possible.
@@ -57,9 +62,16 @@ public final class EventLoops implements AutoCloseable {
         return epoll ? "epoll" : "nio";
     }
 
+    /// Closes a channel when the loops stop, if it is still open then. Netty leaves the channels of
+    /// a loop open if that loop is running a task when it is told to stop.
+    public void closeAtStop(Channel channel) {
+        owned.add(channel);
+    }
+
     /// Stops the loops after their queued tasks, or after two seconds.
     @Override
     public void close() {
+        owned.close();
         group.shutdownGracefully(0, STOP_LIMIT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 }

@@ -167,7 +167,8 @@ public final class LeaseRouting implements LeaderLeases {
             return;
         }
         network.askAny(leader, url -> new PeerRequest("POST", url, query.path(),
-                        Map.of("Content-Type", "application/protobuf"), query.body(), ASK_MS))
+                        Map.of("Content-Type", "application/protobuf"), query.body(), ASK_MS)
+                        .asRepeatable())
                 .whenComplete((answer, failure) -> {
                     if (failure == null
                             && (answer.status() == OK || answer.status() == NOT_FOUND)) {

@@ -53,6 +53,10 @@ public final class Dialer {
         this.tls = tls;
     }
 
+    EventLoops loops() {
+        return loops;
+    }
+
     /// Connects to the host and port of a URL, or to its Unix socket.
     ///
     /// @param handlers the handlers for the new channel's pipeline
@@ -187,7 +191,7 @@ public final class Dialer {
         return colon > authority.lastIndexOf(']') ? colon : authority.length();
     }
 
-    private static final class Pipeline extends ChannelInitializer<Channel> {
+    private final class Pipeline extends ChannelInitializer<Channel> {
 
         private final ChannelHandler[] handlers;
 
@@ -198,6 +202,7 @@ public final class Dialer {
         @Override
         protected void initChannel(Channel channel) {
             channel.pipeline().addLast(handlers);
+            loops.closeAtStop(channel);
         }
     }
 }

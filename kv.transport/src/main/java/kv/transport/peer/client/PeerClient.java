@@ -1,56 +1,88 @@
 package kv.transport.peer.client;
 
+import io.netty.channel.EventLoop;
 import java.net.URI;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/// Sends requests to peers. Any thread; never blocks.
+/// Sends requests to peers, on connections that it keeps for reuse. Any thread; never blocks.
+///
+/// A connection carries one request at a time, so a slow request delays no other. There are at most
+/// 256 connections to a URL; further requests wait for one. A connection is reused for 30 seconds
+/// after it was opened and then closed, so that renewed certificates and changed addresses take
+/// effect under constant load too. All connections end with the dialer's event loops.
 public final class PeerClient {
 
-    private final Dialer dialer;
+    private static final int MAX_CONNECTIONS = 256;
+    private static final long LIFETIME_MS = 30_000;
+
+    private final ConnectionPool.Setup setup;
+    /// Confined to the home event loop, like `closed`.
+    private final Map<URI, ConnectionPool> pools = new HashMap<>();
+    private boolean closed;
 
     public PeerClient(Dialer dialer) {
-        this.dialer = dialer;
+        this(standard(dialer));
     }
 
-    /// Sends a request on a new connection.
+    PeerClient(ConnectionPool.Setup setup) {
+        this.setup = setup;
+    }
+
+    private static ConnectionPool.Setup standard(Dialer dialer) {
+        EventLoop home = dialer.loops().group().next();
+        return new ConnectionPool.Setup(dialer, home, MAX_CONNECTIONS,
+                task -> home.schedule(task, LIFETIME_MS, TimeUnit.MILLISECONDS));
+    }
+
+    /// Sends a request. The peer may close an idle connection at that moment, so a
+    /// [repeatable][PeerRequest#repeatable] request is sent once more if its connection fails.
     ///
-    /// @return the response, completed on an event loop; fails with an [java.io.IOException] if
-    ///         none arrives in time or it is not valid HTTP
+    /// @return the response, completed on an event loop. Fails with an [java.io.IOException] if
+    ///         there is none or it is not valid HTTP, and with a
+    ///         [java.util.concurrent.TimeoutException] if it does not arrive in time
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
         answer.orTimeout(request.timeoutMs(), TimeUnit.MILLISECONDS);
-        PeerRequest last = closing(request);
-        PeerConnection.open(dialer, request.url()).whenComplete((connection, failure) -> {
-            if (failure != null) {
-                answer.completeExceptionally(failure);
-                return;
-            }
-            answer.whenComplete((_, _) -> connection.close());
-            connection.ask(last).whenComplete((done, broken) -> {
-                if (broken != null) {
-                    answer.completeExceptionally(broken);
+        try {
+            setup.home().execute(() -> {
+                if (closed) {
+                    answer.completeExceptionally(ConnectionPool.closedFailure());
                 } else {
-                    answer.complete(done);
+                    pools.computeIfAbsent(request.url(), this::pool).ask(request, answer);
                 }
             });
-        });
+        } catch (RejectedExecutionException _) {
+            answer.completeExceptionally(ConnectionPool.closedFailure());
+        }
         return answer;
     }
 
-    private static PeerRequest closing(PeerRequest request) {
-        Map<String, String> headers = new LinkedHashMap<>(request.headers());
-        headers.put("Connection", "close");
-        return new PeerRequest(request.method(), request.url(), request.path(), headers,
-                request.body(), request.timeoutMs());
+    private ConnectionPool pool(URI url) {
+        return new ConnectionPool(setup, url, unused -> pools.remove(url, unused));
     }
 
-    /// Opens a connection for several requests. The caller must close it.
+    /// Opens a connection that only the caller uses. The caller must close it.
     ///
     /// @return the open connection; fails if it cannot be opened
     public CompletableFuture<PeerConnection> open(URI url) {
-        return PeerConnection.open(dialer, url);
+        return PeerConnection.open(setup.dialer(), url);
+    }
+
+    /// Closes idle connections now, and busy ones after their response. Requests that have not been
+    /// sent fail, and so do later ones.
+    public void close() {
+        try {
+            setup.home().execute(() -> {
+                closed = true;
+                pools.values().forEach(ConnectionPool::close);
+                pools.clear();
+            });
+        } catch (RejectedExecutionException _) {
+            // The event loops have stopped, which has closed the connections.
+        }
     }
 }

@@ -123,6 +123,7 @@ public final class PeerConnection {
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
             next.completeExceptionally(cause);
+            ctx.close();
         }
     }
 }

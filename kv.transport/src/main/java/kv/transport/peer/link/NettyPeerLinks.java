@@ -172,5 +172,6 @@ public final class NettyPeerLinks implements PeerLinks {
         closed = true;
         peers.values().forEach(RemotePeer::stop);
         peers.clear();
+        shared.client().close();
     }
 }

@@ -2,7 +2,9 @@ package kv.transport.peer.link;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import kv.api.pb.raftpb.Message;
+import kv.api.pb.raftpb.MessageType;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 
@@ -20,13 +22,11 @@ final class PostLane {
 
     private final PeerContext peer;
     private final MessageQueue queue = new MessageQueue(MAX_MESSAGES, MAX_BYTES);
-    private final PostConnections connections;
     private int posting;
     private volatile boolean stopped;
 
     PostLane(PeerContext peer) {
         this.peer = peer;
-        connections = new PostConnections(peer.links().client(), peer.home());
     }
 
     /// Enqueues a message.
@@ -40,10 +40,9 @@ final class PostLane {
         return true;
     }
 
-    /// Stops posting and closes the connections.
+    /// Stops posting.
     void stop() {
         stopped = true;
-        peer.home().execute(connections::close);
     }
 
     private void postNext() {
@@ -62,7 +61,10 @@ final class PostLane {
         Map<String, String> headers = peer.self().requestHeaders();
         headers.put("Content-Type", "application/protobuf");
         byte[] body = message.toByteArray();
-        connections.ask(new PeerRequest("POST", url, PATH, headers, body, TIMEOUT_MS))
+        // Raft tolerates duplicates, except of proposals: the leader would append both.
+        boolean repeatable = message.getType() != MessageType.MsgProp;
+        peer.links().client()
+                .ask(new PeerRequest("POST", url, PATH, headers, body, TIMEOUT_MS, repeatable))
                 .whenCompleteAsync((answer, failure) -> {
                     posting--;
                     if (failure == null && answer.status() == NO_CONTENT) {
@@ -79,10 +81,16 @@ final class PostLane {
         peer.urls().unreachable(url);
         peer.status().deactivate("pipeline", failure == null
                 ? answer.status() + " " + answer.text()
-                : String.valueOf(PostConnections.cause(failure).getMessage()));
+                : String.valueOf(cause(failure).getMessage()));
         peer.lost(message);
         if (answer != null && answer.status() == FORBIDDEN) {
             peer.links().events().expelled();
         }
+    }
+
+    /// Returns the original failure without the exception that wraps it.
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null
+                ? failure.getCause() : failure;
     }
 }

@@ -17,10 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.raftpb.Entry;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
 import kv.transport.RawClient;
+import kv.transport.TestPort;
+import kv.transport.http.PlainText;
 import kv.transport.peer.SnapshotSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +84,30 @@ class PeerLinksTest {
             one.connect(two);
             one.send(MessageType.MsgHeartbeatResp, two, 7);
             assertEquals(7, two.hear().getIndex());
+        }
+    }
+
+    /// The leader would append both copies, and a write would be applied twice.
+    @Test
+    void doesNotPostAProposalAgainIfItsResponseIsLost() throws IOException {
+        AtomicInteger posts = new AtomicInteger();
+        try (var one = TestMember.open(1); TestPort two = new TestPort().with("/raft", exchange -> {
+            if (!exchange.method().equals("POST")) {
+                PlainText.notFound(exchange);
+            } else if (posts.incrementAndGet() == 1) {
+                exchange.respond(204, Map.of(), new byte[0]);
+            } else {
+                exchange.stream(200, Map.of()).breakOff();
+            }
+        }).open()) {
+            one.links().connect(2, List.of(two.url()));
+            List<Message> proposal = List.of(
+                    Message.newBuilder().setType(MessageType.MsgProp).setTo(2).setFrom(1).build());
+            one.links().send(proposal);
+            await("reached", () -> one.links().activeSinceNs(2) != NettyPeerLinks.NEVER);
+            one.links().send(proposal);
+            await("unreachable", () -> one.unreachable.contains(2L));
+            assertEquals(2, posts.get());
         }
     }
 

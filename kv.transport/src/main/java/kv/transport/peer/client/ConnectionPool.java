@@ -1,0 +1,157 @@
+package kv.transport.peer.client;
+
+import io.netty.channel.EventLoop;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/// The connections to one URL, and the requests that wait for one. A request takes the first
+/// connection that is free, whether it is new or has just finished another request. Confined to the
+/// home event loop.
+final class ConnectionPool {
+
+    /// Connections that are opened at the same time. A burst of requests is served sooner by a few
+    /// connections than after a TLS handshake for each request.
+    private static final int MAX_DIALING = 16;
+
+    /// What the pools of one client share.
+    ///
+    /// @param home the event loop that owns the pools
+    /// @param maxConnections limit for each URL
+    /// @param afterLifetime runs a task when a connection that is new now must no longer be reused
+    record Setup(Dialer dialer, EventLoop home, int maxConnections, Executor afterLifetime) {
+    }
+
+    private record Call(
+            PeerRequest request, CompletableFuture<PeerAnswer> answer, boolean mayRepeat) {
+    }
+
+    private final Setup setup;
+    private final URI url;
+    private final Consumer<ConnectionPool> unused;
+    private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+    private final ArrayDeque<PeerConnection> idle = new ArrayDeque<>();
+    /// The connections, idle or busy, that may take another request.
+    private final Set<PeerConnection> reusable = new HashSet<>();
+    private int busy;
+    private int dialing;
+    private boolean closed;
+
+    /// @param unused receives this pool when it has neither connections nor requests left
+    ConnectionPool(Setup setup, URI url, Consumer<ConnectionPool> unused) {
+        this.setup = setup;
+        this.url = url;
+        this.unused = unused;
+    }
+
+    /// Sends a request, unless `answer` times out before a connection is free.
+    void ask(PeerRequest request, CompletableFuture<PeerAnswer> answer) {
+        waiting.add(new Call(request, answer, request.repeatable()));
+        advance();
+    }
+
+    /// Fails the waiting requests. Closes idle connections now, and busy ones after their response.
+    void close() {
+        closed = true;
+        List.copyOf(reusable).forEach(this::retire);
+        waiting.forEach(call -> call.answer().completeExceptionally(closedFailure()));
+        waiting.clear();
+    }
+
+    static IOException closedFailure() {
+        return new IOException("the connections to peers are closed");
+    }
+
+    private void advance() {
+        while (hasWaiting() && !idle.isEmpty()) {
+            PeerConnection connection = idle.removeLast();
+            if (connection.isOpen()) {
+                send(waiting.remove(), connection);
+            }
+        }
+        while (dialing < Math.min(waiting.size(), MAX_DIALING)
+                && dialing + busy < setup.maxConnections()) {
+            dialing++;
+            PeerConnection.open(setup.dialer(), url).whenCompleteAsync(this::dialed, setup.home());
+        }
+        if (dialing + busy + idle.size() == 0) {
+            unused.accept(this);
+        }
+    }
+
+    /// Whether a request waits. Drops those at the front that have timed out.
+    private boolean hasWaiting() {
+        while (!waiting.isEmpty() && waiting.getFirst().answer().isDone()) {
+            waiting.remove();
+        }
+        return !waiting.isEmpty();
+    }
+
+    private void dialed(PeerConnection connection, Throwable failure) {
+        dialing--;
+        if (failure != null) {
+            if (hasWaiting()) {
+                waiting.remove().answer().completeExceptionally(failure);
+            }
+        } else if (closed) {
+            connection.close();
+        } else {
+            reusable.add(connection);
+            idle.add(connection);
+            setup.afterLifetime().execute(() -> setup.home().execute(() -> {
+                retire(connection);
+                advance();
+            }));
+        }
+        advance();
+    }
+
+    private void send(Call call, PeerConnection connection) {
+        busy++;
+        connection.ask(call.request()).whenCompleteAsync((answer, failure) -> {
+            busy--;
+            if (failure == null) {
+                release(connection);
+                call.answer().complete(answer);
+            } else {
+                reusable.remove(connection);
+                failed(call, failure);
+            }
+            advance();
+        }, setup.home());
+    }
+
+    private void release(PeerConnection connection) {
+        if (reusable.contains(connection)) {
+            idle.add(connection);
+        } else {
+            connection.close();
+        }
+    }
+
+    private void failed(Call call, Throwable failure) {
+        // If the peer's machine has restarted, the idle connections are broken too and do not show
+        // it. Each of them would cost another request.
+        List.copyOf(idle).forEach(this::retire);
+        if (call.mayRepeat() && !closed && !(failure instanceof TimeoutException)) {
+            waiting.addFirst(new Call(call.request(), call.answer(), false));
+        } else {
+            call.answer().completeExceptionally(failure);
+        }
+    }
+
+    /// Closes a connection: now if it is idle, otherwise after its response.
+    private void retire(PeerConnection connection) {
+        reusable.remove(connection);
+        if (idle.remove(connection)) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,290 @@
+package kv.transport.peer.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import kv.transport.TestPort;
+import kv.transport.netty.EventLoops;
+import kv.transport.tls.TlsContext;
+import kv.transport.tls.file.TestAuthority;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// In most tests the test's thread plays the peer, on a plain socket.
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class PeerClientTest {
+
+    private static final int PATIENCE_MS = 20_000;
+
+    /// The tasks that end the lifetimes of connections.
+    private final List<Runnable> expiries = new CopyOnWriteArrayList<>();
+    private PeerClient client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS));
+    private ServerSocket server;
+    private URI url;
+
+    private PeerClient client(Dialer dialer) {
+        return new PeerClient(
+                new ConnectionPool.Setup(dialer, TestPort.LOOPS.group().next(), 2, expiries::add));
+    }
+
+    @BeforeEach
+    void listen() throws IOException {
+        server = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        url = URI.create("http://127.0.0.1:" + server.getLocalPort());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        client.close();
+        server.close();
+    }
+
+    private CompletableFuture<PeerAnswer> get(String path) {
+        return client.ask(PeerRequest.get(url, path, PATIENCE_MS));
+    }
+
+    private PeerRequest post() {
+        return new PeerRequest("POST", url, "/post", Map.of(), new byte[0], PATIENCE_MS);
+    }
+
+    /// Reads a request without a body, and returns its path.
+    private static String hear(Socket peer) throws IOException {
+        InputStream in = peer.getInputStream();
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) (in.readNBytes(1)[0]));
+        }
+        return head.toString().split(" ")[1];
+    }
+
+    private static void respond(Socket peer, String text) throws IOException {
+        peer.getOutputStream().write(("HTTP/1.1 200 OK\r\nContent-Length: " + text.length()
+                + "\r\n\r\n" + text).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /// Responds to a request with its path.
+    private static void echo(Socket peer) throws IOException {
+        respond(peer, hear(peer));
+    }
+
+    /// Returns the peer's side of a new connection that has served one request.
+    private Socket used() throws IOException {
+        var first = get("/first");
+        Socket peer = server.accept();
+        echo(peer);
+        assertEquals("/first", first.join().text());
+        return peer;
+    }
+
+    private static void assertClosed(Socket peer) throws IOException {
+        assertEquals(-1, peer.getInputStream().read());
+    }
+
+    private static void assertFails(Class<?> type, CompletableFuture<PeerAnswer> answer) {
+        assertInstanceOf(type, assertThrows(CompletionException.class, answer::join).getCause());
+    }
+
+    @Test
+    void consecutiveRequestsShareAConnection() throws IOException {
+        client = new PeerClient(new Dialer(TestPort.LOOPS, PATIENCE_MS));
+        assertEquals(1, connectionsFor(5, 1));
+    }
+
+    @Test
+    void requestsBeyondTheLimitWaitForAConnection() throws IOException {
+        assertTrue(connectionsFor(3, 50) <= 2);
+    }
+
+    private int connectionsFor(int rounds, int atOnce) throws IOException {
+        var clients = ConcurrentHashMap.<String>newKeySet();
+        try (TestPort port = new TestPort().with("/hi", exchange -> {
+            clients.add(exchange.peer());
+            TestPort.says("hello").accept(exchange);
+        }).open()) {
+            url = port.url();
+            for (int i = 0; i < rounds; i++) {
+                Stream.generate(() -> get("/hi")).limit(atOnce).toList()
+                        .forEach(answer -> assertEquals("hello", answer.join().text()));
+            }
+        }
+        return clients.size();
+    }
+
+    @Test
+    void aSlowRequestDelaysNoOther() throws IOException {
+        var slow = get("/slow");
+        try (Socket first = server.accept()) {
+            assertEquals("/slow", hear(first));
+            used().close();
+            assertFalse(slow.isDone());
+            respond(first, "late");
+            assertEquals("late", slow.join().text());
+        }
+    }
+
+    @Test
+    void aRequestThatTimesOutWhileItWaitsIsNotSent() throws IOException {
+        get("/a");
+        get("/b");
+        try (Socket first = server.accept(); Socket second = server.accept()) {
+            hear(first);
+            hear(second);
+            assertFails(TimeoutException.class, client.ask(PeerRequest.get(url, "/late", 1)));
+            get("/next");
+            respond(first, "");
+            assertEquals("/next", hear(first));
+        }
+    }
+
+    @Test
+    void aRepeatableRequestIsRepeatedIfThePeerClosesTheConnection() throws IOException {
+        CompletableFuture<PeerAnswer> answer;
+        try (Socket peer = used()) {
+            answer = client.ask(post().asRepeatable());
+            hear(peer);
+        }
+        try (Socket peer = server.accept()) {
+            echo(peer);
+            assertEquals("/post", answer.join().text());
+        }
+    }
+
+    @Test
+    void aRequestIsRepeatedOnlyOnce() throws IOException {
+        var answer = get("/fatal");
+        for (int i = 0; i < 2; i++) {
+            try (Socket peer = server.accept()) {
+                assertEquals("/fatal", hear(peer));
+            }
+        }
+        assertFails(IOException.class, answer);
+    }
+
+    @Test
+    void otherRequestsAreNotRepeated() throws IOException {
+        CompletableFuture<PeerAnswer> answer;
+        try (Socket peer = used()) {
+            answer = client.ask(post());
+            hear(peer);
+        }
+        assertFails(IOException.class, answer);
+        used().close();
+    }
+
+    @Test
+    void aRequestThatTimesOutIsNotRepeated() throws IOException {
+        try (Socket peer = used()) {
+            var late = client.ask(PeerRequest.get(url, "/late", 500));
+            assertEquals("/late", hear(peer));
+            assertFails(TimeoutException.class, late);
+            assertClosed(peer);
+        }
+        used().close();
+    }
+
+    @Test
+    void aFailureClosesTheIdleConnectionsToo() throws IOException {
+        client.ask(post());
+        Socket broken = server.accept();
+        hear(broken);
+        try (Socket idle = used()) {
+            broken.close();
+            assertClosed(idle);
+        }
+    }
+
+    @Test
+    void eachRequestToAClosedPortFails() throws IOException {
+        server.close();
+        Stream.generate(() -> get("/")).limit(5).toList()
+                .forEach(answer -> assertFails(IOException.class, answer));
+    }
+
+    @Test
+    void connectionsEndAfterTheirLifetimeAndTheirResponse() throws IOException {
+        assertConnectionsEnd(() -> expiries.forEach(Runnable::run));
+        used().close();
+    }
+
+    @Test
+    void connectionsEndWithTheClient() throws IOException {
+        assertConnectionsEnd(client::close);
+        assertFails(IOException.class, get("/"));
+    }
+
+    private void assertConnectionsEnd(Runnable cause) throws IOException {
+        var running = get("/running");
+        try (Socket busy = server.accept()) {
+            hear(busy);
+            try (Socket idle = used()) {
+                cause.run();
+                assertClosed(idle);
+            }
+            respond(busy, "done");
+            assertEquals("done", running.join().text());
+            assertClosed(busy);
+        }
+    }
+
+    @Test
+    void connectionsEndWithEventLoopsThatAreBusyAtTheirStop() throws IOException {
+        EventLoops loops = EventLoops.open(1);
+        client = new PeerClient(new Dialer(loops, PATIENCE_MS));
+        try (Socket peer = used()) {
+            loops.group().execute(() -> {
+                while (!loops.group().isShuttingDown()) {
+                    Thread.onSpinWait();
+                }
+            });
+            loops.close();
+            assertClosed(peer);
+        }
+        assertFails(IOException.class, get("/"));
+    }
+
+    @Test
+    void aRenewedCertificateIsUsedAfterTheLifetime(@TempDir Path directory) throws IOException {
+        TestAuthority authority = new TestAuthority(directory);
+        authority.issue("server", "server", "127.0.0.1");
+        authority.issue("client", "old");
+        server.close();
+        server = TlsContext.forServer(authority.settings("server")).current()
+                .getServerSocketFactory().createServerSocket(0, 0, server.getInetAddress());
+        ((SSLServerSocket) server).setNeedClientAuth(true);
+        url = URI.create("https://127.0.0.1:" + server.getLocalPort());
+        TlsContext tls = TlsContext.forClient(authority.settings("client"));
+        client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, () -> tls));
+        try (SSLSocket before = (SSLSocket) used()) {
+            assertEquals("CN=old", before.getSession().getPeerPrincipal().getName());
+            authority.issue("client", "new");
+            expiries.forEach(Runnable::run);
+            try (SSLSocket after = (SSLSocket) used()) {
+                assertEquals("CN=new", after.getSession().getPeerPrincipal().getName());
+            }
+        }
+    }
+}
