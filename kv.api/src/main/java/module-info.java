@@ -35,4 +35,5 @@ module kv.api {
     exports kv.api.spi.protocol;
     exports kv.api.spi.storage;
     exports kv.api.spi.transport;
+    exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell;
 }

@@ -92,6 +92,14 @@ class ScriptTest {
     }
 
     @Test
+    void durationsHaveTheFormsOfEtcdctl() {
+        for (String time : List.of("0", ".5m", "1.s", "+2s", "1μs", "5S", "5", "-1s", "1d")) {
+            run("put " + time.replace('-', '_') + " x --keepalive-time=" + time, false);
+        }
+        assertEquals(List.of("0=x", ".5m=x", "1.s=x", "+2s=x", "1μs=x", "5S=x"), sent);
+    }
+
+    @Test
     void operationsOfAMalformedTransactionDoNotRun() {
         assertEquals(3, run("txn\nvalu(\"a\") = \"1\"\n\nput a 2\n\nput a 3\n\nput b 1", false));
         assertEquals(List.of("b=1"), sent);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.text.SizeText;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.MemberView;
 import kv.client.members.MemberFigures;
@@ -76,7 +77,7 @@ final class StorageRules {
         return evidence.view().members().stream().flatMap(member ->
                 member.status().filter(StorageRules::isMostlyUnused).stream().map(status ->
                         new Advice(Level.TIP, "The database of " + member.shownName() + " has "
-                                + Text.bytes(status.getDbSize() - status.getDbSizeInUse())
+                                + SizeText.binary(status.getDbSize() - status.getDbSizeInUse())
                                 + " of unused space.", "Release it; etcd stops for this time.",
                                 List.of("defrag --endpoints " + member.clientUrls().stream()
                                         .findFirst().orElse("URL")), Advice.MAINTENANCE)));

@@ -1,11 +1,8 @@
 package kv.client.advice;
 
-import java.util.Locale;
-
-/// Quantities in sentences. Stateless.
+/// Times in sentences. Stateless.
 final class Text {
 
-    private static final String[] UNITS = {"bytes", "KiB", "MiB", "GiB", "TiB"};
     private static final double MINUTE_S = 60;
     private static final double HOUR_S = 60 * MINUTE_S;
     private static final double DAY_S = 24 * HOUR_S;
@@ -26,16 +23,5 @@ final class Text {
             return Math.round(seconds / HOUR_S) + " hours";
         }
         return Math.max(1, Math.round(seconds / MINUTE_S)) + " minutes";
-    }
-
-    static String bytes(double bytes) {
-        int unit = 0;
-        double shown = bytes;
-        while (shown >= 1_024 && unit < UNITS.length - 1) {
-            shown /= 1_024;
-            unit++;
-        }
-        return String.format(Locale.ROOT, shown < 10 && unit > 0 ? "%.1f %s" : "%.0f %s", shown,
-                UNITS[unit]);
     }
 }

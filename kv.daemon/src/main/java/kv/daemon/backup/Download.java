@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionException;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.SnapshotResponse;
 import kv.api.service.ReplyStream;
+import kv.api.text.SizeText;
 import kv.store.file.BrokenStore;
 import kv.store.file.StoreFile;
 
@@ -52,8 +53,8 @@ final class Download implements ReplyStream<SnapshotResponse> {
         version = message.getVersion();
         if (writtenBytes - shownBytes >= STEP_BYTES) {
             shownBytes = writtenBytes;
-            err.println("saved " + StatusText.size(writtenBytes) + " of "
-                    + StatusText.size(writtenBytes + message.getRemainingBytes()));
+            err.println("saved " + SizeText.of(writtenBytes) + " of "
+                    + SizeText.of(writtenBytes + message.getRemainingBytes()));
         }
     }
 

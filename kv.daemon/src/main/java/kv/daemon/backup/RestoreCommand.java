@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.storage.StorageProvider;
+import kv.api.text.SizeText;
 import kv.member.config.StorageConfig;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
@@ -102,7 +103,7 @@ final class RestoreCommand implements Callable<Integer> {
     private void show(long loadedBytes) {
         if (loadedBytes - shownBytes >= STEP_BYTES) {
             shownBytes = loadedBytes;
-            err.println("loaded " + StatusText.size(loadedBytes));
+            err.println("loaded " + SizeText.of(loadedBytes));
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kv.member.config.GoDuration;
+import kv.api.text.GoDuration;
 import kv.server.flags.table.FileKeys;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.Flag.Treatment;

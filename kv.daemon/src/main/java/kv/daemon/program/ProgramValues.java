@@ -8,7 +8,7 @@ import java.util.Set;
 import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramFlag.Kind;
 import kv.api.spi.program.ProgramFlags;
-import kv.member.config.GoDuration;
+import kv.api.text.GoDuration;
 
 /// The values of a program's flags.
 ///

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.List;
-import kv.member.config.GoDuration;
+import kv.api.text.GoDuration;
 
 /// zap's JSON format: one object per line, with `level`, `ts`, `caller`, `msg` and the fields.
 final class JsonForm implements RecordForm {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kv.member.config.GoDuration;
+import kv.api.text.GoDuration;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagType;
 import kv.server.flags.text.BadValue;

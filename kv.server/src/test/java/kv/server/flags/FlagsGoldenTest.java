@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.member.config.GoDuration;
+import kv.api.text.GoDuration;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import org.junit.jupiter.api.Test;

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import kv.api.KvException;
+import kv.api.text.GoDuration;
 import kv.manual.ManualCommands;
 import kv.shell.command.access.AuthCommand;
 import kv.shell.command.access.ElectCommand;
@@ -31,7 +30,6 @@ import kv.shell.command.tree.TreeCommands;
 import kv.shell.flags.Arguments;
 import kv.shell.flags.SharedHelp;
 import kv.shell.render.Advice;
-import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
@@ -51,11 +49,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /// Builds the tree of all commands. One tree can parse many command lines in succession.
 public final class CommandTree {
-
-    /// One part of a duration in the format of etcd's flags, such as `300ms` or `1.5h`.
-    private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|µs|ms|s|m|h)");
-    private static final Map<String, Double> UNIT_NANOS = Map.of("ns", 1.0, "us", 1e3, "µs", 1e3,
-            "ms", 1e6, "s", 1e9, "m", 6e10, "h", 3.6e12);
 
     /// The first sections of the man page. The descriptions of the commands follow them.
     private static final String MANUAL = """
@@ -152,7 +145,7 @@ public final class CommandTree {
         try {
             return new CommandLine.RunLast().execute(parsed);
         } finally {
-            kvsh.err().println("took " + GoText.duration(System.nanoTime() - startNs));
+            kvsh.err().println("took " + GoDuration.inOneUnit(System.nanoTime() - startNs));
         }
     }
 
@@ -217,17 +210,11 @@ public final class CommandTree {
     }
 
     private static Duration duration(String text) {
-        Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
-        double nanos = 0;
-        int end = 0;
-        while (part.find() && part.start() == end) {
-            nanos += Double.parseDouble(part.group(1)) * UNIT_NANOS.get(part.group(2));
-            end = part.end();
-        }
-        if (end == 0 || end != text.length()) {
+        long ns = GoDuration.parseNs(text.toLowerCase(Locale.ROOT)).orElse(-1);
+        if (ns < 0) {
             throw new TypeConversionException("\"" + text + "\" is not a duration, such as 5s or"
                     + " 300ms");
         }
-        return Duration.ofNanos((long) nanos);
+        return Duration.ofNanos(ns);
     }
 }

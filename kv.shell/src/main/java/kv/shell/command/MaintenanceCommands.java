@@ -17,10 +17,10 @@ import kv.api.pb.etcdserverpb.MoveLeaderResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.MaintenanceService;
+import kv.api.text.GoDuration;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
-import kv.shell.render.GoText;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -88,11 +88,11 @@ final class MaintenanceCommands {
                         (service, call, reply) -> service.defragment(
                                 call, DefragmentRequest.getDefaultInstance(), reply));
                 kvsh.streams().out().println("Finished defragmenting etcd member[" + endpoint
-                        + "]. took " + GoText.duration(System.nanoTime() - start));
+                        + "]. took " + GoDuration.inOneUnit(System.nanoTime() - start));
                 return true;
             } catch (KvException e) {
                 kvsh.streams().err().println("Failed to defragment etcd member[" + endpoint
-                        + "]. took " + GoText.duration(System.nanoTime() - start) + ". ("
+                        + "]. took " + GoDuration.inOneUnit(System.nanoTime() - start) + ". ("
                         + e.getMessage() + ")");
                 return false;
             }

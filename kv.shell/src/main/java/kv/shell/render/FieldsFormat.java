@@ -23,6 +23,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.text.GoDuration;
 
 /// Prints each field on a separate line, such as `"Key" : "foo"`.
 final class FieldsFormat implements Format {
@@ -143,7 +144,7 @@ final class FieldsFormat implements Format {
         for (Health health : endpoints) {
             text("Endpoint", health.endpoint());
             field("Health", health.healthy());
-            field("Took", GoText.duration(health.tookNs()));
+            field("Took", GoDuration.inOneUnit(health.tookNs()));
             field("Error", health.error());
             out.println();
         }

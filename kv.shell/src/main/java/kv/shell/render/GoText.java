@@ -2,23 +2,15 @@ package kv.shell.render;
 
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Formats sizes, durations, quoted strings and ids exactly like etcdctl, because scripts parse
-/// them.
+/// Formats bytes and quoted strings exactly like etcdctl, because scripts parse them.
 public final class GoText {
 
-    private static final List<String> SIZE_UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
-    private static final int UNIT = 1000;
     private static final int DELETE = 0x7f;
     /// Types of characters that Go does not print. The space is an exception.
     private static final Set<Integer> INVISIBLE = Stream.of(Character.CONTROL, Character.FORMAT,
@@ -27,39 +19,6 @@ public final class GoText {
             .map(Byte::intValue).collect(Collectors.toSet());
 
     private GoText() {
-    }
-
-    /// Formats a size with a decimal unit and two digits, such as `2.1 GB` or `16 kB`.
-    public static String size(long bytes) {
-        double value = bytes;
-        int unit = 0;
-        while (value >= UNIT && unit < SIZE_UNITS.size() - 1) {
-            value /= UNIT;
-            unit++;
-        }
-        if (unit == 0) {
-            return bytes + " B";
-        }
-        double tenths = Math.floor(value * 10 + 0.5) / 10;
-        return String.format(Locale.ROOT, tenths < 10 ? "%.1f %s" : "%.0f %s", tenths,
-                SIZE_UNITS.get(unit));
-    }
-
-    /// Formats a duration, such as `2.878766ms` or `5.001649342s`.
-    public static String duration(long nanos) {
-        if (nanos >= 1_000_000_000L) {
-            return scaled(nanos, 9) + "s";
-        }
-        if (nanos >= 1_000_000L) {
-            return scaled(nanos, 6) + "ms";
-        }
-        return nanos >= 1_000L ? scaled(nanos, 3) + "µs" : nanos + "ns";
-    }
-
-    private static String scaled(long nanos, int digits) {
-        BigDecimal value = BigDecimal.valueOf(nanos, digits).round(
-                new MathContext(19, RoundingMode.DOWN));
-        return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
     }
 
     /// Decodes bytes as UTF-8. Invalid bytes become the replacement character.

@@ -18,6 +18,7 @@ import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.text.GoDuration;
 
 /// Prints a response as one line of JSON. It contains the fields that are set, named as in etcd's
 /// messages; bytes are base64, enums are numbers. Leases and watches have special layouts, as in
@@ -82,7 +83,7 @@ final class JsonFormat extends MessageFormat {
             JsonObject one = new JsonObject();
             one.addProperty("endpoint", health.endpoint());
             one.addProperty("health", health.healthy());
-            one.addProperty("took", GoText.duration(health.tookNs()));
+            one.addProperty("took", GoDuration.inOneUnit(health.tookNs()));
             if (!health.error().isEmpty()) {
                 one.addProperty("error", health.error());
             }

@@ -18,6 +18,7 @@ import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.text.GoDuration;
 
 /// Prints [Records] for programs: as JSON lines, YAML or CSV. etcdctl does not have these formats.
 final class RecordFormat extends MessageFormat {
@@ -127,7 +128,7 @@ final class RecordFormat extends MessageFormat {
         JsonObject record = new JsonObject();
         record.addProperty("endpoint", health.endpoint());
         record.addProperty("health", health.healthy());
-        record.addProperty("took", GoText.duration(health.tookNs()));
+        record.addProperty("took", GoDuration.inOneUnit(health.tookNs()));
         record.addProperty("error", health.error());
         return record;
     }

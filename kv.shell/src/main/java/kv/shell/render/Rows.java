@@ -6,6 +6,8 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.text.GoDuration;
+import kv.api.text.SizeText;
 
 /// Converts responses to rows of cells, for the simple and the table format.
 final class Rows {
@@ -44,10 +46,10 @@ final class Rows {
                 memberId(memberId),
                 status.getVersion(),
                 status.getStorageVersion(),
-                GoText.size(status.getDbSize()),
-                GoText.size(status.getDbSizeInUse()),
+                SizeText.of(status.getDbSize()),
+                SizeText.of(status.getDbSizeInUse()),
                 notInUse(status),
-                GoText.size(status.getDbSizeQuota()),
+                SizeText.of(status.getDbSizeQuota()),
                 Boolean.toString(status.getLeader() == memberId),
                 Boolean.toString(status.getIsLearner()),
                 Long.toUnsignedString(status.getRaftTerm()),
@@ -74,7 +76,7 @@ final class Rows {
 
     static List<String> health(Health health) {
         return List.of(health.endpoint(), Boolean.toString(health.healthy()),
-                GoText.duration(health.tookNs()), health.error());
+                GoDuration.inOneUnit(health.tookNs()), health.error());
     }
 
     /// Formats a member id in hexadecimal, like etcd.

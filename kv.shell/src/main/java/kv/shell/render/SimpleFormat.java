@@ -27,6 +27,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.text.GoDuration;
 
 /// The default format: keys and values on separate lines, tables as comma-separated rows.
 final class SimpleFormat implements Format {
@@ -119,7 +120,7 @@ final class SimpleFormat implements Format {
         for (Health health : endpoints) {
             if (health.healthy()) {
                 out.println(health.endpoint() + " is healthy: successfully committed proposal:"
-                        + " took = " + GoText.duration(health.tookNs()));
+                        + " took = " + GoDuration.inOneUnit(health.tookNs()));
             } else {
                 out.flush();
                 err.println(health.endpoint()

@@ -3,6 +3,7 @@ package kv.shell.render;
 import java.io.PrintStream;
 import java.util.List;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.text.SizeText;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
@@ -43,7 +44,7 @@ public final class StatusText {
     }
 
     private static String size(StatusResponse status) {
-        return GoText.size(status.getDbSize()) + (status.getDbSizeQuota() == 0 ? ""
-                : " of " + GoText.size(status.getDbSizeQuota()));
+        return SizeText.of(status.getDbSize()) + (status.getDbSizeQuota() == 0 ? ""
+                : " of " + SizeText.of(status.getDbSizeQuota()));
     }
 }

@@ -2,5 +2,5 @@
 /// `yaml` and `csv`.
 ///
 /// Read [Format], which has a method for each kind of response, then its implementations. [Answer]
-/// pairs a response with its endpoint. [GoText] writes text, sizes and durations in etcdctl's form.
+/// pairs a response with its endpoint. [GoText] writes bytes and quoted strings in etcdctl's form.
 package kv.shell.render;

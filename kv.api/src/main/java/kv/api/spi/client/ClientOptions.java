@@ -7,8 +7,9 @@ import java.util.List;
 ///
 /// @param endpoints URLs or `host:port`, tried in order; at least one
 /// @param dialTimeout timeout for connecting to an endpoint
-/// @param keepAliveTime idle time after which a ping is sent
-/// @param keepAliveTimeout timeout for the ping's response, after which the connection is closed
+/// @param keepAliveTime idle time after which a ping is sent; zero for no pings
+/// @param keepAliveTimeout timeout for the ping's response, after which the connection is closed;
+///     zero for gRPC's default of 20 seconds
 /// @param maxReceiveBytes maximum size of a response message
 /// @param tls certificates
 public record ClientOptions(

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import kv.member.config.GoDuration;
+import kv.api.text.GoDuration;
 import kv.server.flags.text.BadValue;
 import kv.server.flags.text.UrlText;
 

@@ -3,8 +3,8 @@ package kv.server.flags.text;
 import java.math.BigInteger;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import kv.api.text.GoDuration;
 import kv.member.config.CompactionConfig;
-import kv.member.config.GoDuration;
 import kv.member.config.RefusedStart;
 
 /// Reads `--auto-compaction-retention` by etcd's rules: a whole number means hours in mode

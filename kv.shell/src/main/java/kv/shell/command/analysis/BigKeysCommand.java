@@ -3,10 +3,10 @@ package kv.shell.command.analysis;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kv.api.text.SizeText;
 import kv.client.keys.PagedRange;
 import kv.client.usage.LargestKeys;
 import kv.shell.command.access.Invocation;
-import kv.shell.render.GoText;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.ConnectedKeys;
@@ -52,7 +52,7 @@ public final class BigKeysCommand implements Callable<Integer> {
         try (ListingStream listing = new ListingStream(
                 kvsh.format(), kvsh.out(), "key", "bytes", "version", "mod_revision")) {
             largest.sizes().forEach(size -> listing.add(
-                    String.format("%8s  %s", GoText.size(size.bytes()), KeyText.of(size.key())),
+                    String.format("%8s  %s", SizeText.of(size.bytes()), KeyText.of(size.key())),
                     size.key(), size.bytes(), size.version(), size.modRevision()));
         }
         return 0;

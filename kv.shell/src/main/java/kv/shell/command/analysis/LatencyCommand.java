@@ -3,16 +3,15 @@ package kv.shell.command.analysis;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.KvService;
+import kv.api.text.GoDuration;
 import kv.client.usage.Latencies;
 import kv.shell.command.access.Invocation;
-import kv.shell.render.GoText;
 import kv.shell.report.ListingStream;
 import kv.shell.report.Sparkline;
 import kv.shell.session.Connection;
@@ -53,9 +52,9 @@ public final class LatencyCommand implements Callable<Integer> {
         }
 
         private void print(ListingStream listing) {
-            listing.add(line(), endpoint, read, times.count(), GoText.duration(times.min()),
-                    GoText.duration(times.median()), GoText.duration(times.p99()),
-                    GoText.duration(times.max()));
+            listing.add(line(), endpoint, read, times.count(), GoDuration.inOneUnit(times.min()),
+                    GoDuration.inOneUnit(times.median()), GoDuration.inOneUnit(times.p99()),
+                    GoDuration.inOneUnit(times.max()));
         }
 
         private static String millis(long nanos) {

@@ -10,9 +10,9 @@ import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
+import kv.api.text.SizeText;
 import kv.client.keys.KeyRange;
 import kv.shell.command.access.Invocation;
-import kv.shell.render.GoText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.Connection;
 import kv.shell.session.Pauses;
@@ -50,7 +50,7 @@ public final class StatCommand implements Callable<Integer> {
 
         String line() {
             return String.format("%12d %10.1f %10d %9s %9s %6d", revision, perSecond, keys,
-                    GoText.size(status.getDbSize()), GoText.size(status.getDbSizeInUse()),
+                    SizeText.of(status.getDbSize()), SizeText.of(status.getDbSizeInUse()),
                     status.getRaftTerm());
         }
 

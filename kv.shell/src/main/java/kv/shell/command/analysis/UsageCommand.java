@@ -3,12 +3,12 @@ package kv.shell.command.analysis;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kv.api.text.SizeText;
 import kv.client.keys.PagedRange;
 import kv.client.usage.LevelUsage;
 import kv.client.usage.LevelUsage.Usage;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.tree.LevelOptions;
-import kv.shell.render.GoText;
 import kv.shell.report.Counted;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -70,7 +70,7 @@ public final class UsageCommand implements Callable<Integer> {
     }
 
     private static String line(Usage usage) {
-        return String.format("%8s %15s  %s", GoText.size(usage.bytes()),
+        return String.format("%8s %15s  %s", SizeText.of(usage.bytes()),
                 Counted.keys(usage.keys()),
                 usage.name().isEmpty() ? "(all)" : KeyText.of(usage.name()));
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import kv.shell.render.GoText;
+import kv.api.text.GoDuration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -63,7 +63,7 @@ public final class SharedFlags {
     private static String describe(OptionSpec option) {
         String name = option.longestName().replaceFirst("^--", "");
         Object value = option.getValue();
-        String text = value instanceof Duration time ? GoText.duration(time.toNanos())
+        String text = value instanceof Duration time ? GoDuration.inOneUnit(time.toNanos())
                 : Objects.toString(value, "");
         return VARIABLES + name.toUpperCase(Locale.ROOT).replace('-', '_') + "="
                 + (SECRETS.contains(name) && !text.isEmpty() ? "(hidden)" : text);

@@ -38,6 +38,14 @@ class GrpcClientTest {
     }
 
     @Test
+    void acceptsZeroForTheTimesOfPings() {
+        try (ClientSession session = new GrpcClientProvider().connect(new ClientOptions(
+                List.of("127.0.0.1:1"), Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, 1))) {
+            assertTrue(session.services().find(KvService.class).isPresent());
+        }
+    }
+
+    @Test
     void reportsWhyItCannotConnect() {
         try (ClientSession nowhere = to("127.0.0.1:1")) {
             KvService kv = nowhere.services().find(KvService.class).orElseThrow();

@@ -102,6 +102,12 @@ public final class GrpcSession implements ClientSession {
         } else {
             channel.usePlaintext();
         }
+        if (options.keepAliveTime().isPositive()) {
+            channel.keepAliveTime(options.keepAliveTime().toNanos(), TimeUnit.NANOSECONDS);
+        }
+        if (options.keepAliveTimeout().isPositive()) {
+            channel.keepAliveTimeout(options.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS);
+        }
         return channel
                 .eventLoopGroup(loops.group())
                 .channelType(loops.epoll() ? EpollSocketChannel.class : NioSocketChannel.class)
@@ -109,8 +115,6 @@ public final class GrpcSession implements ClientSession {
                         Math.toIntExact(options.dialTimeout().toMillis()))
                 .directExecutor()
                 .disableRetry()
-                .keepAliveTime(options.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(options.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .maxInboundMessageSize(options.maxReceiveBytes())
                 .build();
     }

@@ -1,4 +1,4 @@
-package kv.member.config;
+package kv.api.text;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -79,16 +79,18 @@ public final class GoDuration {
         }
         String sign = ns < 0 ? "-" : "";
         long size = Math.abs(ns);
-        if (size < 1_000) {
-            return sign + size + "ns";
+        return sign + (size < SECOND_NS ? inOneUnit(size) : clock(size));
+    }
+
+    /// Formats a duration that is not negative in one unit from `ns` to `s`: `2.878766ms`, `100s`.
+    public static String inOneUnit(long ns) {
+        if (ns < 1_000) {
+            return ns + "ns";
         }
-        if (size < 1_000_000) {
-            return sign + decimal(size, 1_000) + "µs";
+        if (ns < 1_000_000) {
+            return decimal(ns, 1_000) + "µs";
         }
-        if (size < SECOND_NS) {
-            return sign + decimal(size, 1_000_000) + "ms";
-        }
-        return sign + clock(size);
+        return ns < SECOND_NS ? decimal(ns, 1_000_000) + "ms" : decimal(ns, SECOND_NS) + "s";
     }
 
     private static String clock(long ns) {

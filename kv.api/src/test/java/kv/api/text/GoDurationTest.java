@@ -1,4 +1,4 @@
-package kv.member.config;
+package kv.api.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,5 +49,12 @@ class GoDurationTest {
         Duration duration = Duration.ofNanos(3_723_004_005_006L);
         assertEquals(OptionalLong.of(duration.toNanos()),
                 GoDuration.parseNs(GoDuration.format(duration)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,0ns", "883881,883.881µs", "2878766,2.878766ms", "5001649342,5.001649342s",
+        "3000000000,3s", "100000000000,100s"})
+    void durationsHaveTheLargestUnitThatFits(long nanos, String text) {
+        assertEquals(text, GoDuration.inOneUnit(nanos));
     }
 }

@@ -1,0 +1,45 @@
+package kv.api.text;
+
+import java.util.List;
+import java.util.Locale;
+
+/// Formats numbers of bytes for people. Stateless.
+public final class SizeText {
+
+    private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
+    private static final double UNIT = 1000;
+    private static final List<String> BINARY_UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
+    private static final double BINARY_UNIT = 1024;
+
+    private SizeText() {
+    }
+
+    /// Formats a size as etcd and its tools do: decimal units, with one decimal place below ten,
+    /// such as `4.1 kB` and `29 kB`.
+    public static String of(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (value >= UNIT) {
+            value /= UNIT;
+            unit++;
+        }
+        if (unit == 0) {
+            return bytes + " B";
+        }
+        double tenths = Math.floor(value * 10 + 0.5) / 10;
+        return String.format(Locale.ROOT, tenths < 10 ? "%.1f %s" : "%.0f %s", tenths,
+                UNITS.get(unit));
+    }
+
+    /// Formats a size in binary units, as the console does: `4.0 KiB`, `28 KiB`.
+    public static String binary(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (value >= BINARY_UNIT && unit < BINARY_UNITS.size() - 1) {
+            value /= BINARY_UNIT;
+            unit++;
+        }
+        return String.format(Locale.ROOT, value < 10 && unit > 0 ? "%.1f %s" : "%.0f %s", value,
+                BINARY_UNITS.get(unit));
+    }
+}
