@@ -43,11 +43,6 @@ public final class ProposalBudget {
         inFlight.addAndGet(-bytes);
     }
 
-    /// Bytes of proposals in flight.
-    public long inFlightBytes() {
-        return inFlight.get();
-    }
-
     /// Reserves bytes below a limit. If nothing else is in flight, a proposal of any size is
     /// accepted, because otherwise a large one could never succeed.
     private boolean take(long bytes, long limit) {

@@ -30,12 +30,6 @@ public final class Logging {
     /// Records changes through the console. A higher log level must not hide them.
     private static final Logger AUDIT = Logger.getLogger("kv.admin.audit");
 
-    /// The logger of a Netty class that logs a warning for each connection through a Unix socket,
-    /// because the gRPC library sets a TCP option on every connection. A filter drops this warning.
-    private static final Logger NETTY_BOOTSTRAP =
-            Logger.getLogger("io.netty.bootstrap.ServerBootstrap");
-    private static final String NO_SUCH_OPTION = "Unknown channel option 'SO_KEEPALIVE'";
-
     private static volatile RecordHandler handler;
     private static volatile boolean stopping;
 
@@ -61,7 +55,6 @@ public final class Logging {
         root.addHandler(handler);
         root.setLevel(Level.WARNING);
         AUDIT.setLevel(Level.INFO);
-        NETTY_BOOTSTRAP.setFilter(record -> !record.getMessage().startsWith(NO_SUCH_OPTION));
         level(config.level());
     }
 

@@ -141,11 +141,6 @@ public final class Connection implements AutoCloseable {
         return other;
     }
 
-    /// Whether endpoints have been set.
-    public boolean targeted() {
-        return options != null;
-    }
-
     /// The endpoints as given on the command line.
     public List<String> endpoints() {
         return options.endpoints();

@@ -223,9 +223,4 @@ public final class MvccStore {
     public long sizeBytes() {
         return state.engine().sizes().totalBytes();
     }
-
-    /// Bytes in use; the rest is free for new rows. Any thread.
-    public long sizeInUseBytes() {
-        return state.engine().sizes().inUseBytes();
-    }
 }
