@@ -1,7 +1,6 @@
 package kv.admin.transactions;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kv.admin.frame.Blob;
@@ -9,16 +8,13 @@ import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
 import kv.api.pb.etcdserverpb.Compare;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
-import kv.api.pb.etcdserverpb.TxnRequest;
-import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.KeySpace;
+import kv.client.keys.TxnPreview;
 
-/// What a transaction would do now. The conditions are checked by the cluster in a transaction that
-/// only reads, so its answer is exact for that revision.
+/// What a transaction would do now, as the page shows it.
 ///
 /// @param holds whether all conditions hold
 /// @param revision the revision at which they were checked
@@ -49,16 +45,10 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
     /// Finds out what a transaction would do.
     static DryRun of(Draft draft, KeySpace keys, Masks masks) {
         draft.conditions().forEach(condition -> checkNotRevealing(condition, masks));
-        TxnResponse found = keys.txn(TxnRequest.newBuilder().addAllCompare(draft.conditions())
-                .addAllSuccess(draft.then().stream().map(DryRun::look).toList())
-                .addAllFailure(draft.otherwise().stream().map(DryRun::look).toList()).build());
-        List<RequestOp> branch = found.getSucceeded() ? draft.then() : draft.otherwise();
-        List<Effect> effects = new ArrayList<>();
-        for (int i = 0; i < branch.size(); i++) {
-            effects.add(effect(branch.get(i), found.getResponses(i).getResponseRange(), masks));
-        }
-        return new DryRun(found.getSucceeded(), found.getHeader().getRevision(),
-                List.copyOf(effects));
+        TxnPreview preview = TxnPreview.of(
+                draft.request(), new TxnPreview.Detail(SAMPLE, true, false), keys::txn);
+        return new DryRun(preview.holds(), preview.revision(), preview.steps().stream()
+                .map(step -> effect(step.operation(), step.found(), masks)).toList());
     }
 
     /// Comparisons with `<` and `>` would reveal a value byte by byte, without an audit record.
@@ -69,19 +59,6 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
                 && masks.hide(condition.getKey())) {
             throw new Refusal(403, "A hidden value can be compared only with = and !=.");
         }
-    }
-
-    /// Returns an operation that reads the keys of another one.
-    private static RequestOp look(RequestOp operation) {
-        RangeRequest.Builder range = switch (operation.getRequestCase()) {
-            case REQUEST_PUT -> RangeRequest.newBuilder().setKey(operation.getRequestPut()
-                    .getKey());
-            case REQUEST_DELETE_RANGE -> RangeRequest.newBuilder()
-                    .setKey(operation.getRequestDeleteRange().getKey())
-                    .setRangeEnd(operation.getRequestDeleteRange().getRangeEnd());
-            default -> operation.getRequestRange().toBuilder();
-        };
-        return RequestOp.newBuilder().setRequestRange(range.setLimit(SAMPLE)).build();
     }
 
     private static Effect effect(RequestOp operation, RangeResponse found, Masks masks) {

@@ -73,8 +73,7 @@ final class TxnCommand implements Callable<Integer> {
         section("failure requests (get, put, del):", TxnDraft.PROMPTS.get(2), lines,
                 line -> request.addFailure(operation(line)));
         if (dryRun) {
-            DryRun run = new DryRun(request.build(), comparisons);
-            run.print(call(run.reading()), kvsh.out());
+            new DryRun(request.build(), comparisons).print(this::call, kvsh.out());
         } else {
             kvsh.format().txn(call(request.build()));
         }

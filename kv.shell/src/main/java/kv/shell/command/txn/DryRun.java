@@ -3,73 +3,39 @@ package kv.shell.command.txn;
 import com.google.protobuf.ByteString;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
-import kv.api.pb.etcdserverpb.ResponseOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.keys.TxnPreview;
 import kv.shell.render.GoText;
 
-/// Shows what a transaction would do. The server evaluates its comparisons in another transaction,
-/// which only reads the keys that would change.
+/// Prints what a transaction would do.
 ///
 /// @param request the transaction
 /// @param comparisons its comparisons as typed
 public record DryRun(TxnRequest request, List<String> comparisons) {
 
-    private static final int SAMPLE = 3;
-
-    /// Returns the transaction that reads the compared keys and those that would change.
-    public TxnRequest reading() {
-        return TxnRequest.newBuilder().addAllCompare(request.getCompareList())
-                .addAllSuccess(reads(request.getSuccessList()))
-                .addAllFailure(reads(request.getFailureList()))
-                .build();
-    }
-
-    private List<RequestOp> reads(List<RequestOp> operations) {
-        Stream<RangeRequest> compared = request.getCompareList().stream().map(compare ->
-                RangeRequest.newBuilder().setKey(compare.getKey()).build());
-        return Stream.concat(compared, operations.stream().map(DryRun::read))
-                .map(range -> RequestOp.newBuilder().setRequestRange(range).build()).toList();
-    }
-
-    private static RangeRequest read(RequestOp operation) {
-        return switch (operation.getRequestCase()) {
-            case REQUEST_PUT -> RangeRequest.newBuilder()
-                    .setKey(operation.getRequestPut().getKey()).build();
-            case REQUEST_DELETE_RANGE -> RangeRequest.newBuilder()
-                    .setKey(operation.getRequestDeleteRange().getKey())
-                    .setRangeEnd(operation.getRequestDeleteRange().getRangeEnd())
-                    .setKeysOnly(true).setLimit(SAMPLE).build();
-            default -> operation.getRequestRange();
-        };
-    }
+    private static final TxnPreview.Detail DETAIL = new TxnPreview.Detail(3, false, true);
 
     /// Prints the comparisons, and the operations that would run.
     ///
-    /// @param answer the response to [#reading()]
-    public void print(TxnResponse answer, PrintStream out) {
-        List<RangeResponse> found =
-                answer.getResponsesList().stream().map(ResponseOp::getResponseRange).toList();
+    /// @param cluster runs a transaction, which only reads
+    public void print(Function<TxnRequest, TxnResponse> cluster, PrintStream out) {
+        TxnPreview preview = TxnPreview.of(request, DETAIL, cluster);
         for (int i = 0; i < comparisons.size(); i++) {
-            out.println(comparisons.get(i) + ": " + result(request.getCompare(i), found.get(i)));
+            out.println(comparisons.get(i) + ": "
+                    + result(request.getCompare(i), preview.compared().get(i)));
         }
-        out.println((answer.getSucceeded() ? "SUCCESS" : "FAILURE")
-                + " (dry run, nothing was changed)");
-        List<RequestOp> operations = answer.getSucceeded()
-                ? request.getSuccessList() : request.getFailureList();
-        for (int i = 0; i < operations.size(); i++) {
-            out.println(effect(operations.get(i), found.get(comparisons.size() + i)));
-        }
+        out.println((preview.holds() ? "SUCCESS" : "FAILURE") + " (dry run, nothing was changed)");
+        preview.steps().forEach(step -> out.println(effect(step.operation(), step.found())));
     }
 
     private static String result(Compare compare, RangeResponse found) {
