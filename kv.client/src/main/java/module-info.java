@@ -4,6 +4,7 @@
 /// Read the overview of [kv.client.cluster], then [kv.client.keys] and [kv.client.history].
 /// [kv.client.copy], [kv.client.diff] and [kv.client.usage] work on many keys. [kv.client.call]
 /// makes single calls, on which the views of members, leases and users are built.
+/// [kv.client.file] saves snapshots.
 ///
 /// Not here: the client protocol, which is a plugin (`kv.api.spi.client`), and the output of shell
 /// and console.
@@ -23,8 +24,10 @@ module kv.client {
     exports kv.client.copy to kv.shell, kv.admin;
     exports kv.client.diff to kv.shell, kv.admin;
     exports kv.client.usage to kv.shell, kv.admin;
+    exports kv.client.call to kv.shell, kv.admin;
+    // `kvsh snapshot save` and `kvd snapshot save`.
+    exports kv.client.file to kv.shell, kv.daemon;
     // The pages of the console: members, leases, access and advice.
-    exports kv.client.call to kv.admin;
     exports kv.client.metrics to kv.admin;
     exports kv.client.members to kv.admin;
     exports kv.client.leases to kv.admin;

@@ -4,6 +4,7 @@
 /// Not here: how a server starts and which plugins it has (`kv.server`).
 module kv.daemon {
     requires kv.api;
+    requires kv.client;
     requires kv.manual;
     requires kv.member;
     requires kv.raft;

@@ -2,24 +2,18 @@ package kv.daemon.backup;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
-import kv.store.bolt.SnapshotTrailer;
-import kv.store.file.DiskFiles;
-import kv.store.file.FileAccess.OpenMode;
-import kv.store.file.StoreFile;
+import kv.api.text.SizeText;
+import kv.client.file.SnapshotFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,6 +24,7 @@ import picocli.CommandLine.Parameters;
 final class SaveCommand implements Callable<Integer> {
 
     private static final int RECEIVE_BYTES = 64 << 20;
+    private static final long STEP_BYTES = 64L << 20;
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(6);
     /// etcdctl's exit code for a snapshot that could not be saved.
@@ -38,6 +33,7 @@ final class SaveCommand implements Callable<Integer> {
     private final Providers providers;
     private final PrintStream out;
     private final PrintStream err;
+    private long shownBytes;
 
     @Parameters(arity = "0..*", paramLabel = "FILE")
     private List<String> arguments = List.of();
@@ -78,56 +74,33 @@ final class SaveCommand implements Callable<Integer> {
             throw SnapshotFailure.of(INTERRUPTED, "snapshot must be requested to one selected node,"
                     + " not multiple [" + String.join(" ", endpoints) + "]");
         }
-        Path part = target.resolveSibling(target.getFileName() + ".part");
-        try {
-            String version = download(part);
-            Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
-            DiskFiles.INSTANCE.syncDirectory(target.toAbsolutePath().getParent());
-            out.println("Snapshot saved at " + target);
-            if (!version.isEmpty()) {
-                out.println("Server version " + version);
-            }
-            return 0;
-        } finally {
-            Files.deleteIfExists(part);
+        String version = save(target);
+        out.println("Snapshot saved at " + target);
+        if (!version.isEmpty()) {
+            out.println("Server version " + version);
         }
+        return 0;
     }
 
-    /// Downloads the snapshot to a file.
-    ///
     /// @return the storage version of the snapshot
-    private String download(Path part) throws IOException {
-        Files.deleteIfExists(part);
+    private String save(Path target) throws IOException {
         var options = new ClientOptions(endpoints, Duration.ofMillis(dialTimeoutMs), KEEP_ALIVE,
                 KEEP_ALIVE_TIMEOUT, RECEIVE_BYTES, new ClientTls(Optional.ofNullable(certificate),
                         Optional.ofNullable(key), Optional.ofNullable(authorities),
                         trustsAnybody));
-        try (StoreFile file = open(part); ClientSession session =
-                providers.client().connect(options)) {
-            Download download = new Download(file, err);
-            ClientCall call = ClientCall.unlimited();
-            session.services().find(MaintenanceService.class).orElseThrow()
-                    .snapshot(call, SnapshotRequest.getDefaultInstance(), download);
-            try {
-                download.await();
-            } finally {
-                call.cancel();
-            }
-            if (!SnapshotTrailer.present(file.sizeBytes())) {
-                throw SnapshotFailure.of(INTERRUPTED,
-                        "sha256 checksum not found [bytes: " + file.sizeBytes() + "]");
-            }
-            file.syncAll();
-            return download.version();
+        try (ClientSession session = providers.client().connect(options)) {
+            return SnapshotFile.save(
+                    session.services().find(MaintenanceService.class).orElseThrow(),
+                    ClientCall.unlimited(), target, this::showProgress);
+        } catch (SnapshotFile.NotSaved e) {
+            throw SnapshotFailure.of(INTERRUPTED, e.getMessage());
         }
     }
 
-    private static StoreFile open(Path part) throws IOException {
-        try {
-            return DiskFiles.INSTANCE.open(part, OpenMode.CREATE_NEW);
-        } catch (NoSuchFileException missing) {
-            throw SnapshotFailure.of(INTERRUPTED, "could not open " + part + " (open " + part
-                    + ": no such file or directory)");
+    private void showProgress(long bytes, long totalBytes) {
+        if (bytes - shownBytes >= STEP_BYTES) {
+            shownBytes = bytes;
+            err.println("saved " + SizeText.of(bytes) + " of " + SizeText.of(totalBytes));
         }
     }
 }

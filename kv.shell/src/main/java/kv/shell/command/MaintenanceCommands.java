@@ -21,11 +21,11 @@ import kv.api.text.GoDuration;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
+import kv.client.file.SnapshotFile;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Progress;
-import kv.shell.session.SnapshotDownload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -175,7 +175,11 @@ final class MaintenanceCommands {
             Path target = Path.of(arguments.getFirst());
             String version;
             try (Progress progress = kvsh.progress()) {
-                version = SnapshotDownload.save(kvsh.connection(), target, progress);
+                version = SnapshotFile.save(kvsh.connection().service(MaintenanceService.class),
+                        kvsh.connection().open(), target,
+                        (bytes, total) -> progress.show("snapshot", bytes, total));
+            } catch (SnapshotFile.NotSaved e) {
+                throw new CommandFailure(ExitCode.INTERRUPTED, e.getMessage());
             }
             kvsh.streams().out().println("Snapshot saved at " + target);
             if (!version.isEmpty()) {

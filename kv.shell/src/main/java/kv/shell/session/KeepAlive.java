@@ -10,6 +10,7 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.LeaseService;
 import kv.api.service.RequestSink;
+import kv.client.call.AwaitedStream;
 
 /// Renews a lease with a stream of its own, so that each renewal can go to another server.
 public final class KeepAlive {

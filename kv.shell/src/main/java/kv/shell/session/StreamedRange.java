@@ -7,6 +7,7 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RangeStreamResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
+import kv.client.call.AwaitedStream;
 
 /// Receives the response to a range request in several parts.
 public final class StreamedRange {

@@ -24,8 +24,8 @@ class ModuleGraphTest {
             Map.entry("kv.transport", Set.of("kv.api")),
             Map.entry("kv.member", Set.of("kv.api", "kv.raft", "kv.store", "kv.transport")),
             Map.entry("kv.server", Set.of("kv.api", "kv.member", "kv.store", "kv.transport")),
-            Map.entry("kv.daemon", Set.of("kv.api", "kv.manual", "kv.member", "kv.raft",
-                    "kv.server", "kv.store", "kv.transport")),
+            Map.entry("kv.daemon", Set.of("kv.api", "kv.client", "kv.manual", "kv.member",
+                    "kv.raft", "kv.server", "kv.store", "kv.transport")),
             Map.entry("kv.client", Set.of("kv.api")),
             Map.entry("kv.shell", Set.of("kv.api", "kv.client", "kv.manual")),
             Map.entry("kv.admin", Set.of("kv.api", "kv.client")));

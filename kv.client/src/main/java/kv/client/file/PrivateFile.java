@@ -1,4 +1,4 @@
-package kv.shell.session;
+package kv.client.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,10 +30,11 @@ public final class PrivateFile {
         T write(FileChannel file) throws IOException;
     }
 
-    /// Writes a file and then gives it its name, replacing an existing file.
+    /// Writes a file and then gives it its name, replacing an existing file. Content and name are
+    /// synced, so the file survives a power failure.
     ///
     /// @return the result of `content`
-    /// @throws IOException if the file cannot be written; then it does not exist
+    /// @throws IOException if the file cannot be written; no incomplete file is left
     public static <T> T write(Path target, Content<T> content) throws IOException {
         if (Files.exists(target) && !Files.isRegularFile(target)
                 || target.startsWith("/dev/stdout")) {
@@ -48,6 +49,7 @@ public final class PrivateFile {
                 file.force(true);
             }
             Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+            syncDirectory(target.toAbsolutePath().getParent());
             return result;
         } finally {
             Files.deleteIfExists(part);
@@ -61,9 +63,20 @@ public final class PrivateFile {
         create(file).close();
     }
 
+    private static void syncDirectory(Path directory) throws IOException {
+        if (isPosix(directory)) {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
     private static FileChannel create(Path part) throws IOException {
-        boolean posix = part.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] mode = posix ? new FileAttribute<?>[] {OWNER_ALONE}
+        FileAttribute<?>[] mode = isPosix(part) ? new FileAttribute<?>[] {OWNER_ALONE}
                 : new FileAttribute<?>[0];
         return FileChannel.open(part,
                 Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode);

@@ -1,4 +1,4 @@
-package kv.shell.session;
+package kv.client.call;
 
 import com.google.protobuf.MessageLite;
 import java.util.concurrent.CompletableFuture;

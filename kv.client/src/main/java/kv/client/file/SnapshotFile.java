@@ -1,0 +1,97 @@
+package kv.client.file;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import kv.api.pb.etcdserverpb.SnapshotRequest;
+import kv.api.pb.etcdserverpb.SnapshotResponse;
+import kv.api.service.ClientCall;
+import kv.api.service.MaintenanceService;
+import kv.client.call.AwaitedStream;
+
+/// Saves a member's snapshot as a [PrivateFile]. The pieces are written on the thread that receives
+/// them, while the caller's thread waits for the end.
+public final class SnapshotFile {
+
+    private static final int HASH_BYTES = 32;
+    private static final int SECTOR = 512;
+
+    /// Is told how far a snapshot is, on the thread that receives it.
+    @FunctionalInterface
+    public interface Progress {
+
+        /// Called after each piece.
+        void saved(long bytes, long totalBytes);
+    }
+
+    /// The file cannot be written, or the snapshot is incomplete. The message is etcdctl's.
+    public static final class NotSaved extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        private NotSaved(String message, IOException cause) {
+            super(message, cause);
+        }
+    }
+
+    private final FileChannel file;
+    private final Progress progress;
+    private long savedBytes;
+    private String version = "";
+
+    private SnapshotFile(FileChannel file, Progress progress) {
+        this.file = file;
+        this.progress = progress;
+    }
+
+    /// Saves the snapshot.
+    ///
+    /// @param call the call that requests it; it is canceled afterwards
+    /// @return the storage version of the data; empty before etcd 3.6
+    /// @throws NotSaved for the failures that etcdctl reports as an interruption
+    /// @throws IOException for other failures of the file system
+    /// @throws kv.api.KvException if the member rejects the request or is unreachable
+    public static String save(MaintenanceService member, ClientCall call, Path target,
+            Progress progress) throws IOException {
+        try {
+            return PrivateFile.write(target,
+                    file -> new SnapshotFile(file, progress).download(member, call));
+        } catch (NoSuchFileException missing) {
+            throw new NotSaved("could not open " + missing.getFile() + " (open "
+                    + missing.getFile() + ": no such file or directory)", missing);
+        } finally {
+            call.cancel();
+        }
+    }
+
+    private String download(MaintenanceService member, ClientCall call) throws NotSaved {
+        AwaitedStream<SnapshotResponse> pieces = new AwaitedStream<>(this::write);
+        member.snapshot(call, SnapshotRequest.getDefaultInstance(), pieces);
+        try {
+            pieces.await();
+        } catch (UncheckedIOException failed) {
+            throw new NotSaved("could not write snapshot: " + failed.getCause().getMessage(),
+                    failed.getCause());
+        }
+        if (savedBytes % SECTOR != HASH_BYTES) {
+            throw new NotSaved("sha256 checksum not found [bytes: " + savedBytes + "]", null);
+        }
+        return version;
+    }
+
+    private void write(SnapshotResponse piece) {
+        ByteBuffer bytes = piece.getBlob().asReadOnlyByteBuffer();
+        try {
+            while (bytes.hasRemaining()) {
+                savedBytes += file.write(bytes);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        version = piece.getVersion();
+        progress.saved(savedBytes, savedBytes + piece.getRemainingBytes());
+    }
+}
