@@ -1,15 +1,19 @@
 package kv.promises;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
+import kv.integration.program.RunningServer;
 
-/// Reads the record of the released version in `tests/golden/released`. Stateless.
+/// Reads the record of the released versions in `tests/golden/released`. Stateless.
 final class Released {
 
     /// Size of a log segment. Recorded segments lack the zeros at their end, which are added again.
@@ -26,11 +30,11 @@ final class Released {
         return FOLDER.resolve(name);
     }
 
-    /// Returns the names of the files in a folder that have this suffix. The suffix is removed from
-    /// the names.
+    /// Returns the names of the files below a folder that have this suffix. The names are relative
+    /// to the folder, and lack the suffix.
     static List<String> names(String folder, String ending) {
-        try (Stream<Path> files = Files.list(file(folder))) {
-            return files.map(file -> file.getFileName().toString())
+        try (Stream<Path> files = Files.walk(file(folder))) {
+            return files.map(file -> file(folder).relativize(file).toString())
                     .filter(name -> name.endsWith(ending))
                     .map(name -> name.substring(0, name.length() - ending.length()))
                     .sorted().toList();
@@ -39,9 +43,29 @@ final class Released {
         }
     }
 
-    /// Restores a recorded data directory.
-    static Path unpack(String name, Path target) throws IOException {
-        try (ZipFile zip = new ZipFile(file("data/" + name + ".zip").toFile())) {
+    /// The last responses of the server that wrote a data directory.
+    static JsonObject responses(String name) throws IOException {
+        String json = Files.readString(file("data/" + name + ".json"));
+        return new Gson().fromJson(json, JsonObject.class);
+    }
+
+    /// Opens the archive of a data directory.
+    static ZipFile archive(String name) throws IOException {
+        return new ZipFile(file("data/" + name + ".zip").toFile());
+    }
+
+    /// Restores a data directory as `data` in the folder, and starts a server on it.
+    ///
+    /// @param name the directory's name, in the form `RELEASE/ENGINE-CASE`
+    static RunningServer start(String name, Path folder, String... flags) throws IOException {
+        String engine = name.substring(name.indexOf('/') + 1, name.indexOf('-'));
+        return RunningServer.start(unpack(name, folder.resolve("data")),
+                Stream.concat(Stream.of("--storage-engine", engine), Arrays.stream(flags))
+                        .toArray(String[]::new));
+    }
+
+    private static Path unpack(String name, Path target) throws IOException {
+        try (ZipFile zip = archive(name)) {
             for (var entry : zip.stream().toList()) {
                 Path file = target.resolve(entry.getName());
                 if (entry.isDirectory()) {

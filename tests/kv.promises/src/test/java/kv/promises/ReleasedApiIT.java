@@ -36,6 +36,11 @@ class ReleasedApiIT {
     /// breaks no plugin, because only generated classes implement them.
     private static final String GENERATED = "kv.api.pb.";
 
+    private static final Set<JApiCompatibilityChangeType> NEW_DUTIES = Set.of(
+            JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE,
+            JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS,
+            JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS);
+
     static List<String> modules() {
         return Released.names("api", ".jar");
     }
@@ -45,7 +50,8 @@ class ReleasedApiIT {
     }
 
     private static Path built(String module) throws IOException {
-        Path target = Path.of(System.getProperty("kvd.root"), module, "target");
+        String folder = module.equals("kv.tck") ? "tests/kv.tck" : module;
+        Path target = Path.of(System.getProperty("kvd.root"), folder, "target");
         try (Stream<Path> files = Files.list(target)) {
             return files.filter(file -> file.toString().endsWith(".jar")).findFirst().orElseThrow();
         }
@@ -102,11 +108,10 @@ class ReleasedApiIT {
                 .map(change -> place + ' ' + change.getType());
     }
 
-    /// Whether a change adds an interface method without a default. Existing implementations do not
+    /// Whether a change adds an abstract method. Existing implementations and subclasses do not
     /// have such a method, so it breaks them.
     private static boolean isNewDuty(String place, JApiCompatibilityChange change) {
-        return change.getType() == JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE
-                && !place.startsWith(GENERATED);
+        return NEW_DUTIES.contains(change.getType()) && !place.startsWith(GENERATED);
     }
 
     @Test

@@ -19,10 +19,12 @@ import kv.integration.program.RunningServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Scripts, service units, probes and dashboards for a released version must work with this one.
-/// The lists were recorded with the released image. `-Dkvd.record=true` records them again with the
-/// image in `-Dkvd.image`.
+/// The lists contain what any released image offered. `-Dkvd.record=true` adds what the image in
+/// `-Dkvd.image` offers.
 @Timeout(180)
 class ReleasedSurfaceIT {
 
@@ -35,7 +37,9 @@ class ReleasedSurfaceIT {
     /// Fails if something in the recorded list no longer exists. Additions are allowed.
     private static void compare(String list, SortedSet<String> offered) throws IOException {
         if (Boolean.getBoolean("kvd.record")) {
-            Files.write(Released.file("surface/" + list + ".txt"), offered);
+            SortedSet<String> all = new TreeSet<>(recorded(list));
+            all.addAll(offered);
+            Files.write(Released.file("surface/" + list + ".txt"), all);
         }
         SortedSet<String> missing = new TreeSet<>(recorded(list));
         missing.removeAll(offered);
@@ -43,9 +47,10 @@ class ReleasedSurfaceIT {
                 "part of the released version, but now missing or different");
     }
 
-    @Test
-    void flagsAreAccepted() throws IOException {
-        List<String> arguments = new ArrayList<>(recorded("flags"));
+    @ParameterizedTest
+    @ValueSource(strings = {"flags", "former-flags", "unset-flags"})
+    void flagsAreAccepted(String list) throws IOException {
+        List<String> arguments = new ArrayList<>(recorded(list));
         arguments.add("--version");
         Program all = Program.run("kvd", Map.of(), "", arguments);
         assertEquals(0, all.exitCode(), all.output());
@@ -56,9 +61,10 @@ class ReleasedSurfaceIT {
 
     /// The server logs which environment variables it uses, and then fails to start because of its
     /// data directory.
-    @Test
-    void environmentVariablesAreUsed(@TempDir Path folder) throws IOException {
-        Map<String, String> environment = variables();
+    @ParameterizedTest
+    @ValueSource(strings = {"flags", "former-flags", "unset-flags"})
+    void environmentVariablesAreUsed(String list, @TempDir Path folder) throws IOException {
+        Map<String, String> environment = variables(list);
         String file = Files.createFile(folder.resolve("file")).toString();
         environment.put("ETCD_DATA_DIR", file);
         Program start = Program.run("kvd", environment, "", List.of());
@@ -71,22 +77,37 @@ class ReleasedSurfaceIT {
 
     /// Returns the environment variables of all flags with a value. Names with a dot are omitted,
     /// because shells cannot set them.
-    private static Map<String, String> variables() throws IOException {
-        return recorded("flags").stream().map(flag -> flag.substring(2).split("=", 2))
+    private static Map<String, String> variables(String list) throws IOException {
+        return recorded(list).stream().map(flag -> flag.substring(2).split("=", 2))
                 .filter(flag -> !flag[1].isEmpty() && !flag[0].contains("."))
                 .collect(Collectors.toMap(flag -> "ETCD_"
                         + flag[0].toUpperCase(Locale.ROOT).replace('-', '_'),
                         flag -> flag[1], (one, _) -> one, HashMap::new));
     }
 
+    /// With `--debug`, the shell prints the values that it uses in the form of variables.
+    @Test
+    void shellVariablesAreUsed() throws IOException {
+        List<String> variables = recorded("kvsh-variables");
+        Map<String, String> environment = variables.stream().map(line -> line.split("="))
+                .collect(Collectors.toMap(words -> words[0], words -> words[1]));
+        String output = Program.run("kvsh", environment, "", List.of("version")).output();
+        // Lists are printed in brackets.
+        List<String> used = output.replaceAll("[\\[\\]]", "").lines().toList();
+        assertEquals(List.of(), variables.stream().filter(line -> !used.contains(line)).toList(),
+                output);
+    }
+
     @Test
     void pathsAndMetricsAreServed(@TempDir Path folder) throws Exception {
         try (RunningServer server = RunningServer.start(folder.resolve("data"),
-                "--listen-metrics-urls", ANY_PORT, "--listen-admin-urls", ANY_PORT)) {
+                "--listen-metrics-urls", ANY_PORT, "--listen-admin-urls", ANY_PORT,
+                "--enable-v2", "--enable-pprof")) {
             KeyClient.put(server, "key", "value");
             assertEquals("value", KeyClient.get(server, "key"));
             assertAll(
                     () -> compare("paths", Surface.paths(server, recorded("paths"))),
+                    () -> compare("console-api", Surface.consoleCalls(server)),
                     () -> compare("metrics", Surface.metrics(server)));
         }
     }
@@ -95,8 +116,25 @@ class ReleasedSurfaceIT {
     void commandsHaveTheirOptions() throws IOException {
         SortedSet<String> shell = commands("kvsh-options");
         assertTrue(shell.contains("lease grant"));
-        compare("kvsh-options", Surface.shellOptions(shell));
+        compare("kvsh-options", Surface.shellOptions(shell, Map.of()));
+        compare("kvsh-words", Surface.shellWords());
         compare("kvd-options", Surface.serverOptions(commands("kvd-options")));
+    }
+
+    @Test
+    void interactiveShellHasItsOwnCommands(@TempDir Path home) throws IOException {
+        Map<String, String> interactive =
+                Map.of("KVSH_JVM_OPTS", "-Dkvsh.terminal=true", "HOME", home.toString());
+        compare("kvsh-job-options",
+                Surface.shellOptions(commands("kvsh-job-options"), interactive));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"version", "-h", "completion bash", "completion zsh",
+        "completion fish", "completion powershell"})
+    void commandsWithoutOptionsSucceed(String command) throws IOException {
+        Program kvd = Program.run("kvd", Map.of(), "", List.of(command.split(" ")));
+        assertEquals(0, kvd.exitCode(), kvd.output());
     }
 
     private static SortedSet<String> commands(String list) throws IOException {

@@ -1,19 +1,19 @@
 package kv.promises;
 
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.integration.program.RunningServer;
 
 /// Asks the programs of an image for their options, paths and metrics. Stateless.
@@ -21,15 +21,21 @@ final class Surface {
 
     private static final Pattern SAMPLE = Pattern.compile("(\\w+)(?:\\{(.*)})? \\S+");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
-    private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]*");
+    private static final Pattern OPTION = Pattern.compile("(?<!\\S)--?[a-zA-Z][a-z0-9-]*");
     private static final Pattern PART = Pattern.compile("_(bucket|sum|count)$");
+
+    /// The options at the beginning of a line of help. Those in descriptions are only mentioned.
+    private static final Pattern DEFINITION = Pattern.compile("(?m)^ {2,6}-\\S+( -\\S+)*");
+
+    /// A command and its aliases in a list of commands.
+    private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*(, [a-z-]+)*)  ");
 
     private Surface() {
     }
 
     /// Returns a line `type name{labels}` for each metric.
     static SortedSet<String> metrics(RunningServer server) throws Exception {
-        String text = get(server.clientUrl().resolve("/metrics")).body();
+        String text = Http.get(server.clientUrl().resolve("/metrics")).body();
         Map<String, String> types = new HashMap<>();
         SortedSet<String> found = new TreeSet<>();
         for (String line : text.lines().toList()) {
@@ -61,27 +67,56 @@ final class Surface {
         for (String line : asked) {
             String[] words = line.split(" ");
             URI listener = server.listeners(words[0]).getFirst();
-            int status = get(listener.resolve(words[1])).statusCode();
+            int status = Http.get(listener.resolve(words[1])).statusCode();
             found.add(words[0] + " " + words[1] + " " + status);
         }
         return found;
     }
 
-    private static HttpResponse<String> get(URI url) throws Exception {
-        try (HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1).build()) {
-            return http.send(HttpRequest.newBuilder(url).build(),
-                    HttpResponse.BodyHandlers.ofString());
+    /// Returns a line `method path` for each call of the console's API, and a line
+    /// `method path parameter` for each of its parameters.
+    static SortedSet<String> consoleCalls(RunningServer server) throws Exception {
+        JsonObject paths = Http.json(Http.get(server.consoleUrl().resolve("/api/v1/openapi.json")))
+                .getAsJsonObject("paths");
+        SortedSet<String> found = new TreeSet<>();
+        for (String path : paths.keySet()) {
+            paths.getAsJsonObject(path).asMap().forEach((method, operation) -> {
+                String call = method + " " + path;
+                found.add(call);
+                parameters(operation.getAsJsonObject())
+                        .forEach(name -> found.add(call + " " + name));
+            });
         }
+        return found;
+    }
+
+    private static Stream<String> parameters(JsonObject operation) {
+        if (operation.has("requestBody")) {
+            return operation.getAsJsonObject("requestBody").getAsJsonObject("content")
+                    .getAsJsonObject("application/json").getAsJsonObject("schema")
+                    .getAsJsonObject("properties").keySet().stream();
+        }
+        return operation.getAsJsonArray("parameters").asList().stream()
+                .map(parameter -> parameter.getAsJsonObject().get("name").getAsString());
+    }
+
+    /// Returns the options of `kvsh` itself, and the names and aliases of its commands.
+    static SortedSet<String> shellWords() throws IOException {
+        String help = Program.run("kvsh", Map.of(), "", List.of("--help")).output();
+        Stream<String> commands = COMMAND.matcher(help).results()
+                .flatMap(names -> Arrays.stream(names.group(1).split(", ")));
+        return Stream.concat(options(help), commands)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Returns a line `command --option` for each option in the help of these `kvsh` commands.
     ///
     /// @param commands such as `lease grant`
-    static SortedSet<String> shellOptions(SortedSet<String> commands) throws IOException {
+    static SortedSet<String> shellOptions(SortedSet<String> commands,
+            Map<String, String> environment) throws IOException {
         String questions = commands.stream().map(command -> command + " --help\n")
                 .collect(Collectors.joining());
-        String answers = Program.run("kvsh", Map.of(), questions, List.of()).output();
+        String answers = Program.run("kvsh", environment, questions, List.of()).output();
         SortedSet<String> found = new TreeSet<>();
         for (String help : answers.split("Usage: kvsh ")) {
             commands.stream().filter(command -> help.startsWith(command + " "))
@@ -102,6 +137,12 @@ final class Surface {
     }
 
     private static void addOptions(SortedSet<String> found, String command, String help) {
-        OPTION.matcher(help).results().forEach(option -> found.add(command + " " + option.group()));
+        options(help).forEach(option -> found.add(command + " " + option));
+    }
+
+    private static Stream<String> options(String help) {
+        return DEFINITION.matcher(help).results()
+                .flatMap(definition -> OPTION.matcher(definition.group()).results())
+                .map(MatchResult::group);
     }
 }

@@ -1,0 +1,145 @@
+package kv.promises;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.zip.ZipFile;
+import kv.integration.program.RunningServer;
+import kv.integration.wire.Rpc;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What a released version stored besides keys must keep its effect: users, the key index, v2 keys,
+/// the files of etcd, and exports.
+@Timeout(180)
+class ReleasedFeaturesIT {
+
+    private static final String USERS = "4c0bf616/rocksdb-users";
+    private static final String INDEX = "4c0bf616/mapdb-index";
+    private static final String V2 = "4c0bf616/rocksdb-v2";
+    private static final String TAKEOVER = "4c0bf616/rocksdb-takeover";
+
+    /// The directories that this class opens, so that [ReleasedDataIT] need not.
+    static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void usersLogInAndKeepTheirPermissions() throws Exception {
+        try (RunningServer server = Released.start(USERS, folder)) {
+            URI url = server.clientUrl();
+            String app = token(url, "app", "app-password");
+            String editor = token(url, "editor", "changed-password");
+            assertEquals(400, login(url, "editor", "editor-password").statusCode());
+            assertEquals(400, login(url, "gone", "gone-password").statusCode());
+
+            assertEquals(400, access(url, "", "range", "k0001"));
+            assertEquals(200, access(url, app, "range", "k0001"));
+            assertEquals(403, access(url, app, "range", "k0101"));
+            assertEquals(403, access(url, app, "put", "k0001"));
+            assertEquals(200, access(url, editor, "range", "k0101"));
+            assertEquals(403, access(url, editor, "range", "inbox"));
+            // The key does not exist, so this write leaves the revision as it was recorded.
+            assertEquals(200, access(url, editor, "deleterange", "inbox"));
+
+            String root = token(url, "root", "root-password");
+            assertEquals(200,
+                    Http.post(url.resolve("/v3/auth/disable"), root, Map.of()).statusCode());
+            Served.assertWhole(USERS, server);
+        }
+    }
+
+    private static HttpResponse<String> login(URI url, String name, String password)
+            throws Exception {
+        return Http.post(url.resolve("/v3/auth/authenticate"), "",
+                Map.of("name", name, "password", password));
+    }
+
+    private static String token(URI url, String name, String password) throws Exception {
+        HttpResponse<String> response = login(url, name, password);
+        assertEquals(200, response.statusCode(), name + ": " + response.body());
+        return Http.json(response).get("token").getAsString();
+    }
+
+    /// Returns the HTTP status of a call for one key.
+    private static int access(URI url, String token, String call, String key) throws Exception {
+        Map<String, String> fields =
+                Map.of("key", Base64.getEncoder().encodeToString(key.getBytes(UTF_8)));
+        return Http.post(url.resolve("/v3/kv/" + call), token, fields).statusCode();
+    }
+
+    @Test
+    void savedKeyIndexIsLoaded() throws IOException {
+        try (RunningServer server = Released.start(INDEX, folder)) {
+            String log = String.join("\n", server.log());
+            assertTrue(log.contains("loaded the saved key index"), log);
+            Served.assertWhole(INDEX, server);
+        }
+    }
+
+    @Test
+    void v2KeysAreServed() throws Exception {
+        JsonObject expected = Released.responses(V2).getAsJsonObject("v2");
+        assertFalse(expected.isEmpty());
+        try (RunningServer server = Released.start(V2, folder, "--enable-v2")) {
+            for (String path : expected.keySet()) {
+                // The remaining time of a key changes; its `expiration` does not.
+                String body = Http.get(server.clientUrl().resolve("/v2/keys" + path)).body()
+                        .replaceAll(",\"ttl\":\\d+", "");
+                assertEquals(expected.get(path), new Gson().fromJson(body, JsonObject.class));
+            }
+            Served.assertWhole(V2, server);
+        }
+    }
+
+    @Test
+    void memberThatCameFromEtcdCanStillGoBack() throws Exception {
+        try (RunningServer server = Released.start(TAKEOVER, folder)) {
+            Served.assertWhole(TAKEOVER, server);
+            assertEquals("3.4.0", Http.json(Http.get(server.clientUrl().resolve("/version")))
+                    .get("etcdcluster").getAsString());
+        }
+        String database = "etcd-original/member/snap/db";
+        try (ZipFile zip = Released.archive(TAKEOVER)) {
+            assertArrayEquals(zip.getInputStream(zip.getEntry(database)).readAllBytes(),
+                    Files.readAllBytes(folder.resolve("data").resolve(database)));
+        }
+    }
+
+    @Test
+    void exportIsImported() throws IOException {
+        try (RunningServer server = RunningServer.start(folder.resolve("data"));
+                Rpc client = new Rpc(server.clientUrl())) {
+            Program shell = Program.run("kvsh", Map.of(), "",
+                    List.of("--endpoints", server.clientUrl().toString(),
+                            "import", Released.file("export/4c0bf616.jsonl").toString()));
+            assertEquals(0, shell.exitCode(), shell.output());
+
+            var keys = Served.keys(client);
+            String expected = Files.readString(Released.file("export/4c0bf616.json"));
+            assertEquals(new Gson().fromJson(expected, Map.class),
+                    keys.stream().map(Served.Row::of).collect(Collectors.toMap(
+                            Served.Row::key, row -> Objects.toString(row.value(), ""))));
+            assertEquals(List.of("/app/lock"), keys.stream().filter(key -> key.getLease() != 0)
+                    .map(key -> key.getKey().toStringUtf8()).toList());
+        }
+    }
+}
