@@ -1,5 +1,5 @@
 /// A server around a member: its flags, its ports, the plugins that serve them, and the assembly
-/// that starts and stops everything.
+/// that starts and stops everything. Read [kv.server.Kvd] first.
 ///
 /// Not here: what a member does (`kv.member`), the process (`kv.daemon`), and any plugin, storage
 /// engine or web framework. These are found through the interfaces under `uses`.
@@ -16,13 +16,13 @@ module kv.server {
     requires jdk.jfr;
     requires org.snakeyaml.engine;
 
-    // The program documents the flags, and runs tools and other programs with the same plugins.
+    exports kv.server;
+
+    // The program hosts a server, documents the flags, and runs its tools with the same plugins.
     exports kv.server.assembly to kv.daemon;
-    exports kv.server.discovery to kv.daemon;
     exports kv.server.flags to kv.daemon;
     exports kv.server.flags.table to kv.daemon;
     exports kv.server.plugin to kv.daemon;
-    exports kv.server.port to kv.daemon;
 
     // Each kind of plugin is loaded when it is first needed.
     uses kv.api.spi.client.ClientProvider; // the console's connection to the cluster

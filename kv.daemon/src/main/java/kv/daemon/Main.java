@@ -1,9 +1,6 @@
 package kv.daemon;
 
 import java.util.List;
-import java.util.OptionalInt;
-import kv.daemon.manual.ProgramModel;
-import kv.daemon.offline.OfflineProgram;
 
 /// Entry point of the program `kvd`.
 public final class Main {
@@ -16,20 +13,7 @@ public final class Main {
     /// of a plugin's program, such as `gateway`, runs that program.
     public static void main(String[] arguments) {
         List<String> words = List.of(arguments);
-        if (!words.isEmpty() && words.getFirst().equals("snapshot")) {
-            System.exit(ServerProcess.snapshot(words.subList(1, words.size())));
-        }
-        if (!words.isEmpty() && OfflineProgram.COMMANDS.contains(words.getFirst())) {
-            System.exit(ServerProcess.offline(words));
-        }
-        if (!words.isEmpty() && ProgramModel.COMMANDS.contains(words.getFirst())) {
-            System.exit(ServerProcess.manual(words));
-        }
-        OptionalInt ended = ServerProcess.program(words);
-        if (ended.isPresent()) {
-            System.exit(ended.getAsInt());
-        }
-        var process = new ServerProcess(System.getenv());
-        System.exit(process.run(words).number());
+        System.exit(Tools.run(words)
+                .orElseGet(() -> new ServerProcess(words, System.getenv()).run().number()));
     }
 }

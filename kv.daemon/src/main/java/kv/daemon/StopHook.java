@@ -7,7 +7,6 @@ import kv.daemon.process.SignalExit;
 import kv.member.config.MemberConfig;
 import kv.member.log.Log;
 import kv.member.log.Logging;
-import kv.server.assembly.Assembly;
 
 /// Shuts the server down in order after SIGTERM, SIGINT or SIGHUP, and then lets the signal
 /// terminate the process. The JVM runs [#stop()] as a shutdown hook and waits for it.
@@ -20,7 +19,7 @@ final class StopHook {
     private volatile Optional<Running> running = Optional.empty();
 
     /// The server that a signal shuts down.
-    private record Running(Assembly assembly, MemberConfig member) {
+    private record Running(Runnable stop, MemberConfig member) {
     }
 
     /// @param notifier reports the shutdown to the service manager
@@ -36,16 +35,13 @@ final class StopHook {
     }
 
     /// Sets the server that a signal shuts down. Before this call, a signal only ends the process.
-    void guard(Assembly assembly, MemberConfig member) {
-        running = Optional.of(new Running(assembly, member));
+    void guard(Runnable stop, MemberConfig member) {
+        running = Optional.of(new Running(stop, member));
     }
 
-    /// Turns the hook off, because the process ends for another reason and the caller closes the
-    /// assembly.
-    ///
-    /// @return false if a signal has already started the shutdown
-    boolean disarm() {
-        return decided.compareAndSet(false, true);
+    /// Turns the hook off, because the server stops for another reason.
+    void disarm() {
+        decided.set(true);
     }
 
     private void stop() {
@@ -68,7 +64,7 @@ final class StopHook {
             "name", server.member().name(), "data-dir", server.member().dataDirectory()
         };
         LOG.info("closing etcd server", who);
-        server.assembly().close();
+        server.stop().run();
         LOG.info("closed etcd server", who);
     }
 }

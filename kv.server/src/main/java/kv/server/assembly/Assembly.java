@@ -9,7 +9,7 @@ import kv.member.log.Log;
 
 /// The started parts of one server. Any thread may close it at any time, even during the start. A
 /// part that is added afterwards is closed immediately.
-public final class Assembly implements AutoCloseable {
+final class Assembly implements AutoCloseable {
 
     /// The order in which parts stop:
     ///
@@ -63,6 +63,11 @@ public final class Assembly implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        stopParts();
+    }
+
+    /// Stops the parts that have been added so far. Others may be added afterwards.
+    synchronized void stopParts() {
         for (Part part : STOP_ORDER) {
             Deque<AutoCloseable> running = started.getOrDefault(part, new ArrayDeque<>());
             while (!running.isEmpty()) {
@@ -80,7 +85,7 @@ public final class Assembly implements AutoCloseable {
     }
 
     /// Thrown to end the start when the assembly was closed in the meantime.
-    public static final class ClosedAssembly extends RuntimeException {
+    static final class ClosedAssembly extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 

@@ -15,9 +15,6 @@ import kv.server.telemetry.BasicMetrics;
 /// @param registry creates the metrics
 record OpenMetrics(Optional<Metrics> plugin, MetricRegistry registry) {
 
-    /// The state before the start: no metrics.
-    static final OpenMetrics NONE = new OpenMetrics(Optional.empty(), MetricRegistry.none());
-
     /// Opens the metrics and their listeners.
     ///
     /// @throws RefusedStart if metrics have an address of their own and there is no metrics plugin

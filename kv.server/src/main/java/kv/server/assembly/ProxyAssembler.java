@@ -2,6 +2,7 @@ package kv.server.assembly;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,13 +28,14 @@ import kv.transport.netty.EventLoops;
 /// Starts the HTTP proxy on the client port, in place of a member.
 ///
 /// @param assembly receives every started part; the caller must close it, even after an exception
-public record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
 
     private static final Log LOG = Log.of(ProxyAssembler.class);
     private static final long MEMBERS_TIMEOUT_MS = 10_000;
 
+    /// @return the bound addresses
     /// @throws RefusedStart if the configuration cannot be used
-    public void start() {
+    List<URI> start() {
         LOG.info("v2 API proxy starting");
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
@@ -60,6 +62,7 @@ public record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembl
             LOG.info("proxy started listening on client requests", "host", listener.url(),
                     "address", listener.url().getAuthority());
         }
+        return listeners.stream().map(Listener::url).toList();
     }
 
     private Path directory() {

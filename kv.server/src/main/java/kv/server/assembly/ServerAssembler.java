@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import kv.api.service.Services;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.api.spi.storage.StorageOptions;
@@ -53,17 +54,20 @@ import kv.transport.ListenerConfig;
 import kv.transport.http.HttpProtocol;
 import kv.transport.netty.EventLoops;
 
-/// Starts the parts of one server, in the same order as etcd:
+/// Carries out the steps that start a member and its ports. [Startup] has their order, and calls
+/// them one after the other.
 ///
-/// 1. Bind all addresses, so that a port in use is detected before anything changes on disk.
-/// 2. Open the member and serve the peer port and the metrics port.
-/// 3. Serve the client port when the member is ready.
-///
-/// Confined to the main thread.
-public final class ServerAssembler {
+/// Each step throws [RefusedStart] if the configuration cannot be used. [StartFailure] converts
+/// other exceptions.
+final class ServerAssembler {
 
     private static final Log LOG = Log.of(ServerAssembler.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
+
+    /// The bound ports, and what serves their connections.
+    private record Ports(List<Listener> peers, List<Listener> clients, List<Listener> http,
+            OpenMetrics metrics, EventLoops loops, TlsPorts tls, NettyNetwork network) {
+    }
 
     private final PluginCatalog plugins;
     private final Assembly assembly;
@@ -71,16 +75,12 @@ public final class ServerAssembler {
     private final List<ConnectionProtocol> protocols = new ArrayList<>();
     private final FileAccess files;
     private ServerConfig config;
-    private OpenMetrics metrics = OpenMetrics.NONE;
-    private List<Listener> peerListeners = List.of();
-    private List<Listener> clientListeners = List.of();
-    private List<Listener> httpListeners = List.of();
-    private NettyNetwork network;
+    private Ports ports;
     private RunningMember member;
 
     /// @param assembly receives every started part; the caller must close it, even after an
     ///        exception
-    public ServerAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+    ServerAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
         this.config = config;
         this.plugins = plugins;
         this.assembly = assembly;
@@ -88,45 +88,37 @@ public final class ServerAssembler {
                 ? DiskFiles.INSTANCE : new UnsyncedFiles(DiskFiles.INSTANCE);
     }
 
-    /// Starts everything except the client port. Call [#serveClients()] when the member is ready.
+    /// Binds the addresses first, so that a port in use is detected before the disk is changed.
     ///
-    /// @param working called from time to time while a start takes minutes
-    /// @throws RefusedStart if the configuration cannot be used; other exceptions are converted by
-    ///         [StartFailure]
-    public RunningMember startMember(Runnable working) {
-        metrics = OpenMetrics.open(config, plugins, assembly);
+    /// @return the bound addresses for clients
+    List<URI> openListeners() {
+        OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
                 EventLoops.open(Runtime.getRuntime().availableProcessors()));
-        TlsPorts tls = new TlsPorts(config);
+        var tls = new TlsPorts(config);
         tls.bind(metrics.registry());
-        var ports = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
+        var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         LOG.info("configuring peer listeners", "listen-peer-urls", config.listen().peer());
-        peerListeners = ports.peers();
+        List<Listener> peers = binding.peers();
         LOG.info("configuring client listeners", "listen-client-urls", config.listen().client());
-        clientListeners = ports.clients("listen-client-urls", config.listen().client());
-        httpListeners = ports.clients("listen-client-http-urls", config.listen().clientHttp());
+        List<Listener> clients = binding.clients("listen-client-urls", config.listen().client());
+        List<Listener> http =
+                binding.clients("listen-client-http-urls", config.listen().clientHttp());
         config = BoundPorts.fill(config,
-                urls(config.listen().peer(), peerListeners),
-                urls(config.listen().client(), clientListeners));
+                urls(config.listen().peer(), peers),
+                urls(config.listen().client(), clients));
         EffectiveConfig.log(config);
-        network = new NettyNetwork(
+        var network = new NettyNetwork(
                 loops, metrics.registry(), config.timing().electionMs(), tls::toPeers);
-        openMember(working);
-        ServerMetrics.bind(metrics.registry(), config, member);
-        servePeers();
-        List<URI> metricsUrls = serveMetrics(loops, tls);
-        LOG.info("now serving peer/client/metrics",
-                "local-member-id", Long.toHexString(member.memberId()),
-                "initial-advertise-peer-urls", config.cluster().advertisePeer(),
-                "listen-peer-urls", config.listen().peer(),
-                "advertise-client-urls", config.cluster().advertiseClient(),
-                "listen-client-urls", config.listen().client(),
-                "listen-metrics-urls", metricsUrls);
+        ports = new Ports(peers, clients, http, metrics, loops, tls, network);
+        return config.listen().client();
+    }
+
+    /// Starts the member's loops, and creates the client protocols while the first election runs,
+    /// because loading them takes about as long.
+    void startMember() {
         member.start();
-        // Runs in parallel with the first election, because loading the protocols takes about as
-        // long.
-        makeClientProtocols(loops);
-        return member;
+        makeClientProtocols();
     }
 
     /// The bound URLs, in the order of the configured ones.
@@ -136,15 +128,16 @@ public final class ServerAssembler {
                 && TlsPorts.shared(url, configured) ? url : bound.next().url()).toList();
     }
 
-    private void openMember(Runnable working) {
-        Plugin<StorageProvider> engine = PluginCatalog.named(
-                config.storage().engine(), "storage engine", plugins::storage);
+    /// Opens the data directory and the member in it.
+    ///
+    /// @param working called from time to time while this takes minutes
+    RunningMember openMember(Runnable working) {
+        Plugin<StorageProvider> engine = engine();
         plan.engine(engine.toString());
         plugins.storage().stream().filter(other -> !other.name().equals(engine.name()))
                 .forEach(other -> plan.leavesOut(
                         other.toString(), "--storage-engine=" + engine.name()));
-        discover();
-        ClusterBootstrap founding = new ClusterStart(files, network).check(config);
+        ClusterBootstrap founding = new ClusterStart(files, ports.network()).check(config);
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
@@ -156,27 +149,44 @@ public final class ServerAssembler {
         StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
         var chance = new SplittableRandom();
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
-                new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, metrics.registry(),
-                        network)));
+                new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
+                        ports.network())));
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }
         member = server;
+        ServerMetrics.bind(registry(), config, member);
+        return member;
+    }
+
+    private Plugin<StorageProvider> engine() {
+        return PluginCatalog.named(config.storage().engine(), "storage engine", plugins::storage);
     }
 
     /// If this member is new, finds the initial members with the discovery service or DNS, as the
     /// flags demand.
-    private void discover() {
+    ///
+    /// @return false if the cluster is complete without this member, and a proxy is to run instead
+    boolean findCluster() {
         if (config.cluster().discovery() instanceof Discovery.Flags) {
-            return;
+            return true;
         }
         if (WalDirectory.of(files, config.member().walDirectory()).holdsLog()) {
             LOG.warn("discovery token is ignored since cluster already initialized; valid logs are "
                     + "found", "wal-dir", config.member().walDirectory());
-            return;
+            return true;
         }
-        config = new ClusterDiscovery(() -> plugins.clients().getFirst().provider(),
-                Clock.SYSTEM::delay).find(config);
+        engine(); // a member with an unknown engine must not register
+        try {
+            config = new ClusterDiscovery(() -> plugins.clients().getFirst().provider(),
+                    Clock.SYSTEM::delay).find(config);
+            return true;
+        } catch (ClusterDiscovery.FullCluster full) {
+            if (config.process().proxy().fallback()) {
+                return false;
+            }
+            throw full.refusal();
+        }
     }
 
     private DirectoryEngines open(StorageProvider provider, DataDirectory directory) {
@@ -191,25 +201,30 @@ public final class ServerAssembler {
         }
     }
 
-    private HttpPaths paths() {
-        return new HttpPaths(config, plugins, plan, metrics, member);
+    private MetricRegistry registry() {
+        return ports.metrics().registry();
     }
 
-    private void servePeers() {
-        HttpProtocol http = assembly.add(Part.PEER_PROTOCOLS, paths().peers(network.handlers()));
-        for (Listener listener : peerListeners) {
+    private HttpPaths paths() {
+        return new HttpPaths(config, plugins, plan, ports.metrics(), member);
+    }
+
+    void servePeers() {
+        HttpProtocol http =
+                assembly.add(Part.PEER_PROTOCOLS, paths().peers(ports.network().handlers()));
+        for (Listener listener : ports.peers()) {
             listener.serve(List.of(http));
             plan.listens("peer", listener.url(), http.name());
             LOG.info("serving peer traffic", "address", address(listener.url()));
         }
     }
 
-    private List<URI> serveMetrics(EventLoops loops, TlsPorts tls) {
+    void serveMetrics() {
         List<URI> taken = new ArrayList<>();
         for (URI url : config.listen().metrics()) {
             try {
-                URI bound = TlsPorts.secure(url) ? serveMetricsSecurely(url, loops, tls)
-                        : metrics.plugin().orElseThrow().listen(url, paths().health());
+                URI bound = TlsPorts.secure(url) ? serveMetricsSecurely(url)
+                        : ports.metrics().plugin().orElseThrow().listen(url, paths().health());
                 taken.add(bound);
                 plan.listens("metrics", bound, "http");
                 LOG.info("serving metrics", "address", bound);
@@ -217,14 +232,20 @@ public final class ServerAssembler {
                 throw StartFailure.listening("listen-metrics-urls", url, e.getCause());
             }
         }
-        return taken;
+        LOG.info("now serving peer/client/metrics",
+                "local-member-id", Long.toHexString(member.memberId()),
+                "initial-advertise-peer-urls", config.cluster().advertisePeer(),
+                "listen-peer-urls", config.listen().peer(),
+                "advertise-client-urls", config.cluster().advertiseClient(),
+                "listen-client-urls", config.listen().client(),
+                "listen-metrics-urls", taken);
     }
 
-    private URI serveMetricsSecurely(URI url, EventLoops loops, TlsPorts tls) {
+    private URI serveMetricsSecurely(URI url) {
         try {
             Listener listener = Listener.bind(new ListenerConfig("metrics", url,
-                    plugins.transport(url),
-                    ConnectionLimits.standard(), tls.client(url, true)), loops, metrics.registry());
+                    plugins.transport(url), ConnectionLimits.standard(),
+                    ports.tls().client(url, true)), ports.loops(), registry());
             assembly.add(Part.CLIENT_LISTENERS, () -> listener.close(GRACE));
             listener.serve(List.of(
                     assembly.add(Part.CLIENT_PROTOCOLS, paths().metricsOnly())));
@@ -234,12 +255,12 @@ public final class ServerAssembler {
         }
     }
 
-    private void makeClientProtocols(EventLoops loops) {
+    private void makeClientProtocols() {
         LimitConfig.KeepAlive keepAlive = config.limits().keepAlive();
         var limits = new ProtocolLimits(
                 config.limits().maxRequestBytes(), config.limits().maxConcurrentStreams(),
                 keepAlive.minMs(), keepAlive.intervalMs(), keepAlive.timeoutMs());
-        Services timed = TimedServices.over(member.services(), metrics.registry(),
+        Services timed = TimedServices.over(member.services(), registry(),
                 Clock.SYSTEM, config.process().slowRequestNs());
         Services services = config.process().tracing().map(tracing -> TracedServices.over(timed,
                 assembly.add(Part.METRICS, SpanExport.start(
@@ -247,9 +268,9 @@ public final class ServerAssembler {
                         .tracer(new SecureRandom()::nextLong)))
                 .orElse(timed);
         plugins.protocols().forEach(plugin -> protocols.add(assembly.add(Part.CLIENT_PROTOCOLS,
-                plugin.provider().create(services, limits, metrics.registry()))));
+                plugin.provider().create(services, limits, registry()))));
         protocols.add(assembly.add(Part.CLIENT_PROTOCOLS, paths().clients(assembly, services)));
-        new WarmUp(plugins.transport(URI.create("unix:///")), loops, Clock.SYSTEM).run(
+        new WarmUp(plugins.transport(URI.create("unix:///")), ports.loops(), Clock.SYSTEM).run(
                 plugins.protocols().stream().map(Plugin::provider).toList(),
                 member.services(), limits);
     }
@@ -257,14 +278,14 @@ public final class ServerAssembler {
     /// Opens the client port and the console, and logs the start-up plan.
     ///
     /// @return the console's first address; empty if there is no console
-    public Optional<URI> serveClients() {
-        boolean apart = !httpListeners.isEmpty();
-        serve(clientListeners, config.listen().client(), protocols.stream()
+    Optional<URI> serveClients() {
+        boolean apart = !ports.http().isEmpty();
+        serve(ports.clients(), config.listen().client(), protocols.stream()
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());
-        serve(httpListeners, config.listen().clientHttp(),
+        serve(ports.http(), config.listen().clientHttp(),
                 protocols.stream().filter(HttpProtocol.class::isInstance).toList());
         List<URI> consoles = new ConsoleStart(plugins, assembly, plan)
-                .start(config, clientUrl(), metrics::text);
+                .start(config, clientUrl(), ports.metrics()::text);
         plan.log();
         return consoles.stream().findFirst();
     }
@@ -292,9 +313,9 @@ public final class ServerAssembler {
     }
 
     /// The URL at which clients on this machine reach the member.
-    public URI clientUrl() {
-        return clientListeners.stream().map(Listener::url)
+    URI clientUrl() {
+        return ports.clients().stream().map(Listener::url)
                 .filter(url -> url.getScheme().startsWith("http"))
-                .findFirst().orElseGet(() -> clientListeners.getFirst().url());
+                .findFirst().orElseGet(() -> ports.clients().getFirst().url());
     }
 }

@@ -5,14 +5,13 @@ import java.net.BindException;
 import java.net.URI;
 import kv.api.spi.storage.StorageException;
 import kv.member.config.RefusedStart;
-import kv.server.discovery.ClusterDiscovery;
 import kv.server.port.PortHolder;
 import kv.store.file.BrokenStore;
 import kv.store.file.StoreRefusal;
 
 /// Converts the exceptions that can end a start into a [RefusedStart], which has a message and
 /// advice for the operator. Stateless.
-public final class StartFailure {
+final class StartFailure {
 
     private static final int LAST_PORT = 65_535;
 
@@ -20,10 +19,9 @@ public final class StartFailure {
     }
 
     /// Converts an exception that has ended the start of the server.
-    public static RefusedStart of(Throwable failure) {
+    static RefusedStart of(Throwable failure) {
         return switch (failure) {
             case RefusedStart refused -> refused;
-            case ClusterDiscovery.FullCluster full -> full.refusal();
             case StoreRefusal refused -> RefusedStart
                     .because("cannot start on this data directory", withoutAdvice(refused))
                     .advise(refused.nextStep());

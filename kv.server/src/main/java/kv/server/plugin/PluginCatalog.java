@@ -70,6 +70,12 @@ public final class PluginCatalog {
         return catalog;
     }
 
+    /// The plugin directory of the image in which this JVM runs, if there is one.
+    public static Optional<Path> installed() {
+        return Optional.of(Path.of(System.getProperty("java.home"), "plugins"))
+                .filter(Files::isDirectory);
+    }
+
     private void openAll(Path directory) {
         try (Stream<Path> entries = Files.list(directory)) {
             entries.filter(entry -> entry.toString().endsWith(".jar") || Files.isDirectory(entry))

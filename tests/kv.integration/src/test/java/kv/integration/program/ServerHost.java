@@ -35,8 +35,8 @@ public final class ServerHost implements AutoCloseable {
         Process process = new ProcessBuilder(
                 home.resolve("bin/java").toString(), "@" + home.resolve("conf/kvd.jvm"),
                 "@" + home.resolve("conf/g1.jvm"),
-                "-XX:TieredStopAtLevel=1", "--patch-module", "kv.server=" + classes,
-                "-m", "kv.server/kv.server.assembly.SuccessiveServers")
+                "-XX:TieredStopAtLevel=1", "--add-modules=kv.daemon", "-cp", classes,
+                "kv.integration.host.SuccessiveServers")
                 .redirectError(log.toFile()).start();
         return new ServerHost(process, log);
     }

@@ -1,0 +1,105 @@
+package kv.daemon;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kv.api.spi.client.ClientProvider;
+import kv.api.spi.program.ProgramProvider;
+import kv.api.spi.storage.StorageProvider;
+import kv.daemon.backup.Providers;
+import kv.daemon.backup.SnapshotProgram;
+import kv.daemon.manual.ProgramModel;
+import kv.daemon.offline.OfflineProgram;
+import kv.daemon.program.ProgramProcess;
+import kv.member.config.LogConfig;
+import kv.member.log.Logging;
+import kv.member.log.Terminal;
+import kv.server.plugin.PluginCatalog;
+import picocli.CommandLine;
+
+/// The commands of the program `kvd` that run no server.
+final class Tools {
+
+    private static final LogConfig QUIET_LOG =
+            new LogConfig(System.Logger.Level.WARNING, Optional.empty(), List.of("stderr"));
+
+    private Tools() {
+    }
+
+    /// Runs the command or the program of a plugin that the first argument names.
+    ///
+    /// @return the exit code; empty if the arguments name none
+    static OptionalInt run(List<String> arguments) {
+        if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
+            return OptionalInt.empty();
+        }
+        String name = arguments.getFirst();
+        if (name.equals("snapshot")) {
+            return OptionalInt.of(snapshot(arguments.subList(1, arguments.size())));
+        }
+        if (OfflineProgram.COMMANDS.contains(name)) {
+            return OptionalInt.of(offline(arguments));
+        }
+        if (ProgramModel.COMMANDS.contains(name)) {
+            return OptionalInt.of(manual(arguments));
+        }
+        return program(arguments);
+    }
+
+    /// Runs a command of `kvd snapshot`. Only warnings and errors are logged.
+    private static int snapshot(List<String> arguments) {
+        Logging.install(QUIET_LOG, Terminal.onStandardError());
+        return new SnapshotProgram(new ToolPlugins(), System.out, System.err).run(arguments);
+    }
+
+    /// Runs a command for the data directory of a stopped member.
+    private static int offline(List<String> arguments) {
+        Logging.install(QUIET_LOG, Terminal.onStandardError());
+        return new OfflineProgram(new ToolPlugins(), System.out, System.err).run(arguments);
+    }
+
+    /// Runs `kvd completion` or `kvd manual`, which print or write the documentation of the
+    /// program.
+    private static int manual(List<String> arguments) {
+        Map<String, CommandLine> commands = new LinkedHashMap<>();
+        var plugins = new ToolPlugins();
+        commands.put("snapshot",
+                new SnapshotProgram(plugins, System.out, System.err).commands());
+        commands.putAll(new OfflineProgram(plugins, System.out, System.err).commands());
+        List<ProgramProvider> programs = PluginCatalog.open(PluginCatalog.installed()).programs()
+                .stream().map(PluginCatalog.Plugin::provider).toList();
+        return ProgramModel.of(commands, programs, System.out)
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    /// Runs the program of a plugin, such as `kvd gateway start`.
+    ///
+    /// @return the exit code; empty if the arguments do not begin with the name of a program
+    private static OptionalInt program(List<String> arguments) {
+        PluginCatalog plugins = PluginCatalog.open(PluginCatalog.installed());
+        return plugins.programs().stream()
+                .filter(program -> program.name().equals(arguments.getFirst()))
+                .mapToInt(program -> new ProgramProcess(program.provider(), plugins.forPrograms(),
+                        System.getenv(), System.out, System.err)
+                        .run(arguments.subList(1, arguments.size())))
+                .findFirst();
+    }
+
+    /// Loads the plugins when a command needs them.
+    private static final class ToolPlugins implements Providers {
+
+        @Override
+        public StorageProvider storage(String engine, Optional<Path> directory) {
+            PluginCatalog plugins = PluginCatalog.open(directory.or(PluginCatalog::installed));
+            return PluginCatalog.named(engine, "storage engine", plugins::storage).provider();
+        }
+
+        @Override
+        public ClientProvider client() {
+            return PluginCatalog.open(Optional.empty()).clients().getFirst().provider();
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package kv.server;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import kv.member.config.RefusedStart;
+import kv.server.assembly.Host;
+import kv.server.assembly.Startup;
+
+/// A server in this JVM: a member with its ports, or an HTTP proxy if the flags ask for one.
+///
+/// ```java
+/// try (Kvd server = Kvd.builder().flag("data-dir", "/var/lib/kvd").start()) {
+///     server.ready().join();
+///     URI url = server.clientUrls().getFirst();
+///     server.stopped().join();
+/// }
+/// ```
+///
+/// A server never exits the JVM, and handles no signals. It logs through [System.Logger] and leaves
+/// the configuration of the log to the application. Any thread.
+public final class Kvd implements AutoCloseable {
+
+    private final Startup startup;
+
+    private Kvd(Startup startup) {
+        this.startup = startup;
+    }
+
+    /// Creates a builder with etcd's defaults.
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /// Completes when the server serves clients. In a cluster this needs a majority of the members.
+    ///
+    /// If that never happens, the future fails: with a [StartException] if the last steps of the
+    /// start are refused, with the error that has stopped the member, or with a
+    /// [java.util.concurrent.CancellationException] if the server is closed first.
+    public CompletableFuture<Void> ready() {
+        return translated(startup.ready());
+    }
+
+    /// Completes when the server has released its ports and its data directory.
+    ///
+    /// The future fails with the reason if the server has stopped by itself, for example after a
+    /// failed sync or because the member was removed from its cluster.
+    public CompletableFuture<Void> stopped() {
+        return translated(startup.stopped());
+    }
+
+    /// The addresses on which the server listens for clients, with the assigned port in place of 0.
+    public List<URI> clientUrls() {
+        return startup.clientUrls();
+    }
+
+    /// Stops the server in order, and waits for that. A leader hands its role over first.
+    @Override
+    public void close() {
+        startup.close();
+    }
+
+    /// Returns a new future, so that callers cannot complete the server's own.
+    private static CompletableFuture<Void> translated(CompletableFuture<Void> own) {
+        var result = new CompletableFuture<Void>();
+        own.whenComplete((_, failure) -> {
+            switch (failure) {
+                case null -> result.complete(null);
+                case RefusedStart refusal ->
+                        result.completeExceptionally(new StartException(refusal));
+                default -> result.completeExceptionally(failure);
+            }
+        });
+        return result;
+    }
+
+    /// Collects the settings of a server, which are the flags of the program `kvd`. Used by one
+    /// thread.
+    public static final class Builder {
+
+        private final List<String> arguments = new ArrayList<>();
+        private Map<String, String> environment = Map.of();
+
+        private Builder() {
+        }
+
+        /// Sets a flag. If it is set several times, the last value counts.
+        ///
+        /// @param name without dashes, such as `data-dir`
+        /// @param value its `toString()` is the value, as on a command line
+        public Builder flag(String name, Object value) {
+            arguments.add("--" + name + "=" + value);
+            return this;
+        }
+
+        /// Adds the words of a command line.
+        public Builder arguments(List<String> words) {
+            arguments.addAll(words);
+            return this;
+        }
+
+        /// Sets the environment with the `ETCD_*` variables. By default it is empty: the variables
+        /// of this process are not read.
+        public Builder environment(Map<String, String> variables) {
+            environment = Map.copyOf(variables);
+            return this;
+        }
+
+        /// Starts a server. Returns when it listens and its member runs, without waiting for other
+        /// members to elect a leader; see [Kvd#ready()].
+        ///
+        /// @throws IllegalArgumentException if a flag is unknown, or its value has the wrong syntax
+        /// @throws StartException if the start is refused; nothing is left running
+        public Kvd start() {
+            return start(Host.NONE);
+        }
+
+        /// Starts a server as [#start()] does, for the program `kvd`, which owns the process and
+        /// its log. Not for other callers: the type of the parameter is not exported to them.
+        public Kvd start(Host host) {
+            try {
+                return new Kvd(Startup.run(List.copyOf(arguments), environment, host));
+            } catch (RefusedStart refusal) {
+                throw new StartException(refusal);
+            }
+        }
+    }
+}

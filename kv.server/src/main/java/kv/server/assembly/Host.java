@@ -1,0 +1,42 @@
+package kv.server.assembly;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import kv.member.config.ServerConfig;
+
+/// The program around a server. It does at each step what concerns the whole process: the log,
+/// signals, and reports to a service manager. By default it does nothing.
+public interface Host {
+
+    /// The host of a server in an application.
+    Host NONE = new Host() { };
+
+    /// Called when the configuration has been read, before anything is opened or logged.
+    ///
+    /// @param stop stops the server from any thread, even in the middle of its start
+    default void configured(ServerConfig config, Runnable stop) {
+    }
+
+    /// Called from time to time while a start takes minutes.
+    default void working() {
+    }
+
+    /// Called when a member serves clients.
+    ///
+    /// @param client the URL at which clients on this machine reach it
+    /// @param probe starts a read that needs no other member
+    default void serving(
+            URI client, Optional<URI> console, Supplier<CompletableFuture<Void>> probe) {
+    }
+
+    /// Called when an HTTP proxy serves clients.
+    default void proxying() {
+    }
+
+    /// Called when the member has failed and no longer acknowledges requests, before the server
+    /// stops its other parts.
+    default void failed(Throwable failure) {
+    }
+}

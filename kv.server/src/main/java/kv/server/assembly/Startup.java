@@ -1,0 +1,184 @@
+package kv.server.assembly;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import kv.member.RunningMember;
+import kv.member.config.ProcessConfig;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.log.Log;
+import kv.member.log.LoggedArguments;
+import kv.server.flags.Flags;
+import kv.server.flags.NothingToRun;
+import kv.server.plugin.PluginCatalog;
+import kv.server.port.AdvertisedHost;
+import kv.server.port.DefaultHost;
+
+/// One server, from the first step of its start to its stop. The caller's thread runs the steps
+/// that need no other member; a thread of its own opens the client port later. Any thread may close
+/// the server at any time.
+public final class Startup implements AutoCloseable {
+
+    private static final Log LOG = Log.of(Startup.class);
+    /// For steps that may block, and so must not run on the loop that triggers them.
+    private static final Executor NEW_THREAD =
+            step -> Thread.ofPlatform().name("kvd-server").daemon(false).start(step);
+
+    private final Host host;
+    private final Assembly assembly = new Assembly();
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    /// The first reason for stopping; empty if the server was closed.
+    private final AtomicReference<Optional<Throwable>> reason = new AtomicReference<>();
+    private volatile List<URI> clientUrls = List.of();
+
+    private Startup(Host host) {
+        this.host = host;
+    }
+
+    /// Starts a server. If the host stops it in the meantime, the result is a stopped server.
+    ///
+    /// @throws NothingToRun if the arguments are malformed, or ask for help or the version
+    /// @throws RefusedStart if the start fails; nothing is left running
+    public static Startup run(List<String> arguments, Map<String, String> environment, Host host) {
+        var startup = new Startup(host);
+        try {
+            startup.start(arguments, environment);
+        } catch (NothingToRun e) {
+            throw e;
+        } catch (Throwable e) {
+            RefusedStart refusal = StartFailure.of(e);
+            if (startup.stop(Optional.of(refusal))) {
+                throw refusal;
+            }
+        }
+        return startup;
+    }
+
+    /// The steps of a start, in etcd's order.
+    private void start(List<String> arguments, Map<String, String> environment) {
+        Platform.check(System.getProperty("os.arch"), environment);
+        ServerConfig config = readConfiguration(arguments, environment);
+        if (identifyDirectory(config) == DataDirectoryKind.PROXY) {
+            startProxy(config);
+            return;
+        }
+        var server = new ServerAssembler(config, plugins(config), assembly);
+        clientUrls = server.openListeners();
+        if (!server.findCluster()) {
+            fallBackToProxy(config);
+            return;
+        }
+        RunningMember member = server.openMember(host::working);
+        server.servePeers();
+        server.serveMetrics();
+        server.startMember();
+        serveClientsWhenReady(server, member);
+    }
+
+    private ServerConfig readConfiguration(
+            List<String> arguments, Map<String, String> environment) {
+        Flags.Request.Run run = switch (Flags.read(arguments, environment)) {
+            case Flags.Request.Print text -> throw new NothingToRun(text);
+            case Flags.Request.Run given -> given;
+        };
+        host.configured(run.config(), this::close);
+        LOG.info("Running: ", "args", LoggedArguments.of(arguments));
+        run.notices().forEach(notice ->
+                LOG.write(notice.level(), notice.message(), notice.fields().toArray()));
+        return AdvertisedHost.update(run.config(), DefaultHost::find);
+    }
+
+    /// Whose directory it is. The flags decide that only for an empty one.
+    private static DataDirectoryKind identifyDirectory(ServerConfig config) {
+        DataDirectoryKind found = DataDirectoryKind.of(config.member().dataDirectory());
+        boolean proxy = config.process().proxy().mode() != ProcessConfig.ProxyMode.OFF;
+        return found == DataDirectoryKind.EMPTY && proxy ? DataDirectoryKind.PROXY : found;
+    }
+
+    private static PluginCatalog plugins(ServerConfig config) {
+        return PluginCatalog.open(config.storage().pluginDirectory().or(PluginCatalog::installed));
+    }
+
+    private void fallBackToProxy(ServerConfig config) {
+        assembly.stopParts();
+        LOG.warn("discovery cluster is full, falling back to proxy", "fallback-type", "proxy");
+        startProxy(config);
+    }
+
+    private void startProxy(ServerConfig config) {
+        clientUrls = new ProxyAssembler(config, plugins(config), assembly).start();
+        host.proxying();
+        ready.complete(null);
+    }
+
+    /// Returns at once. Watches the member for failures only after the last step, so that the host
+    /// never hears of a failure first and of a start afterwards.
+    private void serveClientsWhenReady(ServerAssembler server, RunningMember member) {
+        CompletableFuture.anyOf(member.ready(), member.failure()).whenCompleteAsync((_, _) -> {
+            if (!member.failure().isDone()) {
+                serveClients(server, member);
+            }
+            member.failure().thenAcceptAsync(this::fail, NEW_THREAD);
+        }, NEW_THREAD);
+    }
+
+    private void serveClients(ServerAssembler server, RunningMember member) {
+        try {
+            member.ready().join();
+            LOG.info("ready to serve client requests");
+            Optional<URI> console = server.serveClients();
+            host.serving(server.clientUrl(), console, () -> member.probe(true));
+            ready.complete(null);
+        } catch (Throwable e) {
+            stop(Optional.of(StartFailure.of(e instanceof CompletionException ? e.getCause() : e)));
+        }
+    }
+
+    private void fail(Throwable failure) {
+        try {
+            host.failed(failure);
+        } finally {
+            stop(Optional.of(failure));
+        }
+    }
+
+    /// Stops all parts, and then notifies of the first reason that was given.
+    ///
+    /// @return whether this was the first; later failures are consequences of the stop
+    private boolean stop(Optional<Throwable> failure) {
+        boolean first = reason.compareAndSet(null, failure);
+        assembly.close();
+        ready.completeExceptionally(reason.get().orElseGet(
+                () -> new CancellationException("the server was closed before it was ready")));
+        reason.get().ifPresentOrElse(stopped::completeExceptionally, () -> stopped.complete(null));
+        return first;
+    }
+
+    /// Completes when clients are served, or fails when the server has stopped before that.
+    public CompletableFuture<Void> ready() {
+        return ready;
+    }
+
+    /// Completes when all parts have stopped; with the reason, unless the server was closed.
+    public CompletableFuture<Void> stopped() {
+        return stopped;
+    }
+
+    /// The bound addresses for clients.
+    public List<URI> clientUrls() {
+        return clientUrls;
+    }
+
+    @Override
+    public void close() {
+        stop(Optional.empty());
+    }
+}

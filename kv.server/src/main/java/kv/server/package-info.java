@@ -1,0 +1,12 @@
+/// Starts a server in this JVM, see [Kvd]. The program `kvd` uses the same start.
+///
+/// | Topic | Package |
+/// |---|---|
+/// | the steps of a start, and the order of a stop | `assembly` |
+/// | flags, environment variables and the configuration file | `flags` |
+/// | how a new member finds the others | `discovery` |
+/// | addresses, TLS and limits of the ports | `port` |
+/// | health, version and other HTTP paths; the HTTP proxy | `http` |
+/// | latencies and traces of requests | `telemetry` |
+/// | how plugins are found | `plugin` |
+package kv.server;

@@ -1,0 +1,141 @@
+package kv.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import kv.member.config.ServerConfig;
+import kv.server.assembly.Host;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class KvdTest {
+
+    private static final String ANY_PORT = "http://127.0.0.1:0";
+
+    @TempDir
+    Path temp;
+
+    private Kvd.Builder member(String directory) {
+        return Kvd.builder().flag("data-dir", temp.resolve(directory))
+                .flag("storage-engine", "heap")
+                .flag("listen-client-urls", ANY_PORT).flag("advertise-client-urls", ANY_PORT)
+                .flag("listen-peer-urls", ANY_PORT).flag("initial-advertise-peer-urls", ANY_PORT)
+                .flag("initial-cluster", "default=" + ANY_PORT);
+    }
+
+    private static String health(Kvd server) throws IOException {
+        URI url = server.clientUrls().getFirst().resolve("/health");
+        try (InputStream in = url.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static ServerSocket occupiedPort() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    }
+
+    @Test
+    void servesUntilItIsClosedAndStartsAgainInTheSameJvm() throws IOException {
+        for (int life = 0; life < 2; life++) {
+            Kvd server = member("a").start();
+            try (server) {
+                server.ready().join();
+                assertTrue(health(server).contains("\"true\""));
+                assertFalse(server.stopped().isDone());
+            }
+            assertTrue(server.stopped().isDone());
+            server.stopped().join();
+            assertThrows(IOException.class, () -> health(server));
+        }
+    }
+
+    @Test
+    void twoServersRunSideBySide() throws IOException {
+        try (Kvd first = member("a").start()) {
+            try (Kvd second = member("b").start()) {
+                second.ready().join();
+                assertNotEquals(first.clientUrls(), second.clientUrls());
+            }
+            first.ready().join();
+            assertTrue(health(first).contains("\"true\""));
+        }
+    }
+
+    @Test
+    void startsWithoutAQuorumAndCancelsTheWaitWhenItIsClosed() throws IOException {
+        try (ServerSocket silent = occupiedPort()) {
+            Kvd server = member("a").flag("election-timeout", 500).flag("initial-cluster",
+                    "default=" + ANY_PORT + ",b=http://127.0.0.1:" + silent.getLocalPort()).start();
+            assertFalse(server.ready().isDone());
+            server.close();
+            assertThrows(CancellationException.class, () -> server.ready().join());
+            server.stopped().join();
+        }
+    }
+
+    @Test
+    void refusesAnOccupiedPortWithTheNextStep() throws IOException {
+        try (ServerSocket occupied = occupiedPort()) {
+            Kvd.Builder builder = member("a")
+                    .flag("listen-client-urls", "http://127.0.0.1:" + occupied.getLocalPort());
+            StartException refusal = assertThrows(StartException.class, builder::start);
+            assertTrue(refusal.reason().contains("address already in use"), refusal.reason());
+            assertTrue(refusal.nextStep().orElseThrow().contains("--listen-client-urls"));
+        }
+    }
+
+    @Test
+    void stopsByItselfIfTheLastStepIsRefused() {
+        try (Kvd server = member("a").start(new Host() {
+            @Override
+            public void serving(URI client, Optional<URI> console,
+                    Supplier<CompletableFuture<Void>> probe) {
+                throw new IllegalStateException("planted");
+            }
+        })) {
+            Throwable failure = assertThrows(CompletionException.class, server.ready()::join);
+            assertInstanceOf(StartException.class, failure.getCause());
+            assertThrows(CompletionException.class, server.stopped()::join);
+            member("a").start().close(); // the directory is no longer locked
+        }
+    }
+
+    @Test
+    void anUnknownFlagIsAnIllegalArgument() {
+        Exception failure = assertThrows(
+                IllegalArgumentException.class, member("a").flag("nmae", "x")::start);
+        assertTrue(failure.getMessage().contains("not defined: -nmae"), failure.getMessage());
+    }
+
+    @Test
+    void aStopDuringTheStartIsNoFailure() {
+        Kvd server = member("a").start(new Host() {
+            @Override
+            public void configured(ServerConfig config, Runnable stop) {
+                stop.run();
+            }
+        });
+        assertEquals(Future.State.SUCCESS, server.stopped().state());
+        assertFalse(Files.exists(temp.resolve("a")));
+    }
+}
