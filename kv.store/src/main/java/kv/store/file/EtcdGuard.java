@@ -1,0 +1,65 @@
+package kv.store.file;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import kv.store.file.FileAccess.OpenMode;
+
+/// A short text in the place of etcd's database, `member/snap/db`. Without a file there, etcd would
+/// create an empty database and serve only what the log still has. Every etcd opens this file
+/// before it reads the log or a snapshot, and ends because it is no database. Stateless.
+public final class EtcdGuard {
+
+    /// Identifies the guard, so it must never change. A database begins with zeros.
+    private static final String FIRST_LINE = "kvd guard: this is not a database of etcd.\n";
+    private static final String TEXT = FIRST_LINE
+            + "kvd has run in this directory, and etcd would serve only a part of its data.\n"
+            + "Do not delete this file to start etcd. Go back with: kvd migrate --help\n";
+
+    private EtcdGuard() {
+    }
+
+    /// The place of the guard, or of etcd's database, in a data directory.
+    public static Path path(Path dataDirectory) {
+        return dataDirectory.resolve("member").resolve("snap").resolve("db");
+    }
+
+    /// Whether this file exists and is a guard.
+    public static boolean is(FileAccess files, Path file) throws IOException {
+        if (!files.exists(file)) {
+            return false;
+        }
+        try (StoreFile opened = files.open(file, OpenMode.READ)) {
+            ByteBuffer start = ByteBuffer.allocate(FIRST_LINE.length());
+            opened.read(start, 0);
+            return start.flip().equals(bytes(FIRST_LINE));
+        }
+    }
+
+    /// Whether a data directory has another file than the guard in the place of etcd's database.
+    public static boolean databaseIn(FileAccess files, Path dataDirectory) throws IOException {
+        return files.exists(path(dataDirectory)) && !is(files, path(dataDirectory));
+    }
+
+    /// Writes the guard unless it is there. It atomically replaces any other file, which the caller
+    /// must have kept if it has data. Durable on return.
+    public static void write(FileAccess files, Path dataDirectory) throws IOException {
+        Path guard = path(dataDirectory);
+        if (is(files, guard)) {
+            return;
+        }
+        Path unfinished = dataDirectory.resolve("member").resolve("guard.tmp");
+        files.delete(unfinished);
+        try (StoreFile file = files.open(unfinished, OpenMode.CREATE_NEW)) {
+            file.write(bytes(TEXT), 0);
+            file.syncAll();
+        }
+        files.rename(unfinished, guard);
+        files.syncDirectory(guard.getParent());
+    }
+
+    private static ByteBuffer bytes(String text) {
+        return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+    }
+}
