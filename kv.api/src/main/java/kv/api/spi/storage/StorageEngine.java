@@ -56,8 +56,27 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// @throws StorageException describes the first damage found
     void verify();
 
+    /// Like [#verify()], and reports after each step how far it is. The default takes one step.
+    ///
+    /// @throws StorageException describes the first damage found
+    default void verify(Progress progress) {
+        verify();
+        progress.reached(1, 1);
+    }
+
     @Override
     void close();
+
+    /// Receives the progress of a verification, on the thread that verifies.
+    interface Progress {
+
+        /// The engine chooses the unit. `done` never decreases, and equals `total` in the last call
+        /// of a complete verification.
+        ///
+        /// @param total positive, and the same in all calls
+        /// @return false to end the verification early
+        boolean reached(long done, long total);
+    }
 
     /// The sizes of an engine's data on disk.
     ///

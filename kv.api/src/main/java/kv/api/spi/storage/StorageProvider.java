@@ -1,6 +1,7 @@
 package kv.api.spi.storage;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 
 /// Opens engines of one kind. Found through ServiceLoader. Stateless.
@@ -20,4 +21,19 @@ public interface StorageProvider {
     /// @throws StorageException if the data cannot be opened or is damaged. The message names the
     ///         file and the reason. Nothing was changed
     StorageEngine open(Path directory, StorageOptions options);
+
+    /// Opens the engine in `directory` without creating, changing or deleting any file, not even a
+    /// lock file. The engine shows what [#open] would show, also after a crash, and an empty
+    /// directory gives an [EmptyEngine]. Its `commit` and `defragment` throw
+    /// [IllegalStateException].
+    ///
+    /// @param directory an existing directory, which may be read-only. The caller ensures that
+    ///        nobody writes to it
+    /// @return empty if this kind of engine cannot be opened without writing, as the default
+    ///         says. kvd's tools then open a temporary copy
+    /// @throws StorageException if the data cannot be opened or is damaged. The message names the
+    ///         file and the reason
+    default Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
+        return Optional.empty();
+    }
 }

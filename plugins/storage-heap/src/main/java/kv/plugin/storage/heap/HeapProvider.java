@@ -2,8 +2,10 @@ package kv.plugin.storage.heap;
 
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
@@ -28,5 +30,11 @@ public final class HeapProvider implements StorageProvider {
     public StorageEngine open(Path directory, StorageOptions options) {
         options.requireNoSettings(name());
         return new HeapEngine(HeapState.EMPTY);
+    }
+
+    @Override
+    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
+        options.requireNoSettings(name());
+        return Optional.of(new EmptyEngine());
     }
 }

@@ -3,9 +3,9 @@ package kv.plugin.storage.mapdb;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.StorageEngine.Progress;
 import kv.api.spi.storage.StorageEngine.Sizes;
 import kv.api.spi.storage.StorageException;
-import kv.api.spi.storage.StorageReads.RowVisitor;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import kv.plugin.storage.mapdb.pages.PageFiles;
@@ -14,6 +14,9 @@ import kv.plugin.storage.mapdb.pages.Pages;
 /// The tables in one pair of files. Only the engine's thread changes them; any thread may take a
 /// view. A defragmentation creates a new pair of files.
 final class MapStore {
+
+    /// Number of pages that a verification reads in one step.
+    private static final int STEP_PAGES = 2048;
 
     private final PageFiles files;
     private final Pages pages;
@@ -31,9 +34,8 @@ final class MapStore {
         publish();
     }
 
-    /// Opens the store in a directory.
-    static MapStore open(PageFiles files, long journalBytes) {
-        Pages pages = Pages.open(files, journalBytes);
+    /// Opens the store on existing pages, and closes them if that fails.
+    static MapStore open(Pages pages, PageFiles files) {
         try {
             return new MapStore(files, pages, true);
         } catch (RuntimeException | Error e) {
@@ -60,6 +62,10 @@ final class MapStore {
 
     CommitPoint point() {
         return tables.point();
+    }
+
+    boolean readOnly() {
+        return pages.readOnly();
     }
 
     Sizes sizes() {
@@ -139,12 +145,23 @@ final class MapStore {
         }
     }
 
-    /// Reads every page and every row, and fails if one is damaged.
-    void verify() {
+    /// Reads every page and then every row, and fails if one is damaged. Each of the two counts as
+    /// half of the work.
+    void verify(Progress progress) {
         pages.flush();
-        pages.verify();
-        for (Table table : Table.values()) {
-            tables.scan(table, new byte[0], null, new RowOrder(table));
+        int count = pages.count();
+        long total = 2L * count;
+        for (int from = 0; from < count; from += STEP_PAGES) {
+            int to = Math.min(count, from + STEP_PAGES);
+            pages.verify(from, to);
+            if (!progress.reached(to, total)) {
+                return;
+            }
+        }
+        RowCheck rows = new RowCheck(bytes ->
+                progress.reached(Math.min(total, count + bytes / Pages.PAGE_BYTES), total));
+        if (Arrays.stream(Table.values()).allMatch(table -> rows.check(tables, table))) {
+            progress.reached(total, total);
         }
     }
 
@@ -176,26 +193,6 @@ final class MapStore {
         newest = null;
         if (view != null) {
             view.release();
-        }
-    }
-
-    /// Fails if the keys of a table are not in ascending order.
-    private static final class RowOrder implements RowVisitor {
-
-        private final Table table;
-        private byte[] last;
-
-        RowOrder(Table table) {
-            this.table = table;
-        }
-
-        @Override
-        public boolean row(byte[] key, byte[] value) {
-            if (last != null && Arrays.compareUnsigned(last, key) >= 0) {
-                throw new StorageException("keys of table " + table + " do not ascend", null);
-            }
-            last = key;
-            return true;
         }
     }
 }

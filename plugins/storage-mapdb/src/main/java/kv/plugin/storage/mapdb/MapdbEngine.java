@@ -58,7 +58,7 @@ final class MapdbEngine implements StorageEngine {
 
     @Override
     public void commit(WriteBatch batch) {
-        enter().unlock();
+        requireWritable();
         if (batch.sequence() != point.sequence() + 1) {
             throw new IllegalArgumentException(
                     "batch " + batch.sequence() + " cannot follow " + point);
@@ -115,6 +115,7 @@ final class MapdbEngine implements StorageEngine {
     /// instance unusable.
     @Override
     public void defragment() {
+        requireWritable();
         Lock passage = enter();
         changes.lock();
         try {
@@ -154,7 +155,12 @@ final class MapdbEngine implements StorageEngine {
 
     @Override
     public void verify() {
-        perform(() -> store.verify());
+        verify((done, total) -> true);
+    }
+
+    @Override
+    public void verify(Progress progress) {
+        perform(() -> store.verify(progress));
     }
 
     /// Flushes all changes before closing, so that the next start has no journal to replay.
@@ -222,6 +228,13 @@ final class MapdbEngine implements StorageEngine {
 
     private long journalBytes() {
         return JOURNAL_BUFFERS * flushBytes;
+    }
+
+    private void requireWritable() {
+        enter().unlock();
+        if (store.readOnly()) {
+            throw new IllegalStateException("the MapDB engine is read-only");
+        }
     }
 
     private Lock enter() {

@@ -2,13 +2,17 @@ package kv.plugin.storage.mapdb;
 
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.plugin.storage.mapdb.pages.PageFiles;
+import kv.plugin.storage.mapdb.pages.Pages;
 import org.mapdb.DBException;
 
 /// Opens a directory as a MapDB store on journaled pages. MapDB's hash library tries to load native
@@ -32,11 +36,26 @@ public final class MapdbProvider implements StorageProvider {
     public StorageEngine open(Path directory, StorageOptions options) {
         options.requireNoSettings(name());
         PageFiles files = PageFiles.in(directory);
+        return opened(directory, () -> new MapdbEngine(directory, options,
+                journalBytes -> files.exists()
+                        ? MapStore.open(Pages.open(files, journalBytes), files)
+                        : create(files, journalBytes)));
+    }
+
+    @Override
+    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
+        options.requireNoSettings(name());
+        PageFiles files = PageFiles.in(directory);
+        if (!files.exists()) {
+            return Optional.of(new EmptyEngine());
+        }
+        return Optional.of(opened(directory, () -> new MapdbEngine(directory, options,
+                journalBytes -> MapStore.open(Pages.openReadOnly(files), files))));
+    }
+
+    private static StorageEngine opened(Path directory, Supplier<StorageEngine> opening) {
         try {
-            return new MapdbEngine(directory, options,
-                    journalBytes -> files.exists()
-                            ? MapStore.open(files, journalBytes)
-                            : create(files, journalBytes));
+            return opening.get();
         } catch (DBException e) {
             throw new StorageException("the MapDB store in " + directory + " is damaged: "
                     + e.getMessage() + ". Restore it from a backup, or move the member's data"

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
 
 /// Creates error messages for a directory that cannot be opened, with a safe next step.
 final class OpenFailure {
@@ -40,9 +38,9 @@ final class OpenFailure {
 
     /// Finds the damaged table files, because RocksDB's message may only name the manifest.
     private static String damagedTables(Path directory) {
-        try (Stream<Path> files = Files.list(directory); Options options = new Options()) {
+        try (Stream<Path> files = Files.list(directory)) {
             List<String> damaged = files.filter(file -> file.toString().endsWith(".sst"))
-                    .filter(file -> !readable(file, options))
+                    .filter(file -> !readable(file))
                     .map(file -> file.getFileName().toString()).sorted().toList();
             return damaged.isEmpty() ? "" : " (damaged: " + String.join(", ", damaged) + ")";
         } catch (IOException unreadable) {
@@ -50,10 +48,9 @@ final class OpenFailure {
         }
     }
 
-    private static boolean readable(Path file, Options options) {
-        try (SstFileReader reader = new SstFileReader(options)) {
-            reader.open(file.toString());
-            reader.verifyChecksum();
+    private static boolean readable(Path file) {
+        try {
+            TableFiles.verify(file);
             return true;
         } catch (RocksDBException damaged) {
             return false;

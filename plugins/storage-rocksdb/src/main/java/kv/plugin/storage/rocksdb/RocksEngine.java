@@ -67,6 +67,7 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public void commit(WriteBatch batch) {
+        requireWritable();
         if (batch.sequence() != point.sequence() + 1) {
             throw new IllegalArgumentException(
                     "batch " + batch.sequence() + " cannot follow " + point);
@@ -149,6 +150,7 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public void defragment() {
+        requireWritable();
         Lock passage = enter();
         try {
             Defragmentation.requireSpace(
@@ -168,7 +170,13 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public void verify() {
-        perform(reads.db()::verifyChecksum);
+        verify((done, total) -> true);
+    }
+
+    /// Takes one step for each table file, and counts bytes.
+    @Override
+    public void verify(Progress progress) {
+        perform(() -> TableFiles.verify(reads.db(), progress));
     }
 
     /// Flushes all changes before closing, so that the next start has nothing to replay.
@@ -203,9 +211,18 @@ final class RocksEngine implements StorageEngine {
     /// Flushes all tables. It may block writers, which is harmless, because it runs on the only
     /// thread that writes.
     private void flush() throws RocksDBException {
+        if (settings.readOnly()) {
+            return;
+        }
         try (FlushOptions options = new FlushOptions()) {
             options.setWaitForFlush(true).setAllowWriteStall(true);
             reads.db().flush(options, reads.families());
+        }
+    }
+
+    private void requireWritable() {
+        if (settings.readOnly()) {
+            throw new IllegalStateException("the RocksDB engine is read-only");
         }
     }
 

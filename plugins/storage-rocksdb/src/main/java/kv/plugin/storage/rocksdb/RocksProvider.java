@@ -6,19 +6,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.api.spi.storage.Table;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /// Opens a directory as a RocksDB database. The module `rocksdbjni` needs native access.
 public final class RocksProvider implements StorageProvider {
+
+    private static final String CURRENT = "CURRENT";
 
     @Override
     public String name() {
@@ -39,17 +45,52 @@ public final class RocksProvider implements StorageProvider {
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
-        RocksSettings settings = new RocksSettings(options);
+        return open(directory, options, false);
+    }
+
+    @Override
+    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
+        options.requireNoSettings(name());
+        requireWhole(directory);
+        loadLibrary();
+        return Optional.of(
+                isUnfinished(directory) ? new EmptyEngine() : open(directory, options, true));
+    }
+
+    private static StorageEngine open(Path directory, StorageOptions options, boolean readOnly) {
+        RocksSettings settings = new RocksSettings(options, readOnly);
         List<ColumnFamilyHandle> families = new ArrayList<>();
+        String path = directory.toString();
+        RocksDB db = null;
         try {
-            RocksDB db = RocksDB.open(
-                    settings.database(),
-                    directory.toString(),
-                    settings.families(),
-                    families);
+            db = readOnly
+                    ? RocksDB.openReadOnly(settings.database(), path, settings.families(), families)
+                    : RocksDB.open(settings.database(), path, settings.families(), families);
             return new RocksEngine(directory, settings, db, families);
         } catch (RocksDBException e) {
             settings.close();
+            throw new StorageException(OpenFailure.explain(directory, e), e);
+        } catch (StorageException unreadable) {
+            families.forEach(ColumnFamilyHandle::close);
+            db.close();
+            settings.close();
+            throw unreadable;
+        }
+    }
+
+    /// Whether the database was never created, or a crash has interrupted its creation. RocksDB
+    /// cannot open it read-only then.
+    private static boolean isUnfinished(Path directory) {
+        if (hasTableFiles(directory)) {
+            return false;
+        }
+        if (!Files.exists(directory.resolve(CURRENT))) {
+            return true;
+        }
+        try (Options options = new Options()) {
+            return RocksDB.listColumnFamilies(options, directory.toString()).size()
+                    <= Table.values().length;
+        } catch (RocksDBException e) {
             throw new StorageException(OpenFailure.explain(directory, e), e);
         }
     }
@@ -57,13 +98,14 @@ public final class RocksProvider implements StorageProvider {
     /// Rejects a directory that has files but not the file `CURRENT`. RocksDB would treat it as new
     /// and create an empty database next to the old files.
     private static void requireWhole(Path directory) {
-        if (Files.exists(directory.resolve("CURRENT"))) {
-            return;
+        if (!Files.exists(directory.resolve(CURRENT)) && hasTableFiles(directory)) {
+            throw new StorageException(OpenFailure.headless(directory), null);
         }
+    }
+
+    private static boolean hasTableFiles(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            if (files.anyMatch(file -> file.toString().endsWith(".sst"))) {
-                throw new StorageException(OpenFailure.headless(directory), null);
-            }
+            return files.anyMatch(file -> file.toString().endsWith(".sst"));
         } catch (IOException e) {
             throw new StorageException("cannot list " + directory + ": " + e.getMessage(), e);
         }

@@ -48,11 +48,19 @@ final class RocksSettings implements AutoCloseable {
             TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                     NEIGHBOURS, DELETIONS, DELETIONS_SHARE);
     private final ColumnFamilyOptions family;
+    private final boolean readOnly;
 
-    RocksSettings(StorageOptions options) {
+    RocksSettings(StorageOptions options, boolean readOnly) {
+        this.readOnly = readOnly;
         cache = new LRUCache(options.cacheBytes(), CACHE_SHARD_BITS);
-        database = database(options);
+        database = database(options)
+                .setCreateIfMissing(!readOnly)
+                .setCreateMissingColumnFamilies(!readOnly);
         family = family(options, cache, deletions);
+    }
+
+    boolean readOnly() {
+        return readOnly;
     }
 
     DBOptions database() {
@@ -81,8 +89,6 @@ final class RocksSettings implements AutoCloseable {
 
     private static DBOptions database(StorageOptions options) {
         return new DBOptions()
-                .setCreateIfMissing(true)
-                .setCreateMissingColumnFamilies(true)
                 // All tables are flushed together, so that the state after a crash is the state
                 // after one commit.
                 .setAtomicFlush(true)

@@ -67,9 +67,16 @@ final class Journal implements AutoCloseable {
     }
 
     static Journal open(Path path) {
+        return open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    static Journal openReadOnly(Path path) {
+        return open(path, StandardOpenOption.READ);
+    }
+
+    private static Journal open(Path path, StandardOpenOption... options) {
         try {
-            FileChannel channel = FileChannel.open(
-                    path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            FileChannel channel = FileChannel.open(path, options);
             ByteBuffer head = ByteBuffer.allocate(SECTOR_BYTES);
             channel.read(head, 0);
             if (head.getLong(0) != HEAD_MAGIC || head.getInt(HEAD_CHECKED_BYTES)

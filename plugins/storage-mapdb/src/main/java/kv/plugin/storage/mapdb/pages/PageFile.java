@@ -30,12 +30,14 @@ final class PageFile implements AutoCloseable {
 
     private volatile Path path;
     private final FileChannel channel;
+    private final boolean readOnly;
     private final Arena arena = Arena.ofShared();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(WRITE_BYTES);
     private volatile Chunk[] chunks = {};
     private volatile long lastFlush;
 
-    private PageFile(Path path, FileChannel channel) {
+    private PageFile(Path path, FileChannel channel, boolean readOnly) {
+        this.readOnly = readOnly;
         this.path = path;
         this.channel = channel;
     }
@@ -54,7 +56,21 @@ final class PageFile implements AutoCloseable {
     }
 
     static PageFile open(Path path) {
-        PageFile file = open(path, StandardOpenOption.READ);
+        return withHeader(open(path, StandardOpenOption.READ));
+    }
+
+    /// Opens a file without locking it.
+    static PageFile openReadOnly(Path path) {
+        try {
+            return withHeader(
+                    new PageFile(path, FileChannel.open(path, StandardOpenOption.READ), true));
+        } catch (IOException e) {
+            throw Damage.failed(path, e);
+        }
+    }
+
+    private static PageFile withHeader(PageFile file) {
+        Path path = file.path;
         try {
             ByteBuffer found = ByteBuffer.allocate(PageFormat.SLOT_BYTES);
             file.channel.read(found, 0);
@@ -75,7 +91,7 @@ final class PageFile implements AutoCloseable {
         options[more.length] = StandardOpenOption.READ;
         options[more.length + 1] = StandardOpenOption.WRITE;
         try {
-            PageFile file = new PageFile(path, FileChannel.open(path, options));
+            PageFile file = new PageFile(path, FileChannel.open(path, options), false);
             file.lock();
             return file;
         } catch (IOException e) {
@@ -101,6 +117,10 @@ final class PageFile implements AutoCloseable {
 
     Path path() {
         return path;
+    }
+
+    boolean readOnly() {
+        return readOnly;
     }
 
     void renamed(Path name) {
@@ -202,7 +222,7 @@ final class PageFile implements AutoCloseable {
         return next - first;
     }
 
-    /// Maps at least `pages` pages. The file may become larger than that.
+    /// Maps at least `pages` pages. A writable file may become larger than that.
     void extend(int pages) throws IOException {
         int needed = (pages + CHUNK_PAGES - 1) / CHUNK_PAGES;
         int mapped = chunks.length;
@@ -210,14 +230,15 @@ final class PageFile implements AutoCloseable {
             return;
         }
         long end = PageFormat.SLOT_BYTES + needed * CHUNK_BYTES;
-        if (channel.size() < end) {
+        if (channel.size() < end && !readOnly) {
             channel.write(ByteBuffer.allocate(1), end - 1);
         }
         Chunk[] more = Arrays.copyOf(chunks, needed);
         for (int i = mapped; i < needed; i++) {
             long start = PageFormat.SLOT_BYTES + i * CHUNK_BYTES;
+            long bytes = Math.min(CHUNK_BYTES, channel.size() - start);
             more[i] = new Chunk(
-                    channel.map(FileChannel.MapMode.READ_ONLY, start, CHUNK_BYTES, arena),
+                    channel.map(FileChannel.MapMode.READ_ONLY, start, bytes, arena),
                     new boolean[CHUNK_PAGES]);
         }
         chunks = more;

@@ -61,6 +61,20 @@ public final class Pages implements AutoCloseable {
         }
     }
 
+    /// Opens the store in a directory without writing to it. The pages in its journal stay on the
+    /// heap, like those of commits that are not flushed.
+    public static Pages openReadOnly(PageFiles files) {
+        Pages pages = new Pages(files, PageFile.openReadOnly(files.pages()), 0);
+        try {
+            pages.journal = Journal.openReadOnly(files.journal());
+            pages.load();
+            return pages;
+        } catch (StorageException e) {
+            pages.close();
+            throw e;
+        }
+    }
+
     /// Creates a store without pages, which only counts as the directory's store after [#takeOver].
     public static Pages create(PageFiles files, long journalBytes) {
         return new Pages(files, PageFile.create(files.unfinishedPages()), journalBytes);
@@ -99,6 +113,24 @@ public final class Pages implements AutoCloseable {
         }
     }
 
+    private void load() {
+        last = journal.before();
+        journal.replay((flush, entries) -> {
+            last = flush;
+            for (int number : entries.numbers()) {
+                fresh.put(number, entries.source().page(number));
+            }
+        });
+        file.lastFlush(last.number());
+        requireNothingNewer();
+        count = last.pages();
+        int stored = count;
+        while (fresh.containsKey(stored - 1)) {
+            stored--;
+        }
+        file.requirePages(stored);
+    }
+
     /// Every flush writes page 0, after its journal record is durable. So if page 0 is valid and
     /// newer than the last record, records are missing at the end of the journal.
     private void requireNothingNewer() {
@@ -107,6 +139,11 @@ public final class Pages implements AutoCloseable {
             throw Damage.of(files.journal(), "its last record is flush " + last.number()
                     + ", and " + files.pages().getFileName() + " contains flush " + newest);
         }
+    }
+
+    /// Whether the store was opened with [#openReadOnly].
+    public boolean readOnly() {
+        return file.readOnly();
     }
 
     /// Number of pages after the newest commit.
@@ -170,7 +207,7 @@ public final class Pages implements AutoCloseable {
 
     /// Makes all published changes durable.
     public void flush() {
-        if (fresh.isEmpty()) {
+        if (fresh.isEmpty() || readOnly()) {
             return;
         }
         fresh.putIfAbsent(0, page(0));
@@ -189,10 +226,10 @@ public final class Pages implements AutoCloseable {
         }
     }
 
-    /// Verifies every page on disk. All changes must be flushed.
-    public void verify() {
-        for (int page = 0; page < count; page++) {
-            String fault = file.fault(page);
+    /// Verifies the pages on disk with `from <= number < to`, except those that are outdated there.
+    public void verify(int from, int to) {
+        for (int page = from; page < to; page++) {
+            String fault = fresh.containsKey(page) ? null : file.fault(page);
             if (fault != null) {
                 throw file.damaged(page, fault);
             }
