@@ -114,6 +114,11 @@ public record UnsyncedFiles(FileAccess disk) implements FileAccess {
         }
 
         @Override
+        public boolean tryLockShared() {
+            return file.tryLockShared();
+        }
+
+        @Override
         public void close() {
             file.close();
         }

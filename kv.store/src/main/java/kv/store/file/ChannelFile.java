@@ -97,8 +97,17 @@ final class ChannelFile implements StoreFile {
 
     @Override
     public boolean tryLock() {
+        return tryLock(false);
+    }
+
+    @Override
+    public boolean tryLockShared() {
+        return tryLock(true);
+    }
+
+    private boolean tryLock(boolean shared) {
         try {
-            return channel.tryLock() != null;
+            return channel.tryLock(0, Long.MAX_VALUE, shared) != null;
         } catch (OverlappingFileLockException heldByUs) {
             return false;
         } catch (IOException failed) {

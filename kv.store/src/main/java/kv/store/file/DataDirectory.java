@@ -37,6 +37,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private final FileAccess files;
     private final Path root;
+    /// Null if a directory without a lock file is only read.
     private final StoreFile lock;
 
     private DataDirectory(FileAccess files, Path root, StoreFile lock) {
@@ -64,6 +65,27 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /// Opens a directory without creating or changing anything; it may be read-only. No server can
+    /// start on it until it is closed, provided that it has a lock file.
+    ///
+    /// @throws StoreRefusal if it cannot be read, or a server uses it
+    public static DataDirectory openReadOnly(FileAccess files, Path directory) {
+        Path root = directory.toAbsolutePath().normalize();
+        if (!files.exists(root.resolve("lock"))) {
+            return new DataDirectory(files, root, null);
+        }
+        try {
+            StoreFile lock = files.open(root.resolve("lock"), OpenMode.READ);
+            if (!lock.tryLockShared()) {
+                throw used(root, lock);
+            }
+            return new DataDirectory(files, root, lock);
+        } catch (IOException failed) {
+            throw new StoreRefusal(root, "cannot be read (" + failed + ")",
+                    "make it readable for user " + System.getProperty("user.name") + ".");
+        }
+    }
+
     /// The subdirectory in which a restore builds the new `member` directory, before it is renamed.
     public static Path restoring(Path directory) {
         return directory.resolve(RESTORING);
@@ -82,15 +104,20 @@ public final class DataDirectory implements AutoCloseable {
     private static StoreFile lock(FileAccess files, Path root) throws IOException {
         StoreFile lock = files.open(root.resolve("lock"), OpenMode.CREATE);
         if (!lock.tryLock()) {
-            String holder = LockHolder.describe(text(lock));
-            lock.close();
-            throw new StoreRefusal(root, "is used by another process (" + holder + ")",
-                    "stop that process, or use another --data-dir.");
+            throw used(root, lock);
         }
         byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
         lock.truncate(0);
         lock.write(ByteBuffer.wrap(pid), 0);
         return lock;
+    }
+
+    private static StoreRefusal used(Path root, StoreFile lock) {
+        try (lock) {
+            return new StoreRefusal(root,
+                    "is used by another process (" + LockHolder.describe(text(lock)) + ")",
+                    "stop that process, or use another --data-dir.");
+        }
     }
 
     private static StoreRefusal unwritable(Path root, IOException failed) {
@@ -222,7 +249,9 @@ public final class DataDirectory implements AutoCloseable {
     /// Unlocks the directory.
     @Override
     public void close() {
-        lock.close();
+        if (lock != null) {
+            lock.close();
+        }
     }
 
     private static String checked(String engine) {

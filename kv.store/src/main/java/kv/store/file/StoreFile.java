@@ -44,6 +44,12 @@ public interface StoreFile extends AutoCloseable {
     /// @return false if it is already locked
     boolean tryLock();
 
+    /// Like [#tryLock()], but other processes may hold such a lock too, and the file may be open
+    /// for reading only.
+    default boolean tryLockShared() {
+        return tryLock();
+    }
+
     /// Closes the file without syncing it.
     @Override
     void close();

@@ -1,0 +1,106 @@
+package kv.member.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageProvider;
+import kv.member.cluster.ConfStates;
+import kv.raft.model.SnapshotMeta;
+import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+import kv.store.wal.Wal;
+import kv.store.wal.WalDirectory;
+import kv.store.wal.WalPosition;
+import kv.store.wal.WalSnapshot;
+
+/// Finds the files of a member's engine in its data directory. Changes none of them.
+///
+/// ```
+///   member/rocksdb/                      the first engine of the member
+///   member/rocksdb.<index>-<term>/       loaded from a snapshot; used once the record names it
+///   member/snap/<index>-<term>.snap.db   an engine without files is loaded from this at start
+/// ```
+record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider provider) {
+
+    private static final String SNAPSHOT = ".snap.db";
+
+    boolean durable() {
+        return provider.capabilities().contains(Capability.DURABLE);
+    }
+
+    /// The directory of the current engine. That is the one which the data directory records,
+    /// unless a crash has interrupted a replacement: a newer one counts if it was loaded completely
+    /// and the log has a snapshot record for its position.
+    Path current(WalDirectory log) throws IOException {
+        Path recorded = directory.engineDirectory(provider.name());
+        if (!durable()) {
+            return recorded;
+        }
+        long counts = position(recorded.getFileName().toString())
+                .map(WalPosition::index).orElse(0L);
+        return newest(files.list(directory.memberDirectory()).stream()
+                .flatMap(name -> position(name).stream())
+                .filter(at -> at.index() > counts && filled(at)), log)
+                .map(snapshot -> engineAt(snapshot.position())).orElse(recorded);
+    }
+
+    /// Whether an engine was loaded completely. If it was, its snapshot file is deleted. A snapshot
+    /// record in the log does not prove that, because the member may have reached the same position
+    /// through normal entries.
+    private boolean filled(WalPosition at) {
+        return !files.exists(snapshotAt(at));
+    }
+
+    private static Optional<WalSnapshot> newest(Stream<WalPosition> found, WalDirectory log) {
+        return found.flatMap(at -> Wal.findSnapshot(log, at).stream())
+                .max(Comparator.comparingLong(WalSnapshot::index));
+    }
+
+    /// Loads the newest snapshot that the log knows into an engine that keeps no files.
+    ///
+    /// @return the position of that snapshot; empty if there is none
+    Optional<WalPosition> refill(StorageEngine engine, WalDirectory log) throws IOException {
+        Optional<WalSnapshot> newest = newest(files.list(directory.snapDirectory()).stream()
+                .flatMap(name -> snapshotPosition(name).stream()), log);
+        if (newest.isPresent()) {
+            WalSnapshot at = newest.get();
+            LoadedSnapshot.load(files, snapshotAt(at.position()), engine,
+                    new SnapshotMeta(at.index(), at.term(), ConfStates.decode(at.confState())));
+        }
+        return newest.map(WalSnapshot::position);
+    }
+
+    /// The directory of an engine that is loaded from a snapshot at this position.
+    Path engineAt(WalPosition at) {
+        return directory.memberDirectory().resolve(provider.name() + "." + SnapshotName.of(at));
+    }
+
+    /// Whether this name in the directory `member` is that of an engine.
+    boolean isEngine(String name) {
+        return name.equals(provider.name()) || position(name).isPresent();
+    }
+
+    private Optional<WalPosition> position(String name) {
+        String prefix = provider.name() + ".";
+        return name.startsWith(prefix)
+                ? SnapshotName.parse(name.substring(prefix.length())) : Optional.empty();
+    }
+
+    private Path snapshotAt(WalPosition at) {
+        return directory.snapDirectory().resolve(snapshotName(at));
+    }
+
+    static String snapshotName(WalPosition at) {
+        return SnapshotName.of(at) + SNAPSHOT;
+    }
+
+    static Optional<WalPosition> snapshotPosition(String name) {
+        return name.endsWith(SNAPSHOT)
+                ? SnapshotName.parse(name.substring(0, name.length() - SNAPSHOT.length()))
+                : Optional.empty();
+    }
+}
