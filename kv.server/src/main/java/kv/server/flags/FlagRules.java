@@ -30,6 +30,7 @@ final class FlagRules {
         checkLog();
         checkAddresses();
         checkDiscovery();
+        checkV2();
         checkTiming();
         checkCompaction();
         checkTracing();
@@ -97,7 +98,8 @@ final class FlagRules {
     /// URLs.
     private boolean mayBecomeProxy() {
         return !values.text("proxy").equals("off")
-                || values.text("discovery-fallback").equals("proxy");
+                || values.text("discovery-fallback").equals("proxy")
+                && (values.fromFile() || !values.text("discovery").isEmpty());
     }
 
     private void checkSeparateHttp() {
@@ -122,12 +124,16 @@ final class FlagRules {
         return url.getScheme().startsWith("http") && UrlText.host(url).isEmpty();
     }
 
+    private void checkV2() {
+        if (!values.text("experimental-enable-v2v3").isEmpty()) {
+            throw refused("--experimental-enable-v2v3 is not supported: kvd does not serve the keys"
+                    + " under that prefix through the v2 API")
+                    .advise("omit the flag; the keys remain readable through the v3 API");
+        }
+    }
+
     private void checkDiscovery() {
         boolean web = !values.text("discovery").isEmpty();
-        if (!values.fromFile() && !web && values.text("discovery-fallback").equals("proxy")) {
-            throw refused("v2 proxy is deprecated, and --discovery-fallback can't be configured as "
-                    + "\"proxy\"");
-        }
         boolean token = !values.text("discovery-token").isEmpty();
         boolean endpoints = values.given("discovery-endpoints");
         boolean srv = !values.text("discovery-srv").isEmpty();

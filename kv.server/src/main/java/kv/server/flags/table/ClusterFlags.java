@@ -48,7 +48,7 @@ final class ClusterFlags {
             served("discovery-password", TEXT, "", "Password of that user."),
             served("discovery-fallback", TEXT, "exit",
                     "What to do if the cluster of --discovery is full: exit, or proxy.")
-                    .of("proxy", "exit").differs("proxy is accepted with --discovery"),
+                    .of("proxy", "exit").differs("proxy is accepted, as in etcd 3.5"),
             served("discovery", TEXT, "", "URL with a token of a discovery service (etcd 3.4)."),
             served("discovery-proxy", TEXT, "", "HTTP proxy for the requests to that URL."),
             served("discovery-srv", TEXT, "", "Domain whose SRV records name the members."),
@@ -62,7 +62,9 @@ final class ClusterFlags {
                     "Unit of auto-compaction-retention: periodic or revision."),
             withoutEffect("v2-deprecation", TEXT, "write-only", "Phase of etcd's v2 store.",
                     "etcd 3.7 ignores it too")
-                    .of("write-only", "write-only-skip-check", "write-only-drop-data", "gone"));
+                    .of("not-yet", "write-only", "write-only-skip-check", "write-only-drop-data",
+                            "gone"),
+            served("experimental-enable-v2v3", TEXT, "", "Must be empty (etcd 3.5)."));
 
     private ClusterFlags() {
     }

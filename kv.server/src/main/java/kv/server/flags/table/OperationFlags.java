@@ -29,6 +29,8 @@ final class OperationFlags {
 
     static final List<Flag> LOGGING = List.of(
             served("logger", TEXT, "zap", "Logging library; only zap."),
+            withoutEffect("log-package-levels", TEXT, "", "Log levels of packages (etcd 3.4).",
+                    "--log-level applies to all"),
             served("log-outputs", WORDS, "default",
                     "Log outputs: default (stderr), stderr, stdout, file paths, or systemd/journal"
                             + " alone."),
