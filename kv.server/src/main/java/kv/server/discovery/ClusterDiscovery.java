@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kv.api.spi.client.ClientProvider;
 import kv.member.cluster.MemberIds;
+import kv.member.cluster.dns.HostAddresses;
 import kv.member.cluster.dns.ServiceRecords;
 import kv.member.config.ClusterConfig;
 import kv.member.config.Discovery;
@@ -40,8 +41,7 @@ public final class ClusterDiscovery {
         return switch (cluster.discovery()) {
             case Discovery.Flags flags -> config;
             case Discovery.Srv srv -> config.with(cluster.with(InitialCluster.parse(
-                    new SrvMembers(ServiceRecords::find, name, cluster.advertisePeer()).find(srv)),
-                    cluster.token()));
+                    inDns(name, cluster.advertisePeer()).find(srv)), cluster.token()));
             case Discovery.Keys keys -> register(config, keys.token(),
                     new KeyRegistry(keys, clients.get().connect(keys.client())));
             case Discovery.Web web -> register(config, web.url().toString(), new WebRegistry(web));
@@ -55,13 +55,18 @@ public final class ClusterDiscovery {
         ClusterConfig cluster = config.cluster();
         SortedMap<String, List<URI>> members = switch (cluster.discovery()) {
             case Discovery.Flags flags -> cluster.initial();
-            case Discovery.Srv srv -> InitialCluster.parse(new SrvMembers(ServiceRecords::find,
-                    config.member().name(), List.of()).all(srv));
+            case Discovery.Srv srv ->
+                    InitialCluster.parse(inDns(config.member().name(), List.of()).all(srv));
             case Discovery.Keys keys -> registered(
                     new KeyRegistry(keys, clients.get().connect(keys.client())));
             case Discovery.Web web -> registered(new WebRegistry(web));
         };
         return members.values().stream().flatMap(List::stream).toList();
+    }
+
+    private static SrvMembers inDns(String name, List<URI> advertised) {
+        return new SrvMembers(
+                ServiceRecords::find, HostAddresses.SYSTEM.lookUp(), name, advertised);
     }
 
     private SortedMap<String, List<URI>> registered(Registry registry) {

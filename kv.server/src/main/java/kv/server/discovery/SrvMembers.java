@@ -5,11 +5,12 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import kv.member.cluster.dns.HostAddresses;
 import kv.member.cluster.dns.LookupFailure;
 import kv.member.cluster.dns.ServiceRecords.Target;
 import kv.member.config.Discovery;
@@ -19,20 +20,32 @@ import kv.member.log.Log;
 /// Reads the initial members from SRV records: `_etcd-server-ssl._tcp.DOMAIN` for https URLs and
 /// `_etcd-server._tcp.DOMAIN` for http URLs. The record with this member's address gets its name,
 /// the others are numbered.
+///
+/// As in etcd, a record is skipped if its host does not exist. Unlike etcd, a member founds no
+/// cluster from a part of the answer, because the others may see another part: every question must
+/// be answered, and most records must lead to an address.
 final class SrvMembers {
 
     private static final Log LOG = Log.of(SrvMembers.class);
+    /// Java tells a missing answer from a missing host only by the text of the C library.
+    private static final Pattern NO_ANSWER =
+            Pattern.compile("(?i)temporary failure|try again|non-recoverable|system error");
 
     private final BiFunction<String, String, List<Target>> records;
     private final String name;
     private final List<URI> advertised;
+    private final HostAddresses.LookUp hosts;
     private final List<String> failures = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
+    private boolean unanswered;
 
     /// @param records finds the records of a service in a domain
+    /// @param hosts finds the addresses of their hosts
     /// @param name the name of this member
     /// @param advertised the peer URLs of this member
-    SrvMembers(BiFunction<String, String, List<Target>> records, String name,
-            List<URI> advertised) {
+    SrvMembers(BiFunction<String, String, List<Target>> records, HostAddresses.LookUp hosts,
+            String name, List<URI> advertised) {
+        this.hosts = hosts;
         this.records = records;
         this.name = name;
         this.advertised = advertised;
@@ -40,9 +53,16 @@ final class SrvMembers {
 
     /// Finds the initial members and returns them in the format of `--initial-cluster`.
     ///
-    /// @throws RefusedStart if there are no records, or none for this member
+    /// @throws RefusedStart if there are no records, none for this member, or only a part of them
     String find(Discovery.Srv settings) {
         String members = all(settings);
+        if (unanswered || skipped.size() >= members.split(",").length) {
+            throw RefusedStart.because("discovery failed", "error setting up initial cluster: "
+                    + "DNS has given only a part of the members (" + members + "): "
+                    + String.join("; ", failures))
+                    .advise("start again when all hosts have addresses, or remove the SRV records "
+                            + "of those that no longer exist");
+        }
         if (!("," + members).contains("," + name + "=")) {
             throw RefusedStart.because("discovery failed", "error setting up initial cluster: "
                     + "cannot find local etcd member \"" + name + "\" in SRV records")
@@ -73,13 +93,16 @@ final class SrvMembers {
             Set<InetSocketAddress> own = addresses();
             int number = 0;
             for (Target target : records.apply(service, domain)) {
-                boolean self = Arrays.stream(InetAddress.getAllByName(target.host()))
-                        .anyMatch(host -> own.contains(
-                                new InetSocketAddress(host, target.port())));
-                members.add((self ? name : number++) + "=" + scheme + "://" + target.host() + ":"
-                        + target.port());
+                List<InetAddress> addresses = resolve(target);
+                boolean self = addresses.stream().anyMatch(
+                        host -> own.contains(new InetSocketAddress(host, target.port())));
+                if (!addresses.isEmpty()) {
+                    members.add((self ? name : number++) + "=" + scheme + "://" + target.host()
+                            + ":" + target.port());
+                }
             }
         } catch (LookupFailure | UnknownHostException e) {
+            unanswered |= !(e instanceof LookupFailure failure && failure.isAbsent());
             failures.add("error querying DNS SRV records for _" + service + " " + e.getMessage());
         }
         LOG.info("get cluster for " + (scheme.equals("https") ? "etcd-server-ssl" : "etcd-server")
@@ -89,10 +112,23 @@ final class SrvMembers {
         return members;
     }
 
+    /// The addresses of a record's host; none if the record is skipped.
+    private List<InetAddress> resolve(Target target) {
+        try {
+            return hosts.of(target.host());
+        } catch (UnknownHostException e) {
+            LOG.warn("skipping an SRV record whose host has no address", "error", e);
+            unanswered |= NO_ANSWER.matcher(String.valueOf(e.getMessage())).find();
+            failures.add(e.getMessage());
+            skipped.add(target.host());
+            return List.of();
+        }
+    }
+
     private Set<InetSocketAddress> addresses() throws UnknownHostException {
         Set<InetSocketAddress> addresses = new HashSet<>();
         for (URI url : advertised) {
-            for (InetAddress host : InetAddress.getAllByName(url.getHost())) {
+            for (InetAddress host : hosts.of(url.getHost())) {
                 addresses.add(new InetSocketAddress(host, url.getPort()));
             }
         }

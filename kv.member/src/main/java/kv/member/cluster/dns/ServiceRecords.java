@@ -58,15 +58,15 @@ public final class ServiceRecords {
                 resolver.close();
             }
         } catch (NameNotFoundException e) {
-            throw new LookupFailure(name, "no such host");
+            throw LookupFailure.absent(name);
         } catch (NamingException e) {
-            throw new LookupFailure(name, String.valueOf(e.getMessage()));
+            throw LookupFailure.unanswered(name, String.valueOf(e.getMessage()));
         }
     }
 
     private static List<Target> targets(String name, Attribute records) throws NamingException {
         if (records == null || records.size() == 0) {
-            throw new LookupFailure(name, "no such host");
+            throw LookupFailure.absent(name);
         }
         List<Target> targets = new ArrayList<>();
         NamingEnumeration<?> all = records.getAll();
