@@ -1,6 +1,7 @@
 package kv.member.cluster.bootstrap;
 
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.dns.HostAddresses;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.RefusedStart;
@@ -102,26 +104,41 @@ public final class ClusterStart {
         return new ClusterBootstrap(self, members, running.id(), version + ".0", true);
     }
 
-    /// Matches the members in the flags with those of the running cluster by their peer URLs, and
-    /// returns them with the ids that they have in the running cluster.
-    private static List<MemberRow> matched(ClusterBootstrap named, Described running) {
+    /// Matches the members in the flags with those of the running cluster by their peer URLs, or
+    /// else by their addresses. Returns them with the ids that they have in the running cluster.
+    static List<MemberRow> matched(ClusterBootstrap named, Described running) {
         String failure = "error validating peerURLs " + describe(running) + ": ";
         if (running.members().size() != named.members().size()) {
             throw mismatch(failure + "member count is unequal");
         }
+        List<MemberRow> spare = new ArrayList<>(named.members());
+        spare.removeIf(other -> running.members().stream().anyMatch(one -> sameUrls(one, other)));
         List<MemberRow> members = new ArrayList<>();
         for (MemberRow member : running.members()) {
             MemberRow twin = named.members().stream()
-                    .filter(other -> new HashSet<>(other.peerUrls())
-                            .equals(new HashSet<>(member.peerUrls())))
-                    .findFirst()
+                    .filter(other -> sameUrls(member, other)).findFirst()
+                    .or(() -> spare.stream().filter(other -> resolveAlike(member, other))
+                            .findFirst())
                     .orElseThrow(() -> mismatch(failure + "PeerURLs: no match found for existing"
                             + " member (" + Long.toHexString(member.id()) + ", "
                             + member.peerUrls() + ")"));
+            spare.remove(twin);
             members.add(new MemberRow(member.id(), member.peerUrls(), member.learner(),
                     twin.name(), member.clientUrls()));
         }
         return members;
+    }
+
+    private static boolean sameUrls(MemberRow one, MemberRow other) {
+        return new HashSet<>(one.peerUrls()).equals(new HashSet<>(other.peerUrls()));
+    }
+
+    private static boolean resolveAlike(MemberRow one, MemberRow other) {
+        try {
+            return HostAddresses.SYSTEM.same(urls(List.of(one)), urls(List.of(other)));
+        } catch (UnknownHostException e) {
+            return false; // logged, and reported as a member without a match
+        }
     }
 
     private static RefusedStart mismatch(String reason) {
