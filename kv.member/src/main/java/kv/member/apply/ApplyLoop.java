@@ -227,6 +227,7 @@ public final class ApplyLoop implements Loop {
         try {
             cluster.apply(decoded, txn);
             raft.accept(new RaftEvent.ConfChanged(decoded.change()));
+            raft.accept(new RaftEvent.Listed(cluster.membership().configuration()));
             settle(proposal, cluster.membership(), null);
         } catch (KvException refusal) {
             raft.accept(new RaftEvent.ConfChanged(refused(decoded.change())));

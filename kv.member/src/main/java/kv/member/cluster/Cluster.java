@@ -1,6 +1,5 @@
 package kv.member.cluster;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,10 +8,10 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.spi.storage.Table;
+import kv.member.log.Log;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 import kv.store.schema.ClusterRows;
-import kv.store.schema.ConfStateRow;
 import kv.store.schema.MemberRow;
 import kv.store.schema.MetaRows;
 import kv.transport.peer.PeerVersion;
@@ -22,6 +21,7 @@ import kv.transport.peer.PeerVersion;
 /// Any thread may read [#membership()].
 public final class Cluster {
 
+    private static final Log LOG = Log.of(Cluster.class);
     /// The assumed storage version if the tables contain none.
     private static final String UNNAMED_STORAGE_VERSION = "3.5.0";
     private static final PeerVersion FIRST_NAMED_STORAGE = new PeerVersion(3, 6);
@@ -31,12 +31,15 @@ public final class Cluster {
     private volatile Membership membership;
     private volatile ClusterRows.Downgrade downgrade;
     private volatile String storageVersion;
+    /// The list in the tables while it differs from the membership; otherwise null.
+    private Membership misstored;
     private Consumer<Membership> listener = changed -> { };
     private LongConsumer lateLearners = id -> { };
 
     /// Reads the cluster from the tables.
     ///
     /// @param learners limits the learners that etcd members add
+    /// @throws UnlistedMember if the tables contradict each other
     public Cluster(TableRows stored, LearnerLimit learners) {
         this.learners = learners;
         this.refused = new RefusedLearners(stored);
@@ -45,14 +48,19 @@ public final class Cluster {
         this.storageVersion = storageVersion(stored);
     }
 
-    private static Membership read(TableRows stored) {
-        Collection<MemberRow> members = stored.rows(Table.MEMBERS).values().stream()
-                .map(MemberRow::decode).toList();
-        Collection<Long> removed = stored.rows(Table.MEMBERS_REMOVED).keySet().stream()
-                .map(MemberRow::id).toList();
-        String version = stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION))
-                .map(ClusterRows::version).orElse("");
-        return Membership.of(members, removed, version);
+    /// Earlier releases of kvd stored etcd's member list as it came in a snapshot. Such a list is
+    /// corrected here, and stored with the next entry about a member.
+    private Membership read(TableRows stored) {
+        Membership listed = MemberTables.listed(stored);
+        Membership members =
+                MemberTables.configuration(stored).map(listed::reconciled).orElse(listed);
+        misstored = members.members().equals(listed.members())
+                && members.removed().equals(listed.removed()) ? null : listed;
+        if (misstored != null) {
+            LOG.warn("corrected the stored member list by Raft's configuration",
+                    "stored", listed.configuration(), "configuration", members.configuration());
+        }
+        return members;
     }
 
     private static ClusterRows.Downgrade downgrade(TableRows stored) {
@@ -149,6 +157,10 @@ public final class Cluster {
 
     /// Writes the rows of a member that was added, changed or removed.
     private void write(long id, WriteTxn txn) {
+        if (misstored != null) {
+            replaceRows(misstored, txn);
+            misstored = null;
+        }
         Optional<MemberRow> member = membership.find(id);
         if (member.isPresent()) {
             txn.putRow(Table.MEMBERS, MemberRow.key(id), member.get().encode());
@@ -156,6 +168,15 @@ public final class Cluster {
             txn.deleteRow(Table.MEMBERS, MemberRow.key(id));
             txn.putRow(Table.MEMBERS_REMOVED, MemberRow.key(id), MemberRow.removed());
         }
+    }
+
+    private void replaceRows(Membership stored, WriteTxn txn) {
+        stored.members().stream().map(MemberRow::id).filter(id -> membership.find(id).isEmpty())
+                .forEach(id -> txn.deleteRow(Table.MEMBERS, MemberRow.key(id)));
+        stored.removed().stream().filter(id -> !membership.wasRemoved(id))
+                .forEach(id -> txn.deleteRow(Table.MEMBERS_REMOVED, MemberRow.key(id)));
+        membership.members().forEach(member ->
+                txn.putRow(Table.MEMBERS, MemberRow.key(member.id()), member.encode()));
     }
 
     /// Applies a new cluster version.
@@ -186,8 +207,7 @@ public final class Cluster {
     }
 
     private void writeConfState(WriteTxn txn) {
-        ConfStateRow row = new ConfStateRow(membership.voters(), List.of(),
-                membership.learners(), List.of(), false);
-        txn.putRow(Table.META, MetaRows.key(MetaRows.CONF_STATE), row.encode());
+        txn.putRow(Table.META, MetaRows.key(MetaRows.CONF_STATE),
+                ConfStates.row(membership.configuration()).encode());
     }
 }

@@ -1,5 +1,6 @@
 package kv.member.cluster;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -10,6 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.raft.model.ConfState;
+import kv.store.schema.ConfStateRow;
 import kv.store.schema.MemberRow;
 
 /// The members and the version of the cluster after an applied entry. Immutable.
@@ -82,6 +85,26 @@ public final class Membership {
     /// Ids of the learners, ascending.
     public List<Long> learners() {
         return ids(true);
+    }
+
+    /// The voters and learners of this list, in the form of Raft's configuration.
+    public ConfState configuration() {
+        return ConfStates.of(new ConfStateRow(voters(), List.of(), learners(), List.of(), false));
+    }
+
+    /// Returns this list with exactly the members of Raft's configuration, in their roles there.
+    /// The configuration alone says who votes: the lists of etcd up to 3.5 may have members of a
+    /// former cluster, voters that are marked as learners, and the reverse.
+    ///
+    /// @throws UnlistedMember if this list lacks a member of the configuration
+    public Membership reconciled(ConfState configuration) {
+        List<MemberRow> kept = new ArrayList<>();
+        for (long id : configuration.voters().union(configuration.learners()).toArray()) {
+            kept.add(find(id).orElseThrow(() -> new UnlistedMember(id))
+                    .withLearner(configuration.learners().contains(id)));
+        }
+        return of(kept, removed.stream().filter(id -> !configuration.contains(id)).toList(),
+                version);
     }
 
     /// Checks that a member can be added.

@@ -47,18 +47,18 @@ public final class MembershipChanges {
             return promote(before, known(before, member.id()));
         }
         before.requireNew(member);
-        if (decoded.change().steps().getFirst().kind() == ConfChange.Kind.ADD_LEARNER) {
+        boolean learner = decoded.change().steps().getFirst().kind() == ConfChange.Kind.ADD_LEARNER;
+        if (learner) {
             learners.orProposed(decoded.context()).check(before, member);
         }
-        return before.with(member);
+        return before.with(member.withLearner(learner));
     }
 
     private static Membership promote(Membership before, MemberRow member) {
         if (!member.learner()) {
             throw new KvException(ErrorCode.MEMBER_NOT_LEARNER);
         }
-        return before.with(new MemberRow(member.id(), member.peerUrls(), false,
-                member.name(), member.clientUrls()));
+        return before.with(member.withLearner(false));
     }
 
     private static Membership update(Membership before, MemberRow member) {

@@ -17,7 +17,7 @@ import kv.store.wal.WalState;
 /// `--force-new-cluster`: restarts one member as a cluster of its own, when all others are lost.
 /// Appends the removal of every other member to its log and marks the whole log as committed, as it
 /// would become if this member were elected. Entries that only other members had are lost, so only
-/// an operator can request this. Stateless.
+/// an operator can request this. A learner is promoted first. Stateless.
 ///
 /// The log ends before a removal of this member that is not known to be committed. Otherwise the
 /// new cluster would have no member.
@@ -82,12 +82,23 @@ final class ForcedCluster {
                     founding.self().name(), List.of());
             changes.add(entry(last + 1, term, new ConfChange.Step(
                     ConfChange.Kind.ADD_VOTER, found.memberId()), self.encode()));
+        } else if (wasLearner(found, kept)) {
+            // Has no effect if the member has been promoted before.
+            changes.add(entry(last + 1, term,
+                    new ConfChange.Step(ConfChange.Kind.ADD_VOTER, found.memberId()),
+                    MemberRow.promotion(found.memberId())));
         }
         for (long other : members) {
             changes.add(entry(last + changes.size() + 1, term,
                     new ConfChange.Step(ConfChange.Kind.REMOVE, other), new byte[0]));
         }
         return changes;
+    }
+
+    private static boolean wasLearner(RecoveredLog found, List<EncodedEntry> kept) {
+        var addition = new ConfChange.Step(ConfChange.Kind.ADD_LEARNER, found.memberId());
+        return found.confState().learners().contains(found.memberId()) || kept.stream()
+                .anyMatch(entry -> changesMember(entry) && step(entry).equals(addition));
     }
 
     private static EncodedEntry entry(

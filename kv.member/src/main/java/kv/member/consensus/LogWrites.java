@@ -111,6 +111,11 @@ final class LogWrites {
         return underWay.stream().anyMatch(write -> write.snapshot().equals(snapshot));
     }
 
+    /// Whether an unfinished write contains any snapshot.
+    boolean holdsSnapshot() {
+        return underWay.stream().anyMatch(write -> write.snapshot().index() > 0);
+    }
+
     /// Called for each tick. Returns the number of ticks since the disk has finished a write; 0 if
     /// no write is waiting.
     int tick() {

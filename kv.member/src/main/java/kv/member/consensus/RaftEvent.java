@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import kv.member.command.PendingProposal;
 import kv.raft.Status;
 import kv.raft.model.ConfChange;
+import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;
 import kv.raft.model.Message;
@@ -29,6 +30,11 @@ public sealed interface RaftEvent {
     /// A committed change of membership was applied. Sent before the [Applied] event that covers
     /// its entry.
     record ConfChanged(ConfChange change) implements RaftEvent {
+    }
+
+    /// The voters and learners in the member list after a [ConfChanged] event. They must be those
+    /// of the Raft core, because the next start takes them from the list.
+    record Listed(ConfState members) implements RaftEvent {
     }
 
     /// This member was removed from the cluster.

@@ -15,7 +15,9 @@ import kv.member.loop.Outbox;
 import kv.member.loop.Wakeup;
 import kv.raft.RaftNode;
 import kv.raft.Status;
+import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
+import kv.raft.model.InvariantError;
 import kv.raft.model.Message;
 import kv.raft.model.Outcome;
 import kv.raft.model.Payload;
@@ -251,6 +253,7 @@ public final class RaftLoop implements Loop {
                 waiting.applied(log.term(index));
             }
             case RaftEvent.ConfChanged changed -> node.applyConfChange(changed.change());
+            case RaftEvent.Listed(ConfState members) -> requireSame(members);
             case RaftEvent.Removed(Runnable known) -> {
                 node.leave();
                 confChanges.removed(known);
@@ -316,6 +319,13 @@ public final class RaftLoop implements Loop {
         catchUp.wrote(written.entries());
         node.persisted(written.sequence());
         send(written.messages());
+    }
+
+    /// The core uses the configuration of a snapshot before that is installed.
+    private void requireSame(ConfState listed) {
+        ConfState counted = node.status().confState();
+        InvariantError.check(writes.holdsSnapshot() || counted.equals(listed),
+                "the member list " + listed + " differs from Raft's configuration " + counted);
     }
 
     private void installed(SnapshotMeta snapshot) {

@@ -9,6 +9,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.member.apply.ApplyLoop;
 import kv.member.apply.EngineLoop;
+import kv.member.cluster.Membership;
 import kv.member.consensus.RaftEvent;
 import kv.member.log.Log;
 import kv.member.peer.BadMessage;
@@ -87,6 +88,7 @@ public final class SnapshotInstall {
             return new UnneededSnapshot(() -> parts.raft().accept(
                     new RaftEvent.Received(one.message, () -> { })));
         }
+        Membership members = SnapshotMembers.of(header, one.message.snapshot().confState());
         if (!incoming.compareAndSet(null, one)) {
             throw new IOException("another snapshot is being installed");
         }
@@ -94,7 +96,7 @@ public final class SnapshotInstall {
                 Long.toHexString(header.getFrom()), "incoming-snapshot-index", one.at.index());
         try {
             return new ReceivedFile(parts.files(), parts.directory(), one.at,
-                    file -> load(one, file), () -> incoming.set(null));
+                    file -> load(one, members, file), () -> incoming.set(null));
         } catch (IOException failed) {
             incoming.set(null);
             throw failed;
@@ -103,11 +105,11 @@ public final class SnapshotInstall {
 
     /// Loads the file into a new engine (step 2 in the package documentation). Runs on the thread
     /// that receives the snapshot.
-    private void load(Incoming one, Path file) throws IOException {
+    private void load(Incoming one, Membership members, Path file) throws IOException {
         SnapshotMeta meta = one.message.snapshot();
         try {
             StorageEngine engine =
-                    parts.engines().prepare(one.at, empty -> fill(empty, file, meta));
+                    parts.engines().prepare(one.at, empty -> fill(empty, file, meta, members));
             one.state = parts.store().prepare(engine);
             if (parts.engines().durable()) {
                 // Deleting the file marks the engine as completely loaded, see DirectoryEngines.
@@ -124,9 +126,9 @@ public final class SnapshotInstall {
         parts.raft().accept(new RaftEvent.Received(one.message, () -> { }));
     }
 
-    private void fill(StorageEngine empty, Path file, SnapshotMeta meta) {
+    private void fill(StorageEngine empty, Path file, SnapshotMeta meta, Membership members) {
         try {
-            LoadedSnapshot.load(parts.files(), file, empty, meta);
+            LoadedSnapshot.load(parts.files(), file, empty, meta, members);
         } catch (IOException damaged) {
             throw new UncheckedIOException(damaged);
         }

@@ -2,18 +2,27 @@ package kv.member.storage;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
-import kv.member.cluster.ConfStates;
+import kv.member.cluster.MemberTables;
+import kv.member.cluster.Membership;
+import kv.member.cluster.UnlistedMember;
 import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader;
 import kv.store.bolt.EngineLoader.Row;
 import kv.store.file.FileAccess;
+import kv.store.rows.TableRows;
+import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;
+import kv.store.wal.WalPosition;
 
 /// Loads a database file from another member into a new engine. Stateless.
 public final class LoadedSnapshot {
@@ -21,24 +30,52 @@ public final class LoadedSnapshot {
     private LoadedSnapshot() {
     }
 
-    /// Checks the complete file, then loads it. The snapshot's position comes from the sender's
-    /// message, because the position in files of old releases is missing or outdated.
+    /// Checks the complete file, then loads it. The snapshot's position and members come from the
+    /// sender's message, because those in files of etcd up to 3.5 are missing or outdated.
     ///
     /// @param at position of the snapshot according to the message
+    /// @param members the members according to the message
     /// @throws IOException if the file cannot be read or is damaged
+    public static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at,
+            Membership members) throws IOException {
+        load(files, file, engine, at, _ -> members);
+    }
+
+    /// Loads a file again whose message is gone, for an engine that does not keep its data. The
+    /// names and URLs of the members then come from the file, their roles from the configuration.
     public static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at)
             throws IOException {
+        load(files, file, engine, at, database -> MemberTables
+                .listed(TableRows.load(new BoltRows(database))).reconciled(at.confState()));
+    }
+
+    private static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at,
+            Function<BoltFile, Membership> members) throws IOException {
         try (BoltFile database = BoltFile.open(files, file)) {
             database.check();
-            List<Row> place = List.of(
-                    meta(MetaRows.CONF_STATE, ConfStates.row(at.confState()).encode()),
-                    meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(at.index())),
-                    meta(MetaRows.TERM, MetaRows.number(at.term())));
-            EngineLoader.load(database, engine,
-                    new EngineLoader.Contents(Set.of(), place, at.index()), loaded -> { });
-        } catch (BoltDamage | IllegalArgumentException damaged) {
+            EngineLoader.load(database, engine, contents(database, members.apply(database),
+                    new WalPosition(at.index(), at.term())), loaded -> { });
+        } catch (BoltDamage | UnlistedMember | IllegalArgumentException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
         }
+    }
+
+    /// The content of a database, with another position, other members and their cluster version.
+    /// The version in the file may be that of a later entry, or of a former cluster.
+    public static EngineLoader.Contents contents(
+            BoltFile database, Membership members, WalPosition at) {
+        List<Row> rows = new ArrayList<>(MemberTables.rows(members));
+        database.root().bucket(MetaRows.key(Table.CLUSTER.bucket())).ifPresent(
+                cluster -> cluster.forEach((key, value) -> {
+                    if (!Arrays.equals(key, ClusterRows.key(ClusterRows.CLUSTER_VERSION))) {
+                        rows.add(new Row(Table.CLUSTER, key, value));
+                    }
+                    return true;
+                }));
+        rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(at.index())));
+        rows.add(meta(MetaRows.TERM, MetaRows.number(at.term())));
+        return new EngineLoader.Contents(
+                Set.of(Table.MEMBERS, Table.MEMBERS_REMOVED, Table.CLUSTER), rows, at.index());
     }
 
     private static Row meta(String name, byte[] value) {

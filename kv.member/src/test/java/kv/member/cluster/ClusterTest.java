@@ -11,6 +11,7 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.membershippb.Attributes;
 import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
+import kv.api.spi.storage.Table;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.raft.model.ConfChange;
@@ -76,6 +77,38 @@ class ClusterTest {
         refused(ErrorCode.MEMBER_NOT_FOUND, Kind.ADD_LEARNER, 2, member(2, true).encode());
         refused(ErrorCode.MEMBER_NOT_FOUND, Kind.REMOVE, 2, new byte[0]);
         assertEquals(List.of(1L), cluster.membership().voters());
+    }
+
+    /// The rows are those of a snapshot from etcd 3.5, as earlier releases of kvd stored them.
+    @Test
+    void theConfigurationCorrectsAWrongMemberList() {
+        WriteTxn txn = store.begin(++index, 1);
+        for (MemberRow wrong : List.of(member(2, true), member(3, false), member(9, false))) {
+            txn.putRow(Table.MEMBERS, MemberRow.key(wrong.id()), wrong.encode());
+        }
+        txn.end();
+        cluster = reopened();
+        assertEquals(List.of(member(1, false), member(2, false), member(3, true)),
+                cluster.membership().members());
+
+        apply(Kind.REMOVE, 1, new byte[0]);
+        assertEquals(List.of(2L), reopened().membership().voters());
+        assertEquals(List.of(member(2, false), member(3, true)),
+                MemberTables.listed(store.view().tables()).members());
+    }
+
+    @Test
+    void refusesTablesThatLackAVoter() {
+        WriteTxn txn = store.begin(++index, 1);
+        txn.deleteRow(Table.MEMBERS, MemberRow.key(2));
+        txn.end();
+        assertThrows(UnlistedMember.class, this::reopened);
+    }
+
+    @Test
+    void theKindOfAChangeDecidesTheRole() {
+        apply(Kind.ADD_VOTER, 4, member(4, true).encode());
+        assertEquals(List.of(1L, 2L, 4L), cluster.membership().voters());
     }
 
     @Test

@@ -1,12 +1,17 @@
 package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kv.api.pb.etcdserverpb.Metadata;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
+import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.Membership;
+import kv.member.cluster.MembershipChanges;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.raft.model.ConfChange;
@@ -14,7 +19,9 @@ import kv.raft.model.EntryKind;
 import kv.store.file.DiskFiles;
 import kv.store.schema.MemberRow;
 import kv.store.wal.EncodedEntry;
+import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
+import kv.store.wal.WalState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +76,32 @@ class ForcedClusterTest {
     void needsNoVotesForTheRemovalOfTheOthers() {
         propose(2, 3);
         assertEquals(List.of(2L, 3L), removedAfterForce());
+    }
+
+    @Test
+    void promotesALearnerBeforeItRemovesTheVoter() {
+        WalDirectory directory = WalDirectory.of(DiskFiles.INSTANCE, temp.resolve("wal"));
+        Wal wal = Wal.create(directory, Metadata.newBuilder().setNodeID(1).build().toByteString());
+        wal.append(List.of(addition(1, ConfChange.Kind.ADD_VOTER, member(2)),
+                addition(2, ConfChange.Kind.ADD_LEARNER, member(1).withLearner(true))),
+                new WalState(1, 0, 2));
+        wal.sync();
+        wal.close();
+
+        RecoveredLog forced = open(true);
+        forced.wal().close();
+        Membership members = Membership.EMPTY;
+        for (EncodedEntry entry : forced.found().entries()) {
+            members = MembershipChanges.apply(members, ConfChanges.decode(
+                    EntryKind.CONF_CHANGE, entry.content()), new LearnerLimit(1));
+            assertFalse(members.voters().isEmpty());
+        }
+        assertEquals(List.of(member(1)), members.members());
+    }
+
+    private static EncodedEntry addition(long index, ConfChange.Kind kind, MemberRow member) {
+        return EncodedEntry.of(index, 1, EntryKind.CONF_CHANGE.ordinal(),
+                ConfChanges.encode(0, new ConfChange.Step(kind, member.id()), member.encode()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import kv.raft.model.Entry;
 import kv.raft.model.EntryId;
 import kv.raft.model.EntryKind;
 import kv.raft.model.HardState;
+import kv.raft.model.InvariantError;
 import kv.raft.model.LogStorage.InitialState;
 import kv.raft.model.Message;
 import kv.raft.model.Message.Append;
@@ -128,6 +130,15 @@ class RaftLoopTest {
         turn();
         assertEquals(1, outside.confirmed.size());
         assertEquals(1, outside.confirmed.getFirst().index());
+    }
+
+    @Test
+    void stopsIfTheMemberListDiffersFromTheConfiguration() {
+        lead(1, 2);
+        loop.tell(new RaftEvent.Listed(ConfState.ofVoters(1, 2)));
+        turn();
+        loop.tell(new RaftEvent.Listed(ConfState.ofVoters(1)));
+        assertThrows(InvariantError.class, this::turn);
     }
 
     /// If the removed leader stopped earlier, the remaining member could not be elected, because it

@@ -24,6 +24,11 @@ public record MemberRow(
         clientUrls = List.copyOf(clientUrls);
     }
 
+    /// Returns the same member as a learner, or as a voter.
+    public MemberRow withLearner(boolean isLearner) {
+        return new MemberRow(id, peerUrls, isLearner, name, clientUrls);
+    }
+
     /// Encodes a member's id as the key of its row in `members` or `members_removed`.
     public static byte[] key(long id) {
         return Long.toHexString(id).getBytes(StandardCharsets.US_ASCII);

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.Table;
-import kv.member.cluster.Cluster;
-import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.rows.TableRows;
@@ -47,8 +47,7 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
             }
             long index = row(tables, MetaRows.CONSISTENT_INDEX)
                     .map(row -> MetaRows.number(row, 0)).orElse(0L);
-            return new DatabaseMark(database, index, version,
-                    new Cluster(tables, new LearnerLimit(1)).membership());
+            return new DatabaseMark(database, index, version, MemberTables.listed(tables));
         } catch (BoltDamage damaged) {
             throw unreadable(database, damaged);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | JsonParseException row) {
@@ -57,9 +56,11 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
         }
     }
 
-    /// Whether the member list is reliable.
+    /// Whether the etcd that wrote the database has worked with its member list. The version of the
+    /// database may be left over from a restored snapshot, but then the cluster's is lower.
     boolean listsMembers() {
-        return version.compareTo(NAMES_ITSELF) >= 0;
+        PeerVersion cluster = PeerVersion.parse(members.version()).orElse(version);
+        return version.compareTo(NAMES_ITSELF) >= 0 && cluster.compareTo(NAMES_ITSELF) >= 0;
     }
 
     /// Creates the error for a damaged database.

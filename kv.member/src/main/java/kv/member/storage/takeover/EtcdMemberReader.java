@@ -50,7 +50,8 @@ final class EtcdMemberReader {
         Optional<Membership> listed = newest.listsMembers()
                 ? ListedMembers.at(newest, found, index) : Optional.empty();
         Membership members = listed.isPresent() ? listed.get()
-                : new ReplayedMembers(files, snapDirectory, log.path()).at(found, index);
+                : new ReplayedMembers(files, snapDirectory, log.path(), newest.members())
+                        .at(found, index);
         return new EtcdMember(
                 newest.database(), new WalPosition(index, term(found, index)), members);
     }

@@ -9,6 +9,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.log.Log;
+import kv.member.storage.LoadedSnapshot;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader;
@@ -111,7 +112,7 @@ public final class EtcdTakeover {
             files.createDurably(place);
             try (StorageEngine engine = provider.open(place, StorageOptions.small())) {
                 EngineLoader.load(
-                        file, engine, LoadedRows.of(member, file), progress::loaded);
+                        file, engine, LoadedSnapshot.contents(file, member.members(), member.at()), progress::loaded);
             }
             files.syncDirectory(place);
         } catch (BoltDamage damaged) {

@@ -11,6 +11,7 @@ import kv.member.cluster.ConfChanges;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.Membership;
 import kv.member.cluster.MembershipChanges;
+import kv.member.cluster.UnlistedMember;
 import kv.member.command.CommandPayload;
 import kv.raft.model.EntryKind;
 import kv.store.file.FileAccess;
@@ -25,8 +26,9 @@ import kv.store.wal.WalSnapshot;
 /// members that were removed long ago. An instance is used for one member.
 final class ReplayedMembers {
 
-    /// The limit for learners in etcd up to 3.5.
+    /// The default limit for learners in etcd up to 3.5.
     private static final LearnerLimit ONE_LEARNER = new LearnerLimit(1);
+    private static final LearnerLimit NO_LIMIT = new LearnerLimit(Integer.MAX_VALUE);
 
     /// First bytes of the encoded requests that may change the members or the cluster version:
     /// requests in the format of the v2 API, and those with a header before the command. In
@@ -42,9 +44,13 @@ final class ReplayedMembers {
     private final FileAccess files;
     private final Path snapDirectory;
     private final Path log;
+    private final Membership listed;
 
     /// @param log path of the log, for messages
-    ReplayedMembers(FileAccess files, Path snapDirectory, Path log) {
+    /// @param listed the list in the database. A learner that it has ever contained was accepted,
+    ///     whatever the limit was
+    ReplayedMembers(FileAccess files, Path snapDirectory, Path log, Membership listed) {
+        this.listed = listed;
         this.files = files;
         this.snapDirectory = snapDirectory;
         this.log = log;
@@ -98,8 +104,9 @@ final class ReplayedMembers {
             if (cluster.keys()) {
                 throw new StoreRefusal(snapshot.path(), V2_KEYS, DELETE_V2_KEYS);
             }
-            return Membership.of(cluster.members(), cluster.removed(), cluster.version());
-        } catch (JsonParseException malformed) {
+            return Membership.of(cluster.members(), cluster.removed(), cluster.version())
+                    .reconciled(snapshot.configuration());
+        } catch (JsonParseException | UnlistedMember malformed) {
             throw new StoreRefusal(snapshot.path(), "has unreadable members ("
                     + malformed.getMessage() + ")", EtcdMemberReader.REPLACE);
         }
@@ -135,9 +142,11 @@ final class ReplayedMembers {
                 ? MembershipChanges.apply(before, request.getClusterMemberAttrSet()) : before;
     }
 
-    private static Membership apply(Membership before, ConfChanges.Decoded change) {
+    private Membership apply(Membership before, ConfChanges.Decoded change) {
+        long id = change.change().steps().getFirst().nodeId();
+        boolean accepted = listed.find(id).isPresent() || listed.wasRemoved(id);
         try {
-            return MembershipChanges.apply(before, change, ONE_LEARNER);
+            return MembershipChanges.apply(before, change, accepted ? NO_LIMIT : ONE_LEARNER);
         } catch (KvException refused) {
             return before; // refused by every member when it was applied
         }

@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import kv.api.pb.raftpb.Snapshot;
 import kv.api.pb.raftpb.SnapshotMetadata;
+import kv.member.cluster.ConfStates;
 import kv.member.log.Log;
+import kv.raft.model.ConfState;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -21,8 +23,9 @@ import kv.store.wal.WalPosition;
 ///
 /// @param path the file
 /// @param at position of the newest entry that it includes
+/// @param configuration Raft's configuration at that position
 /// @param document the v2 store as JSON
-record SnapFile(Path path, WalPosition at, byte[] document) {
+record SnapFile(Path path, WalPosition at, ConfState configuration, byte[] document) {
 
     private static final Log LOG = Log.of(SnapFile.class);
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.snap");
@@ -64,6 +67,7 @@ record SnapFile(Path path, WalPosition at, byte[] document) {
             return file.getData().isEmpty() || file.getCrc() != (int) crc.getValue()
                     ? Optional.empty()
                     : Optional.of(new SnapFile(path, new WalPosition(at.getIndex(), at.getTerm()),
+                            ConfStates.decode(at.getConfState().toByteString()),
                             snapshot.getData().toByteArray()));
         } catch (InvalidProtocolBufferException damaged) {
             return Optional.empty();

@@ -1,11 +1,9 @@
-package kv.member.storage.takeover;
+package kv.store.bolt;
 
 import java.util.Arrays;
 import java.util.Optional;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
-import kv.store.bolt.BoltBucket;
-import kv.store.bolt.BoltFile;
 import kv.store.schema.MetaRows;
 
 /// The rows of a database file. Every call reads its table from the start.
