@@ -80,5 +80,10 @@
       <artifactId>kv.plugin.storage.rocksdb</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.metrics.prometheus</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import kv.api.spi.storage.StorageProvider;
@@ -23,6 +26,24 @@ public final class Fixtures {
     public static StorageProvider engine(String name) {
         return PluginCatalog.named(name, "storage engine",
                 PluginCatalog.open(Optional.empty())::storage).provider();
+    }
+
+    /// Names and hashes of everything in a directory. Zeros at the end of a file do not count,
+    /// because a start extends the recorded logs to the size that they had.
+    public static Map<String, Integer> tree(Path root) throws IOException {
+        Map<String, Integer> tree = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(root)) {
+            for (Path path : all.toList()) {
+                byte[] content = Files.isDirectory(path) ? new byte[0] : Files.readAllBytes(path);
+                int end = content.length;
+                while (end > 0 && content[end - 1] == 0) {
+                    end--;
+                }
+                tree.put(root.relativize(path).toString(),
+                        Arrays.hashCode(Arrays.copyOf(content, end)));
+            }
+        }
+        return tree;
     }
 
     /// Creates the data directory of a stopped etcd member, from tests/golden/disk/members.

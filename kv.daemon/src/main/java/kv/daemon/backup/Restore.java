@@ -21,6 +21,7 @@ import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.DataDirectory;
+import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.schema.MemberRow;
 import kv.store.wal.Wal;
@@ -127,6 +128,7 @@ public final class Restore {
         files.createDurably(plan.dataDirectory());
         try (DataDirectory directory = DataDirectory.open(files, staging)) {
             directory.claimEngine(provider.name());
+            EtcdGuard.write(files, directory.root());
             Path engineFiles = directory.engineDirectory(provider.name());
             files.createDirectories(engineFiles);
             try (StorageEngine engine = provider.open(engineFiles, StorageOptions.small())) {

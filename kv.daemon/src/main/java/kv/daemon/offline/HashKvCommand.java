@@ -13,6 +13,7 @@ import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.engine.KvHash;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import kv.store.mvcc.StateSnapshot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,7 +63,7 @@ final class HashKvCommand implements Callable<Integer> {
 
     private KvHash hash() throws IOException {
         Path database = path.resolve("member/snap/db");
-        if (Files.isDirectory(path) && !Files.exists(database)) {
+        if (Files.isDirectory(path) && !EtcdGuard.databaseIn(DiskFiles.INSTANCE, path)) {
             try (StoppedMember member =
                     StoppedMember.open(path, Optional.empty(), engine, providers)) {
                 return StateSnapshot.hashKv(member.engine(), revision);

@@ -16,7 +16,7 @@ public final class RecentRecords extends OutputStream {
     private final Deque<byte[]> lines = new ArrayDeque<>();
     private int bytes;
 
-    RecentRecords() {
+    public RecentRecords() {
         // starts empty
     }
 

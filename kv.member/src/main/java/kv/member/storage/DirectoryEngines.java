@@ -99,7 +99,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
 
     private void deleteFilesBut(String kept) throws IOException {
         for (String name : files.list(directory.snapDirectory())) {
-            if (!name.equals(kept)) {
+            if (!name.equals(kept) && name.matches("[0-9a-f]+-[0-9a-f]+\\.snap\\.db.*")) {
                 files.delete(directory.snapDirectory().resolve(name));
             }
         }

@@ -35,7 +35,9 @@ import kv.transport.tls.file.TlsFile;
 /// @param plugins provides the console and its client
 /// @param assembly closes them at shutdown
 /// @param plan records the console's addresses
-record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan) {
+/// @param log begins to keep the log records that the console shows
+record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
+        Supplier<RecentRecords> log) {
 
     private static final Log LOG = Log.of(ConsoleStart.class);
 
@@ -110,7 +112,7 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan)
         Optional<Supplier<SSLEngine>> tls =
                 config.listen().admin().stream().anyMatch(TlsPorts::secure)
                         ? Optional.of(TlsPorts.console(config)) : Optional.empty();
-        var own = new Self(Logging.keep(), plugins, plan.leftOut());
+        var own = new Self(log.get(), plugins, plan.leftOut());
         for (URI url : config.listen().admin()) {
             ListenConfig.Console asked = config.listen().console();
             var options = new ConsoleOptions(url, session, metrics,

@@ -1,5 +1,8 @@
 package kv.server.assembly;
 
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
@@ -28,6 +31,19 @@ record OpenMetrics(Optional<Metrics> plugin, MetricRegistry registry) {
         MetricRegistry all = metrics.map(Metrics::registry).orElse(MetricRegistry.none());
         return new OpenMetrics(
                 metrics, config.process().extensive() ? all : new BasicMetrics(all));
+    }
+
+    /// Serves the metrics on an address without TLS.
+    ///
+    /// @param also further paths
+    /// @return the bound address
+    /// @throws RefusedStart if the address cannot be used
+    URI listen(URI url, List<HttpHandler> also) {
+        try {
+            return plugin.orElseThrow().listen(url, also);
+        } catch (UncheckedIOException e) {
+            throw StartFailure.listening("listen-metrics-urls", url, e.getCause());
+        }
     }
 
     Optional<HttpHandler> handler() {

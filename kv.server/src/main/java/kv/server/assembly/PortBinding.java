@@ -39,6 +39,21 @@ record PortBinding(ServerConfig config, PluginCatalog plugins, Assembly assembly
         return bind(Part.CLIENT_LISTENERS, flag, urls);
     }
 
+    /// The listener for a metrics URL with TLS. The metrics plugin binds those without.
+    ///
+    /// @throws RefusedStart if the address cannot be used
+    Listener secureMetrics(URI url) {
+        try {
+            Listener bound = Listener.bind(new ListenerConfig("metrics", url,
+                    plugins.transport(url), ConnectionLimits.standard(), tls.client(url, true)),
+                    loops, metrics);
+            assembly.add(Part.CLIENT_LISTENERS, () -> bound.close(GRACE));
+            return bound;
+        } catch (IOException e) {
+            throw StartFailure.listening("listen-metrics-urls", url, e);
+        }
+    }
+
     private List<Listener> bind(Part part, String flag, List<URI> urls) {
         List<Listener> listeners = new ArrayList<>();
         boolean peers = part == Part.PEER_LISTENERS;

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -27,6 +26,7 @@ import kv.member.config.LimitConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
+import kv.member.log.Logging;
 import kv.member.loop.Clock;
 import kv.member.storage.DirectoryEngines;
 import kv.member.storage.Engines;
@@ -46,11 +46,10 @@ import kv.server.telemetry.TimedServices;
 import kv.server.telemetry.TracedServices;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.wal.WalDirectory;
-import kv.transport.ConnectionLimits;
 import kv.transport.Listener;
-import kv.transport.ListenerConfig;
 import kv.transport.http.HttpProtocol;
 import kv.transport.netty.EventLoops;
 
@@ -62,7 +61,6 @@ import kv.transport.netty.EventLoops;
 final class ServerAssembler {
 
     private static final Log LOG = Log.of(ServerAssembler.class);
-    private static final Duration GRACE = Duration.ofSeconds(2);
 
     /// The bound ports, and what serves their connections.
     private record Ports(List<Listener> peers, List<Listener> clients, List<Listener> http,
@@ -77,6 +75,9 @@ final class ServerAssembler {
     private ServerConfig config;
     private Ports ports;
     private RunningMember member;
+    private EtcdTakeover takeover;
+    /// Whether etcd, or a release without the guard, has last run in the data directory.
+    private boolean converts;
 
     /// @param assembly receives every started part; the caller must close it, even after an
     ///        exception
@@ -118,7 +119,12 @@ final class ServerAssembler {
     /// because loading them takes about as long.
     void startMember() {
         member.start();
-        makeClientProtocols();
+        if (protocols.isEmpty()) {
+            makeClientProtocols();
+        }
+        new WarmUp(plugins.transport(URI.create("unix:///")), ports.loops(), Clock.SYSTEM).run(
+                plugins.protocols().stream().map(Plugin::provider).toList(),
+                member.services(), limits());
     }
 
     /// The bound URLs, in the order of the configured ones.
@@ -138,13 +144,17 @@ final class ServerAssembler {
                 .forEach(other -> plan.leavesOut(
                         other.toString(), "--storage-engine=" + engine.name()));
         ClusterBootstrap founding = new ClusterStart(files, ports.network()).check(config);
+        WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
+        boolean initialized = wal.holdsLog();
+        converts = initialized && !guarded();
+        if (converts) {
+            tryLaterPorts(); // before a takeover spends minutes
+        }
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
-        WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         ReturnToEtcd.refuse(files, directory);
-        EtcdTakeover.run(files, directory, wal, engine.provider(), working);
-        directory.claimEngine(engine.name());
-        boolean initialized = wal.holdsLog();
+        takeover = assembly.add(Part.DATA_DIRECTORY,
+                EtcdTakeover.prepare(files, directory, wal, engine.provider(), working));
         Engines engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
         StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
         var chance = new SplittableRandom();
@@ -157,6 +167,31 @@ final class ServerAssembler {
         member = server;
         ServerMetrics.bind(registry(), config, member);
         return member;
+    }
+
+    private boolean guarded() {
+        try {
+            return EtcdGuard.is(files, EtcdGuard.path(config.member().dataDirectory()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the data directory", e);
+        }
+    }
+
+    /// Makes the data directory kvd's. The program that wrote it may no longer start there
+    /// afterwards, so all later steps that can refuse the start are done or tried first.
+    void claimDirectory() {
+        if (converts) {
+            makeClientProtocols();
+            tryLaterPorts();
+        }
+        takeover.commit();
+    }
+
+    private void tryLaterPorts() {
+        try (var trial = new PortTrial(config, plugins, ports.loops(), ports.tls())) {
+            config.listen().metrics().forEach(trial::metrics);
+            trial.console(clientUrl());
+        }
     }
 
     private Plugin<StorageProvider> engine() {
@@ -222,15 +257,11 @@ final class ServerAssembler {
     void serveMetrics() {
         List<URI> taken = new ArrayList<>();
         for (URI url : config.listen().metrics()) {
-            try {
-                URI bound = TlsPorts.secure(url) ? serveMetricsSecurely(url)
-                        : ports.metrics().plugin().orElseThrow().listen(url, paths().health());
-                taken.add(bound);
-                plan.listens("metrics", bound, "http");
-                LOG.info("serving metrics", "address", bound);
-            } catch (UncheckedIOException e) {
-                throw StartFailure.listening("listen-metrics-urls", url, e.getCause());
-            }
+            URI bound = TlsPorts.secure(url) ? serveMetricsSecurely(url)
+                    : ports.metrics().listen(url, paths().health());
+            taken.add(bound);
+            plan.listens("metrics", bound, "http");
+            LOG.info("serving metrics", "address", bound);
         }
         LOG.info("now serving peer/client/metrics",
                 "local-member-id", Long.toHexString(member.memberId()),
@@ -242,24 +273,21 @@ final class ServerAssembler {
     }
 
     private URI serveMetricsSecurely(URI url) {
-        try {
-            Listener listener = Listener.bind(new ListenerConfig("metrics", url,
-                    plugins.transport(url), ConnectionLimits.standard(),
-                    ports.tls().client(url, true)), ports.loops(), registry());
-            assembly.add(Part.CLIENT_LISTENERS, () -> listener.close(GRACE));
-            listener.serve(List.of(
-                    assembly.add(Part.CLIENT_PROTOCOLS, paths().metricsOnly())));
-            return listener.url();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Listener listener =
+                new PortBinding(config, plugins, assembly, ports.loops(), ports.tls(), registry())
+                        .secureMetrics(url);
+        listener.serve(List.of(assembly.add(Part.CLIENT_PROTOCOLS, paths().metricsOnly())));
+        return listener.url();
+    }
+
+    private ProtocolLimits limits() {
+        LimitConfig.KeepAlive keepAlive = config.limits().keepAlive();
+        return new ProtocolLimits(
+                config.limits().maxRequestBytes(), config.limits().maxConcurrentStreams(),
+                keepAlive.minMs(), keepAlive.intervalMs(), keepAlive.timeoutMs());
     }
 
     private void makeClientProtocols() {
-        LimitConfig.KeepAlive keepAlive = config.limits().keepAlive();
-        var limits = new ProtocolLimits(
-                config.limits().maxRequestBytes(), config.limits().maxConcurrentStreams(),
-                keepAlive.minMs(), keepAlive.intervalMs(), keepAlive.timeoutMs());
         Services timed = TimedServices.over(member.services(), registry(),
                 Clock.SYSTEM, config.process().slowRequestNs());
         Services services = config.process().tracing().map(tracing -> TracedServices.over(timed,
@@ -268,11 +296,8 @@ final class ServerAssembler {
                         .tracer(new SecureRandom()::nextLong)))
                 .orElse(timed);
         plugins.protocols().forEach(plugin -> protocols.add(assembly.add(Part.CLIENT_PROTOCOLS,
-                plugin.provider().create(services, limits, registry()))));
+                plugin.provider().create(services, limits(), registry()))));
         protocols.add(assembly.add(Part.CLIENT_PROTOCOLS, paths().clients(assembly, services)));
-        new WarmUp(plugins.transport(URI.create("unix:///")), ports.loops(), Clock.SYSTEM).run(
-                plugins.protocols().stream().map(Plugin::provider).toList(),
-                member.services(), limits);
     }
 
     /// Opens the client port and the console, and logs the start-up plan.
@@ -284,7 +309,7 @@ final class ServerAssembler {
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());
         serve(ports.http(), config.listen().clientHttp(),
                 protocols.stream().filter(HttpProtocol.class::isInstance).toList());
-        List<URI> consoles = new ConsoleStart(plugins, assembly, plan)
+        List<URI> consoles = new ConsoleStart(plugins, assembly, plan, Logging::keep)
                 .start(config, clientUrl(), ports.metrics()::text);
         plan.log();
         return consoles.stream().findFirst();

@@ -77,6 +77,7 @@ public final class Startup implements AutoCloseable {
             return;
         }
         RunningMember member = server.openMember(host::working);
+        server.claimDirectory();
         server.servePeers();
         server.serveMetrics();
         server.startMember();

@@ -22,6 +22,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/keys.index        the key index, while a member with much data is stopped
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
+///   <data-dir>/member/snap/db           keeps etcd from starting, see EtcdGuard
 ///   <data-dir>/etcd-original/           etcd's files, if kvd has taken over its directory
 ///   <data-dir>/restoring/               a restore in progress, or an interrupted one
 /// ```
@@ -217,8 +218,8 @@ public final class DataDirectory implements AutoCloseable {
                             + ", or use a new --data-dir and copy the data with a snapshot.");
         }
         if (recorded.isEmpty()) {
-            refuseEtcdDatabase();
             try {
+                refuseEtcdDatabase();
                 record(engine);
             } catch (IOException failed) {
                 throw unwritable(root, failed);
@@ -226,8 +227,8 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private void refuseEtcdDatabase() {
-        if (files.exists(snapDirectory().resolve("db"))) {
+    private void refuseEtcdDatabase() throws IOException {
+        if (EtcdGuard.databaseIn(files, root)) {
             throw new StoreRefusal(root, "contains an etcd database (member/snap/db),"
                     + " which was not taken over",
                     "start a server on it, or use another --data-dir.");
@@ -244,6 +245,11 @@ public final class DataDirectory implements AutoCloseable {
         }
         files.rename(unfinished, memberDirectory().resolve(ENGINE_RECORD));
         files.syncDirectory(memberDirectory());
+    }
+
+    /// Deletes the lock file of a directory that is left to etcd. Only [#close()] may follow.
+    public void deleteLock() throws IOException {
+        files.delete(lock.path());
     }
 
     /// Unlocks the directory.

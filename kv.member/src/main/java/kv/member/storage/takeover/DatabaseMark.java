@@ -22,7 +22,8 @@ import kv.transport.peer.PeerVersion;
 ///
 /// @param database the file
 /// @param index the index of the newest applied entry. etcd 3.4 updates it only with changes of
-///     keys and users, so a few later entries may be applied too; applying them again has no effect
+///     keys and users, so a few later entries may be applied too. They are applied again, as at a
+///     restart of etcd 3.4: a put that had failed then succeeds if its lease was granted later
 /// @param version the oldest version of etcd that may have written it. Since 3.6 the database
 ///     contains it; 3.5 is recognized by a row that 3.4 does not write
 /// @param members the member list, see [#listsMembers()]

@@ -49,9 +49,9 @@ final class EtcdMemberReader {
         DatabaseMark newest = index == mark.index() ? mark : received(mark, index);
         Optional<Membership> listed = newest.listsMembers()
                 ? ListedMembers.at(newest, found, index) : Optional.empty();
-        Membership members = listed.isPresent() ? listed.get()
-                : new ReplayedMembers(files, snapDirectory, log.path(), newest.members())
-                        .at(found, index);
+        var replayed = new ReplayedMembers(files, snapDirectory, log.path(), newest.members());
+        Membership members = listed.isPresent() ? listed.get() : replayed.at(found, index);
+        replayed.refuseV2KeysAfter(found, index);
         return new EtcdMember(
                 newest.database(), new WalPosition(index, term(found, index)), members);
     }

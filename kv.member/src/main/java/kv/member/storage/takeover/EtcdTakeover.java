@@ -3,8 +3,6 @@ package kv.member.storage.takeover;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Locale;
-import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
@@ -14,91 +12,104 @@ import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader;
 import kv.store.file.DataDirectory;
+import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.wal.WalDirectory;
 
-/// Converts the data directory of a stopped etcd member to one of kvd, when the server starts:
+/// Makes a data directory one of kvd when the server starts, in two phases. Between them, the
+/// server opens the member and makes all its other checks.
 ///
-/// 1. Read and check etcd's files, and the free space.
+/// [#prepare] adds files to a directory of etcd, and [#close()] removes them if the start is
+/// refused:
+///
+/// 1. Read and check etcd's files, and the free space ([TakeoverPlan]).
 /// 2. Load the database into a new storage engine.
 /// 3. Keep etcd's log ([OriginalFiles]).
-/// 4. Record the storage engine in the directory. From now on it belongs to kvd.
-/// 5. Move etcd's other files.
 ///
-/// After a crash or an error before step 4, the directory still belongs to etcd, and the next start
-/// begins with step 1. After step 4, the next start completes step 5. Runs on the thread that
-/// starts the server.
-public final class EtcdTakeover {
+/// [#commit()] converts it. Every other directory only gets the guard.
+///
+/// 4. Keep the database, and put the guard in its place. From now on etcd does not start.
+/// 5. Record the storage engine in the directory. From now on it belongs to kvd.
+/// 6. Move etcd's other files.
+///
+/// After a crash before step 5, the next start reverts step 4 and begins with step 1. After step 5,
+/// it completes step 6. Runs on the thread that starts the server; any thread may close it.
+public final class EtcdTakeover implements AutoCloseable {
 
     private static final Log LOG = Log.of(EtcdTakeover.class);
     private static final int STEPS = 10;
 
     private final FileAccess files;
     private final DataDirectory directory;
-    private final WalDirectory log;
     private final StorageProvider provider;
     private final Runnable working;
     private final OriginalFiles original;
+    /// Whether the directory belonged to etcd at the start.
+    private boolean pending;
+    /// Whether the places of the storage engine and of the kept files are this takeover's.
+    private boolean loading;
+    private boolean closed;
 
-    private EtcdTakeover(FileAccess files, DataDirectory directory, WalDirectory log,
-            StorageProvider provider, Runnable working) {
+    private EtcdTakeover(FileAccess files, DataDirectory directory, StorageProvider provider,
+            Runnable working) {
         this.files = files;
         this.directory = directory;
-        this.log = log;
         this.provider = provider;
         this.working = working;
-        this.original = new OriginalFiles(files, directory);
+        this.original = new OriginalFiles(files, directory.root());
     }
 
-    /// Takes the directory over if it belongs to etcd. Otherwise does nothing.
+    /// Runs both phases, for a caller that has nothing to check between them.
+    public static void run(FileAccess files, DataDirectory directory, WalDirectory log,
+            StorageProvider provider, Runnable working) {
+        try (EtcdTakeover takeover = prepare(files, directory, log, provider, working)) {
+            takeover.commit();
+        }
+    }
+
+    /// Checks whose directory it is, and loads the storage engine if it is etcd's.
     ///
     /// @param log the log, which may be outside of the data directory
     /// @param provider opens the storage engine that kvd will use
     /// @param working called from time to time, since large data takes minutes
-    /// @throws StoreRefusal if etcd's files are damaged, or kvd cannot use them; they are unchanged
-    public static void run(FileAccess files, DataDirectory directory, WalDirectory log,
+    /// @throws StoreRefusal if kvd cannot use the directory; etcd's files are unchanged
+    public static EtcdTakeover prepare(FileAccess files, DataDirectory directory, WalDirectory log,
             StorageProvider provider, Runnable working) {
-        EtcdTakeover takeover = new EtcdTakeover(files, directory, log, provider, working);
-        if (!takeover.original.databaseInPlace()) {
-            return;
-        }
+        EtcdTakeover takeover = new EtcdTakeover(files, directory, provider, working);
         try {
-            if (directory.engine().isEmpty()) {
-                takeover.load();
-            }
-            takeover.original.moveDatabase();
+            takeover.prepare(log);
+            return takeover;
         } catch (IOException failed) {
+            takeover.close();
             throw new UncheckedIOException("cannot take over the data directory of etcd", failed);
-        }
-        LOG.info("took over the data directory of an etcd member",
-                "kept-files", DataDirectory.etcdOriginal(directory.root()));
-    }
-
-    private void load() throws IOException {
-        requireDurableEngine();
-        original.clear();
-        EtcdMember member =
-                new EtcdMemberReader(files, directory.snapDirectory(), log).read();
-        Path place = directory.engineDirectory(provider.name());
-        files.deleteTree(place);
-        try {
-            load(member, place);
-            original.keepLog(log);
-        } catch (RuntimeException | Error | IOException failed) {
-            files.deleteTree(place);
-            original.clear();
+        } catch (RuntimeException | Error failed) {
+            takeover.close();
             throw failed;
         }
-        directory.moveEngine(provider.name(), provider.name());
     }
 
-    private void requireDurableEngine() {
-        if (!provider.capabilities().contains(Capability.DURABLE)) {
-            throw new StoreRefusal(directory.root(), "is the directory of an etcd member, but"
-                    + " storage engine " + provider.name() + " does not store its data on disk",
-                    "start with another --storage-engine.");
+    private void prepare(WalDirectory log) throws IOException {
+        if (directory.engine().isEmpty()) {
+            original.restoreDatabase();
+            pending = EtcdGuard.databaseIn(files, directory.root());
+        } else if (!original.incomplete()) {
+            StrayDatabase.refuse(files, directory.root());
         }
+        if (pending) {
+            load(log);
+        } else {
+            directory.claimEngine(provider.name());
+        }
+    }
+
+    private void load(WalDirectory log) throws IOException {
+        TakeoverPlan plan = TakeoverPlan.read(files, directory.root(), log, provider);
+        loading = true;
+        deleteLoaded();
+        plan.requireSpace(files, directory.root());
+        load(plan.member(), directory.engineDirectory(provider.name()));
+        original.keepLog(log);
     }
 
     private void load(EtcdMember member, Path place) throws IOException {
@@ -106,13 +117,13 @@ public final class EtcdTakeover {
             LOG.info("taking over the data directory of an etcd member",
                     "path", member.database(), "size-bytes", file.databaseBytes(),
                     "consistent-index", member.at().index(), "term", member.at().term());
-            requireSpace(file.databaseBytes());
             Progress progress = new Progress(file.databaseBytes());
             file.check();
             files.createDurably(place);
             try (StorageEngine engine = provider.open(place, StorageOptions.small())) {
-                EngineLoader.load(
-                        file, engine, LoadedSnapshot.contents(file, member.members(), member.at()), progress::loaded);
+                EngineLoader.load(file, engine,
+                        LoadedSnapshot.contents(file, member.members(), member.at()),
+                        progress::loaded);
             }
             files.syncDirectory(place);
         } catch (BoltDamage damaged) {
@@ -120,14 +131,50 @@ public final class EtcdTakeover {
         }
     }
 
-    private void requireSpace(long databaseBytes) throws IOException {
-        long needed = databaseBytes + WalDirectory.SEGMENT_BYTES;
-        long free = files.freeBytes(directory.root());
-        if (free < needed) {
-            throw new StoreRefusal(directory.root(), String.format(Locale.ROOT,
-                    "has too little free space to take over etcd's data: %,d bytes are needed, %,d"
-                            + " are free", needed, free),
-                    "free space on that file system, or defragment the database with etcd first.");
+    private void deleteLoaded() throws IOException {
+        files.deleteTree(directory.engineDirectory(provider.name()));
+        files.delete(DataDirectory.savedIndex(directory.root()));
+        original.clear();
+    }
+
+    /// Converts a directory of etcd, and guards any other. Called when nothing can refuse the start
+    /// any more, and before the member votes or applies an entry. Durable on return.
+    public synchronized void commit() {
+        if (closed) {
+            throw new IllegalStateException("stopped while starting");
+        }
+        try {
+            // Earlier releases recorded the engine before they moved the database.
+            if (pending || StrayDatabase.hasData(files, directory.root())) {
+                original.replaceDatabase();
+            }
+            EtcdGuard.write(files, directory.root());
+            directory.claimEngine(provider.name());
+            if (original.complete()) {
+                LOG.info("took over the data directory of an etcd member",
+                        "kept-files", DataDirectory.etcdOriginal(directory.root()));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException("cannot make this a data directory of kvd", failed);
+        }
+    }
+
+    /// If the directory still belongs to etcd, removes all that kvd has added. The storage engine
+    /// must be closed.
+    @Override
+    public synchronized void close() {
+        boolean abandoned = !closed && pending && directory.engine().isEmpty();
+        closed = true;
+        try {
+            if (abandoned && loading) {
+                original.restoreDatabase();
+                deleteLoaded();
+            }
+            if (abandoned) {
+                directory.deleteLock();
+            }
+        } catch (IOException failed) {
+            LOG.warn("cannot remove the files of an abandoned takeover", "error", failed);
         }
     }
 

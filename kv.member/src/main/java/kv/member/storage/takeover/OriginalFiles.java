@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import kv.store.file.DataDirectory;
+import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.SparseCopy;
@@ -15,23 +16,28 @@ import kv.store.wal.WalDirectory;
 /// directory of etcd, until the operator deletes it.
 ///
 /// The log is kept first, because kvd continues it. Its last segment is copied; the others no
-/// longer change, so they only get a second name (hard link). The files in `member/snap` are moved
-/// when the directory belongs to kvd, the database last.
+/// longer change, so they only get a second name (hard link). So does the database, because its
+/// place must never be empty: etcd would start without it. It is called `db.part` until all other
+/// files of `member/snap` are moved.
 final class OriginalFiles {
 
     private static final String MEMBER = "member";
     private static final String DATABASE = "db";
+    private static final String PART = "db.part";
 
     private final FileAccess files;
-    private final DataDirectory directory;
+    private final Path root;
     private final Path original;
     private final Path kept;
+    private final Path part;
 
-    OriginalFiles(FileAccess files, DataDirectory directory) {
+    /// @param root the data directory
+    OriginalFiles(FileAccess files, Path root) {
         this.files = files;
-        this.directory = directory;
-        this.original = DataDirectory.etcdOriginal(directory.root());
+        this.root = root;
+        this.original = DataDirectory.etcdOriginal(root);
         this.kept = original.resolve(MEMBER);
+        this.part = database(original).resolveSibling(PART);
     }
 
     /// The path of the database within the directory of kept files.
@@ -39,24 +45,29 @@ final class OriginalFiles {
         return original.resolve(MEMBER).resolve("snap").resolve(DATABASE);
     }
 
-    /// Whether `member/snap` contains an etcd database.
-    boolean databaseInPlace() {
-        return files.exists(directory.snapDirectory().resolve(DATABASE));
-    }
-
-    /// Deletes the files that an interrupted takeover has left.
+    /// Checks that `etcd-original` has at most what an interrupted takeover has left.
     ///
-    /// @throws StoreRefusal if the directory contains the files of a completed takeover
-    void clear() throws IOException {
-        if (databaseKept()) {
+    /// @throws StoreRefusal if it has the files of a completed takeover, or those of the operator
+    void requireRoom() throws IOException {
+        if (!hasOnly(original, MEMBER) || !hasOnly(kept, "wal", "snap")
+                || !hasOnly(part.getParent(), PART)) {
             throw new StoreRefusal(original, "contains the files of an earlier etcd"
                     + " directory", "move or delete them.");
         }
+    }
+
+    private boolean hasOnly(Path directory, String... names) throws IOException {
+        return List.of(names).containsAll(files.list(directory));
+    }
+
+    /// Deletes the files that an interrupted takeover has left, see [#requireRoom()].
+    void clear() throws IOException {
         files.deleteTree(original);
     }
 
-    private boolean databaseKept() {
-        return files.exists(database(original));
+    /// Whether a takeover has kept the log, but not yet the database.
+    boolean incomplete() {
+        return files.exists(kept) && !files.exists(database(original));
     }
 
     /// Copies or links the segments of the log. Durable on return.
@@ -68,37 +79,59 @@ final class OriginalFiles {
         for (Path segment : segments) {
             Path copy = target.resolve(segment.getFileName());
             if (segment.equals(segments.getLast()) || !files.link(segment, copy)) {
-                try (StoreFile file = files.open(segment, OpenMode.READ)) {
-                    SparseCopy.make(files, file, copy);
-                }
+                copy(segment, copy);
             }
         }
         files.syncDirectory(target);
         files.syncDirectory(kept);
         files.syncDirectory(original);
-        files.syncDirectory(directory.root());
+        files.syncDirectory(root);
     }
 
-    /// Moves the files in `member/snap`. After a crash, moves those that are left.
-    ///
-    /// @throws StoreRefusal if etcd was started again after the takeover
-    void moveDatabase() throws IOException {
-        if (databaseKept() || !files.exists(kept)) {
-            throw new StoreRefusal(directory.snapDirectory().resolve(DATABASE),
-                    "shows that etcd was started on this directory after kvd",
-                    "delete the file to continue with the data of kvd. To continue with that of"
-                            + " etcd, start etcd, save a snapshot and restore it.");
+    private void copy(Path file, Path copy) throws IOException {
+        try (StoreFile opened = files.open(file, OpenMode.READ)) {
+            SparseCopy.make(files, opened, copy);
         }
-        Path snap = directory.snapDirectory();
-        Path target = kept.resolve("snap");
+    }
+
+    /// Keeps the database, and puts the guard in its place. Durable on return.
+    void replaceDatabase() throws IOException {
+        files.delete(part);
+        if (!files.link(EtcdGuard.path(root), part)) {
+            copy(EtcdGuard.path(root), part);
+        }
+        files.syncDirectory(part.getParent());
+        EtcdGuard.write(files, root);
+    }
+
+    /// Reverts [#replaceDatabase()], if that was the last step.
+    void restoreDatabase() throws IOException {
+        Path place = EtcdGuard.path(root);
+        if (files.exists(part) && EtcdGuard.is(files, place)) {
+            files.rename(part, place);
+            files.syncDirectory(place.getParent());
+        }
+    }
+
+    /// Moves the other files in `member/snap`, if [#replaceDatabase()] was the last step. After a
+    /// crash, moves those that are left.
+    ///
+    /// @return whether there was something to do
+    boolean complete() throws IOException {
+        if (!files.exists(part)) {
+            return false;
+        }
+        Path snap = EtcdGuard.path(root).getParent();
+        Path target = part.getParent();
         for (String name : files.list(snap)) {
             if (!name.equals(DATABASE)) {
                 files.rename(snap.resolve(name), target.resolve(name));
             }
         }
         files.syncDirectory(target);
-        files.rename(snap.resolve(DATABASE), target.resolve(DATABASE));
-        files.syncDirectory(target);
         files.syncDirectory(snap);
+        files.rename(part, database(original));
+        files.syncDirectory(target);
+        return true;
     }
 }

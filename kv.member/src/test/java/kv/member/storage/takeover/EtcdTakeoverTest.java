@@ -1,5 +1,6 @@
 package kv.member.storage.takeover;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +31,19 @@ import kv.member.consensus.RecoveredLog;
 import kv.plugin.storage.heap.HeapProvider;
 import kv.plugin.storage.rocksdb.RocksProvider;
 import kv.raft.model.NodeIds;
+import kv.store.bolt.BoltStream;
 import kv.store.engine.KvHash;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.mvcc.StateSnapshot;
+import kv.store.wal.EncodedEntry;
+import kv.store.wal.OpenedWal;
+import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
+import kv.store.wal.WalPosition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,8 +135,8 @@ class EtcdTakeoverTest {
         assertTrue(refusal.getMessage().contains("members of the cluster are unknown"));
     }
 
-    /// After a crash at any operation, the directory belongs either to etcd, with all of its files
-    /// unchanged, or to kvd. The next start completes the takeover.
+    /// After a crash at any operation, either all files of etcd are unchanged, or the guard keeps
+    /// etcd from starting. The next start completes the takeover.
     @Test
     void survivesACrashAtAnyMoment() throws IOException {
         int crashes = 0;
@@ -142,16 +151,112 @@ class EtcdTakeoverTest {
             } catch (CrashingFiles.Crash expected) {
                 crashed = true;
             }
-            if (!Files.exists(path.resolve("member/storage-engine"))) {
+            if (!guarded(path)) {
+                assertFalse(Files.exists(path.resolve("member/storage-engine")));
                 assertEquals(before, GoldenMember.files(path.resolve("member")));
             }
 
             takeOver(CrashingFiles.never(), path, HEAP);
 
             assertTrue(Files.exists(path.resolve("member/storage-engine")));
+            assertTrue(guarded(path));
             assertEquals(before, GoldenMember.files(path.resolve("etcd-original/member")));
         }
         assertTrue(crashes > 10, "only " + crashes + " operations");
+    }
+
+    private static boolean guarded(Path path) throws IOException {
+        return EtcdGuard.is(DiskFiles.INSTANCE, EtcdGuard.path(path));
+    }
+
+    @Test
+    void leavesNothingBehindIfTheStartIsRefusedAfterLoading() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        Map<String, Integer> before = GoldenMember.tree(path);
+        FileAccess files = CrashingFiles.never();
+        try (DataDirectory directory = DataDirectory.open(files, path)) {
+            EtcdTakeover.prepare(files, directory, WalDirectory.of(files, directory.walDirectory()),
+                    HEAP, () -> { }).close();
+        }
+        assertEquals(before, GoldenMember.tree(path));
+    }
+
+    @Test
+    void keepsFilesOfTheOperatorInThePlaceOfEtcdsFiles() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        Files.createFile(Files.createDirectory(path.resolve("etcd-original")).resolve("copy.tar"));
+        Map<String, Integer> before = GoldenMember.tree(path);
+        assertThrows(StoreRefusal.class, () -> takeOver(CrashingFiles.never(), path, HEAP));
+        assertEquals(before, GoldenMember.tree(path));
+    }
+
+    @Test
+    void refusesV2KeysThatAreNewerThanTheDatabase() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember golden = GoldenMember.unpack("v3.4.23-basic-kill9", path);
+        WalDirectory log = WalDirectory.of(CrashingFiles.never(), path.resolve("member/wal"));
+        // The fields id, method and path of a request of the v2 API.
+        byte[] put = "\b\1\22\3PUT\32\6/1/old".getBytes(StandardCharsets.US_ASCII);
+        OpenedWal opened = Wal.open(log, WalPosition.START, 0);
+        try (Wal wal = opened.wal()) {
+            wal.append(List.of(EncodedEntry.of(
+                    golden.lastIndex() + 1, opened.contents().last().term(), 0, put)), null);
+            wal.sync();
+        }
+        Map<String, Integer> before = GoldenMember.tree(path);
+
+        StoreRefusal refusal = assertThrows(StoreRefusal.class,
+                () -> takeOver(CrashingFiles.never(), path, HEAP));
+
+        assertTrue(refusal.getMessage().contains("keys of etcd's v2 API"), refusal::getMessage);
+        assertEquals(before, GoldenMember.tree(path));
+    }
+
+    @Test
+    void guardsANewDirectoryAndOneOfARelease() throws IOException {
+        Path path = temp.resolve("data");
+        takeOver(CrashingFiles.never(), path, HEAP);
+        assertTrue(guarded(path));
+        Files.delete(EtcdGuard.path(path));
+        takeOver(CrashingFiles.never(), path, HEAP);
+        assertTrue(guarded(path));
+    }
+
+    /// etcd 3.4's `etcdctl defrag --data-dir` leaves such a file in a directory without the guard.
+    @Test
+    void replacesADatabaseWithoutRowsButKeepsOneWithRows() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        takeOver(CrashingFiles.never(), path, HEAP);
+        try (StorageEngine empty = HEAP.open(temp, StorageOptions.small())) {
+            byte[] file = new byte[1 << 20];
+            int length = BoltStream.of(empty, () -> false).orElseThrow().read(file, 0, file.length);
+            Files.write(EtcdGuard.path(path), Arrays.copyOf(file, length));
+        }
+        takeOver(CrashingFiles.never(), path, HEAP);
+        assertTrue(guarded(path));
+
+        byte[] database = Files.readAllBytes(path.resolve("etcd-original/member/snap/db"));
+        Files.write(EtcdGuard.path(path), database);
+        assertTrue(assertThrows(StoreRefusal.class,
+                () -> takeOver(CrashingFiles.never(), path, HEAP))
+                .getMessage().contains("etcd was started"));
+        assertArrayEquals(database, Files.readAllBytes(EtcdGuard.path(path)));
+    }
+
+    /// Releases without the guard recorded the engine first, and then moved etcd's database.
+    @Test
+    void completesATakeoverThatAReleaseHasBegun() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.4.23-full-kill9", path);
+        takeOver(CrashingFiles.never(), path, HEAP);
+        Map<String, Integer> complete = GoldenMember.tree(path);
+        Files.move(path.resolve("etcd-original/member/snap/db"), EtcdGuard.path(path),
+                StandardCopyOption.REPLACE_EXISTING);
+        takeOver(CrashingFiles.never(), path, HEAP);
+        assertEquals(complete, GoldenMember.tree(path));
     }
 
     @Test

@@ -74,6 +74,18 @@ public record GoldenMember(Path directory, JsonObject expected) {
         return files;
     }
 
+    /// Names and hashes of everything in a directory.
+    static Map<String, Integer> tree(Path root) throws IOException {
+        Map<String, Integer> tree = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(root)) {
+            for (Path path : all.toList()) {
+                tree.put(root.relativize(path).toString(),
+                        Files.isDirectory(path) ? 0 : hash(Files.readAllBytes(path)));
+            }
+        }
+        return tree;
+    }
+
     private static int hash(byte[] content) {
         int end = content.length;
         while (end > 0 && content[end - 1] == 0) {

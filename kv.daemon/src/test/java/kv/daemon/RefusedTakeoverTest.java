@@ -1,0 +1,47 @@
+package kv.daemon;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.Map;
+import kv.server.Kvd;
+import kv.server.StartException;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A first start on a directory of etcd that is refused for any reason leaves it as it was.
+@Timeout(120)
+class RefusedTakeoverTest {
+
+    private static final String ANY_PORT = "http://127.0.0.1:0";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        listen-metrics-urls | http://127.0.0.1:BUSY                       | already in use
+        listen-admin-urls   | http://127.0.0.1:BUSY                       | listen
+        auth-token          | jwt,sign-method=RS256,priv-key=/missing.pem | auth options
+        storage-option      | unknown=1                                   | unknown
+        """)
+    void changesNothing(String flag, String value, String reason, @TempDir Path data)
+            throws IOException {
+        Fixtures.unpack("v3.7.1-full-kill9", data);
+        Map<String, Integer> before = Fixtures.tree(data);
+        try (var busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Kvd.Builder server = Kvd.builder().flag("data-dir", data)
+                    .flag("listen-client-urls", ANY_PORT).flag("advertise-client-urls", ANY_PORT)
+                    .flag("listen-peer-urls", ANY_PORT)
+                    .flag(flag, value.replace("BUSY", Integer.toString(busy.getLocalPort())));
+            StartException refusal =
+                    assertThrows(StartException.class, () -> server.start().close());
+            assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
+        }
+        assertEquals(before, Fixtures.tree(data));
+    }
+}

@@ -1,0 +1,57 @@
+package kv.server.assembly;
+
+import java.net.URI;
+import java.util.List;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.log.RecentRecords;
+import kv.server.plugin.PluginCatalog;
+import kv.server.port.TlsPorts;
+import kv.transport.netty.EventLoops;
+
+/// Opens ports without a member behind them, to learn whether a start would be refused. They stay
+/// open until the trial is closed, so that two of them with one address are found too. Confined to
+/// one thread.
+///
+/// Each method throws [RefusedStart] as the start would.
+final class PortTrial implements AutoCloseable {
+
+    private final Assembly opened = new Assembly();
+    private final ServerConfig config;
+    private final PluginCatalog plugins;
+    private final PortBinding binding;
+
+    PortTrial(ServerConfig config, PluginCatalog plugins, EventLoops loops, TlsPorts tls) {
+        this.config = config;
+        this.plugins = plugins;
+        binding = new PortBinding(config, plugins, opened, loops, tls, MetricRegistry.none());
+    }
+
+    /// Binds the addresses for peers and clients.
+    void member() {
+        binding.peers();
+        binding.clients("listen-client-urls", config.listen().client());
+        binding.clients("listen-client-http-urls", config.listen().clientHttp());
+    }
+
+    /// Binds one of the addresses for metrics.
+    void metrics(URI url) {
+        if (TlsPorts.secure(url)) {
+            binding.secureMetrics(url);
+        } else {
+            OpenMetrics.open(config, plugins, opened).listen(url, List.of());
+        }
+    }
+
+    /// Starts the console, if it has an address.
+    void console(URI clientUrl) {
+        new ConsoleStart(plugins, opened, new AssemblyPlan(), RecentRecords::new)
+                .start(config, clientUrl, () -> "");
+    }
+
+    @Override
+    public void close() {
+        opened.close();
+    }
+}
