@@ -15,6 +15,7 @@ public final class StoreRefusal extends RuntimeException {
     private final transient Path file;
     private final long offset;
     private final String nextStep;
+    private final String finding;
 
     /// Creates the error for a problem with a file or directory as a whole.
     public StoreRefusal(Path file, String problem, String nextStep) {
@@ -27,8 +28,9 @@ public final class StoreRefusal extends RuntimeException {
     ///     sentence
     /// @param nextStep a safe next step for the operator
     public StoreRefusal(Path file, long offset, String problem, String nextStep) {
-        super(file + (offset == NO_OFFSET ? " " : " at offset " + offset + " ") + problem
-                + ". Next: " + nextStep);
+        String text = file + (offset == NO_OFFSET ? " " : " at offset " + offset + " ") + problem;
+        super(text + ". Next: " + nextStep);
+        this.finding = text;
         this.file = file;
         this.offset = offset;
         this.nextStep = nextStep;
@@ -42,6 +44,11 @@ public final class StoreRefusal extends RuntimeException {
     /// Position of the problem in the file, or [#NO_OFFSET].
     public long offset() {
         return offset;
+    }
+
+    /// The message without the next step.
+    public String finding() {
+        return finding;
     }
 
     /// A safe next step for the operator.

@@ -36,6 +36,14 @@ final class LogScan {
     private long endOffset;
     private Damage damage;
 
+    /// The record at which reading begins.
+    ///
+    /// @param offset position of its frame
+    /// @param checksum the running checksum before it
+    /// @param index index of the first entry from there on
+    record Start(long offset, int checksum, long index) {
+    }
+
     LogScan(WalDirectory directory, WalPosition from) {
         this(directory, from, entry -> false);
     }
@@ -53,21 +61,27 @@ final class LogScan {
     ///
     /// @throws StoreRefusal for damage anywhere but in the last segment
     void read(List<SegmentName> segments) {
-        last = new WalPosition(Math.max(0, segments.getFirst().firstIndex() - 1), 0);
+        read(segments, new Start(0, 0, segments.getFirst().firstIndex()));
+    }
+
+    /// Reads the segments from a record in the first one.
+    void read(List<SegmentName> segments, Start start) {
+        last = new WalPosition(Math.max(0, start.index() - 1), 0);
+        checksum.restart(start.checksum());
         for (SegmentName segment : segments) {
             if (damage != null) {
                 throw Refusals.damaged(damage);
             }
             try (StoreFile file = directory.open(segment, OpenMode.READ)) {
-                read(segment, file);
+                read(segment, file, segment.equals(segments.getFirst()) ? start.offset() : 0);
             }
         }
     }
 
-    private void read(SegmentName segment, StoreFile file) {
-        SegmentReader reader = new SegmentReader(file, 0, checksum);
+    private void read(SegmentName segment, StoreFile file, long offset) {
+        SegmentReader reader = new SegmentReader(file, offset, checksum);
         int before = checksum.value();
-        long records = 0;
+        long records = offset == 0 ? 0 : 2;
         SegmentReader.Step step = reader.next();
         while (step == SegmentReader.Step.RECORD && damage == null) {
             take(segment, reader, records++, before);
@@ -227,6 +241,13 @@ final class LogScan {
                     + passed.termAtPosition + ", but the storage engine has applied one of term "
                     + from.term(), Refusals.REPLACE_MEMBER);
         }
+    }
+
+    /// Whether the entries continue from the position without a gap. Unlike [#requirePosition],
+    /// accepts a scan that begins just after it.
+    boolean continues() {
+        return last.index() == from.index() + entries.size()
+                && (passed.termAtPosition == from.term() || passed.termAtPosition < 0);
     }
 
     ByteString metadata() {

@@ -12,7 +12,8 @@ import kv.store.file.StoreFile;
 /// creator, who also closes the file.
 ///
 /// After [#next()] has returned [Step#RECORD], the accessors describe that record until the next
-/// call. After [Step#DAMAGE], [#damage()] describes the damage and no more records can be read.
+/// call. After [Step#DAMAGE], [#damage()] describes the damage, and only
+/// [#skipDamage()] leads to more records.
 final class SegmentReader {
 
     enum Step { RECORD, END, DAMAGE }
@@ -41,6 +42,7 @@ final class SegmentReader {
         this.file = file;
         this.fileBytes = file.sizeBytes();
         this.checksum = checksum;
+        this.frameOffset = offset;
         this.nextOffset = offset;
         this.windowOffset = offset;
         this.window = allocate((int) Math.min(WINDOW_BYTES, fileBytes)).limit(0);
@@ -125,6 +127,38 @@ final class SegmentReader {
     private static void expect(boolean sound) throws IOException {
         if (!sound) {
             throw new IOException();
+        }
+    }
+
+    /// Continues behind the first frame, at or after the current one, that has the form of a
+    /// record. Its content cannot be verified, but the checksum in it verifies the next record.
+    ///
+    /// @return false if there is no such frame
+    boolean skipDamage() {
+        for (long at = frameOffset; at + 2 * Frame.WORD_BYTES <= fileBytes;
+                at += Frame.ALIGNMENT_BYTES) {
+            long word = window(at, 2 * Frame.WORD_BYTES).getLong(at(at));
+            if (Frame.isValid(word) && parses(at + Frame.WORD_BYTES, Frame.recordBytes(word))) {
+                checksum.restart(recordCrc);
+                nextOffset = at + Frame.frameBytes(Frame.recordBytes(word));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean parses(long recordOffset, long recordBytes) {
+        // Most numbers in a value that look like a length are rejected without a long read.
+        if (recordOffset + recordBytes > fileBytes || window.get(at(recordOffset)) != 1 << 3
+                || window.get(at(recordOffset) + 2) != CRC_FIELD) {
+            return false;
+        }
+        try {
+            window(recordOffset, (int) recordBytes);
+            parse(at(recordOffset), (int) recordBytes);
+            return true;
+        } catch (IOException malformed) {
+            return false;
         }
     }
 

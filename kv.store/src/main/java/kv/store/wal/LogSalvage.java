@@ -1,0 +1,175 @@
+package kv.store.wal;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kv.store.file.BrokenStore;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+import kv.store.file.StoreRefusal;
+
+/// Reads a log as pieces between damaged places, each with a [LogScan]. Used once.
+///
+/// The tail comes from the last piece that reaches back to the position. Its first entry replaces
+/// all earlier records of that index or a higher one, so damage before it costs nothing.
+final class LogSalvage {
+
+    private static final WalPosition SKIP_ALL = new WalPosition(Long.MAX_VALUE, 0);
+
+    private final WalDirectory directory;
+    private final Optional<WalPosition> from;
+    private final List<SegmentName> segments;
+    private final List<WalSnapshot> snapshots = new ArrayList<>();
+    private final List<String> damage = new ArrayList<>();
+    private Optional<ByteString> metadata = Optional.empty();
+    private WalState state = WalState.NONE;
+    private WalPosition last = WalPosition.START;
+    private ReadableLog.Tail tail = new ReadableLog.Tail(List.of(), 0, false);
+    private Optional<TornTail> torn = Optional.empty();
+
+    /// The beginning of a piece.
+    ///
+    /// @param segment position of its segment in the list of all
+    private record Piece(int segment, LogScan.Start start) {
+    }
+
+    /// The place at which a piece ends early.
+    ///
+    /// @param offset negative if nothing more can be read from the file
+    private record Break(Path file, long offset, String finding) {
+    }
+
+    LogSalvage(WalDirectory directory, Optional<WalPosition> from) {
+        this.directory = directory;
+        this.from = from;
+        segments = directory.segments();
+    }
+
+    ReadableLog read() {
+        if (segments.isEmpty()) {
+            damage.add(directory.path() + " contains no log");
+        }
+        Optional<Piece> piece = segments.stream().findFirst()
+                .map(first -> new Piece(0, new LogScan.Start(0, 0, first.firstIndex())));
+        boolean endsWhole = false;
+        while (piece.isPresent()) {
+            Optional<Break> broken = read(piece.get());
+            endsWhole = broken.isEmpty();
+            piece = broken.flatMap(this::after);
+        }
+        return new ReadableLog(metadata, state, last, snapshots, tail, damage, endsWhole, torn);
+    }
+
+    private Optional<Break> read(Piece piece) {
+        LogScan scan = new LogScan(directory, from.orElse(SKIP_ALL));
+        Optional<Break> broken = scan(scan, piece);
+        metadata = metadata.or(() -> Optional.ofNullable(scan.metadata()));
+        state = scan.state().equals(WalState.NONE) ? state : scan.state();
+        last = scan.last().term() == 0 ? last : scan.last();
+        snapshots.addAll(scan.snapshots());
+        broken.ifPresent(place -> damage.add(place.finding()));
+        if (from.isPresent() && scan.continues()) {
+            tail = new ReadableLog.Tail(scan.entries(), state.commit(), broken.isEmpty());
+        } else if (from.isPresent() && damage.isEmpty()) {
+            explainGap(scan);
+        }
+        return broken;
+    }
+
+    private Optional<Break> scan(LogScan scan, Piece piece) {
+        try {
+            scan.read(segments.subList(piece.segment(), segments.size()), piece.start());
+            try (StoreFile file = directory.open(segments.getLast(), OpenMode.READ)) {
+                torn = LogRepair.judge(scan, file, from.map(WalPosition::index).orElse(0L));
+            }
+            return Optional.empty();
+        } catch (StoreRefusal refused) {
+            return Optional.of(new Break(refused.file(), refused.offset(), refused.finding()));
+        } catch (BrokenStore failed) {
+            return Optional.of(new Break(failed.file(), BrokenStore.NO_OFFSET, failed.file()
+                    + " at offset " + failed.offset() + " cannot be read"));
+        }
+    }
+
+    private void explainGap(LogScan scan) {
+        try {
+            scan.requirePosition();
+        } catch (StoreRefusal refused) {
+            damage.add(refused.finding());
+        }
+    }
+
+    /// Finds the first entry after a break whose checksum can be verified.
+    private Optional<Piece> after(Break broken) {
+        int first = segments.stream().map(directory::file).toList().indexOf(broken.file());
+        if (first < 0) {
+            return Optional.empty();
+        }
+        for (int i = broken.offset() < 0 ? first + 1 : first; i < segments.size(); i++) {
+            Optional<LogScan.Start> start = entry(segments.get(i), i == first ? broken : null);
+            if (start.isPresent()) {
+                return Optional.of(new Piece(i, start.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// @param broken the break in this segment; null to search from its beginning
+    private Optional<LogScan.Start> entry(SegmentName segment, Break broken) {
+        try (StoreFile file = directory.open(segment, OpenMode.READ)) {
+            RunningChecksum checksum = new RunningChecksum(0);
+            SegmentReader reader =
+                    new SegmentReader(file, broken == null ? 0 : broken.offset(), checksum);
+            return broken == null || reader.skipDamage()
+                    ? entry(reader, checksum) : Optional.empty();
+        } catch (StoreRefusal | BrokenStore unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<LogScan.Start> entry(SegmentReader reader, RunningChecksum checksum) {
+        while (true) {
+            int before = checksum.value();
+            SegmentReader.Step step = reader.next();
+            if (step == SegmentReader.Step.END
+                    || step == SegmentReader.Step.DAMAGE && !reader.skipDamage()) {
+                return Optional.empty();
+            }
+            if (step == SegmentReader.Step.RECORD && ofOtherMember(reader)) {
+                return Optional.empty();
+            }
+            long index = step == SegmentReader.Step.RECORD ? take(reader) : 0;
+            if (index > 0) {
+                return Optional.of(new LogScan.Start(reader.offset(), before, index));
+            }
+        }
+    }
+
+    private boolean ofOtherMember(SegmentReader reader) {
+        return reader.type() == Frame.METADATA
+                && metadata.filter(own -> !own.equals(reader.copyOfContent())).isPresent();
+    }
+
+    /// Notes what an intact record between two pieces says.
+    ///
+    /// @return the index if it is an entry, otherwise 0
+    private long take(SegmentReader reader) {
+        try {
+            switch (reader.type()) {
+                case Frame.ENTRY -> {
+                    return RecordContents.entry(reader.content()).index();
+                }
+                case Frame.METADATA -> metadata = Optional.of(reader.copyOfContent());
+                case Frame.STATE -> state = RecordContents.state(reader.content());
+                case Frame.SNAPSHOT -> snapshots.add(RecordContents.snapshot(reader.content()));
+                default -> { }
+            }
+            return 0;
+        } catch (IOException malformed) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package kv.store.wal;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Optional;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+import kv.store.file.StoreRefusal;
+
+/// What can be read of a log that may be damaged or missing.
+///
+/// @param metadata content of the metadata record; empty if none can be read
+/// @param state the newest readable state record
+/// @param last position of the newest readable entry, or of the newest snapshot after it
+/// @param snapshots all readable snapshot records, oldest first
+/// @param tail the part that continues from the requested position
+/// @param damage each place that cannot be read, in order, with file and offset
+/// @param endsWhole whether the end is readable, so that nothing came after `last`
+/// @param torn the incomplete write at the end, which is no damage
+public record ReadableLog(Optional<ByteString> metadata, WalState state, WalPosition last,
+        List<WalSnapshot> snapshots, Tail tail, List<String> damage, boolean endsWhole,
+        Optional<TornTail> torn) {
+
+    /// The entries after a position, as far as they follow it without a gap.
+    ///
+    /// @param commit the highest index that is known to be committed with these entries. A later
+    ///     state record does not count, because unreadable entries may have replaced them
+    /// @param whole whether the log is known to have no entries after these
+    public record Tail(List<EncodedEntry> entries, long commit, boolean whole) {
+
+        public Tail {
+            entries = List.copyOf(entries);
+        }
+    }
+
+    public ReadableLog {
+        snapshots = List.copyOf(snapshots);
+        damage = List.copyOf(damage);
+    }
+
+    /// Reads all segments, and continues behind each damaged place. Changes nothing.
+    ///
+    /// @param from position that the storage engine has applied
+    public static ReadableLog read(WalDirectory directory, WalPosition from) {
+        return new LogSalvage(directory, Optional.of(from)).read();
+    }
+
+    /// Like [#read(WalDirectory, WalPosition)] without a position, so the tail is empty.
+    public static ReadableLog read(WalDirectory directory) {
+        return new LogSalvage(directory, Optional.empty()).read();
+    }
+
+    /// Checks that neither kvd nor etcd writes to the log.
+    ///
+    /// @throws StoreRefusal if one does
+    public static void requireUnused(WalDirectory directory) {
+        List<SegmentName> segments = directory.segments();
+        if (!segments.isEmpty()) {
+            try (StoreFile tail = directory.open(segments.getLast(), OpenMode.READ)) {
+                if (!tail.tryLockShared()) {
+                    throw new StoreRefusal(
+                            tail.path(), "is used by another process", "stop that process.");
+                }
+            }
+        }
+    }
+}
