@@ -1,0 +1,151 @@
+package kv.integration.program;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Runs the commands of a page of the manual with `sh`, one after the other.
+///
+/// A command is a line that begins with `$ ` in a code block; `\` continues it. The lines after it
+/// must occur in its output, where any number fits a number and `…` stands for any text.
+public final class PageCommands implements AutoCloseable {
+
+    private static final long LIMIT_S = 90;
+    private static final Pattern FREE = Pattern.compile("\\b[0-9a-f]*[0-9][0-9a-f]*\\b| *… *| +");
+
+    private final Path folder;
+    private final Map<String, Deque<Command>> sections = new LinkedHashMap<>();
+    private final Map<String, String> environment = new HashMap<>();
+    private final Map<String, String> replacements = new LinkedHashMap<>();
+    private final List<Process> started = new ArrayList<>();
+
+    private record Command(String line, List<String> output) {
+    }
+
+    /// @param page path in the repository, such as `docs/recovery.md`
+    /// @param folder the working directory of the commands
+    public PageCommands(String page, Path folder) throws IOException {
+        this.folder = folder;
+        environment.put("PATH",
+                RunningServer.image().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+        parse(Files.readString(Path.of(System.getProperty("kvd.root"), page)));
+    }
+
+    private void parse(String page) {
+        Deque<Command> section = new ArrayDeque<>();
+        Command last = null;
+        boolean code = false;
+        for (String line : page.replace("\\\n", "").lines().map(String::strip).toList()) {
+            if (line.startsWith("```")) {
+                code = !code;
+                last = null;
+            } else if (!code && line.startsWith("#")) {
+                section = new ArrayDeque<>();
+                sections.put(line.replaceFirst("#+ ", ""), section);
+            } else if (code && line.startsWith("$ ")) {
+                last = new Command(line.substring(2), new ArrayList<>());
+                section.add(last);
+            } else if (last != null) {
+                last.output().add(line);
+            }
+        }
+    }
+
+    /// Sets a variable for the following commands, such as `ETCD_LISTEN_CLIENT_URLS`.
+    public PageCommands set(String variable, Object value) {
+        environment.put(variable, value.toString());
+        return this;
+    }
+
+    /// Replaces a text of the page, such as a path or an address, in the following commands and
+    /// their output.
+    public PageCommands replace(String text, Object actual) {
+        replacements.put(text, actual.toString());
+        return this;
+    }
+
+    /// Runs the next command under a heading, which must succeed.
+    ///
+    /// @return its output and errors
+    public String run(String heading) throws IOException {
+        return run(heading, 0);
+    }
+
+    /// Runs the next command under a heading, which must end with this exit code.
+    public String run(String heading, int exitCode) throws IOException {
+        Command command = next(heading);
+        Path file = Files.createTempFile(folder, "output", ".txt");
+        int code = launch(command.line(), file).onExit().orTimeout(LIMIT_S, TimeUnit.SECONDS).join()
+                .exitValue();
+        String output = Files.readString(file);
+        assertEquals(exitCode, code, command.line() + "\n" + output);
+        for (String line : command.output()) {
+            assertTrue(pattern(actual(line)).matcher(output).find(),
+                    command.line() + " does not print " + line + "\n" + output);
+        }
+        return output;
+    }
+
+    /// Starts the next command under a heading, a server, without waiting for it.
+    ///
+    /// @param log receives its output and errors
+    public Process start(String heading, Path log) throws IOException {
+        return launch("exec " + next(heading).line(), log);
+    }
+
+    private Command next(String heading) {
+        Command command = sections.getOrDefault(heading, new ArrayDeque<>()).poll();
+        assertNotNull(command, "no command is left under " + heading);
+        return command;
+    }
+
+    private Process launch(String line, Path output) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", actual(line))
+                .directory(folder.toFile()).redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().putAll(environment);
+        started.add(builder.start());
+        return started.getLast();
+    }
+
+    private String actual(String text) {
+        String result = text;
+        for (Map.Entry<String, String> replacement : replacements.entrySet()) {
+            result = result.replace(replacement.getKey(), replacement.getValue());
+        }
+        return result;
+    }
+
+    private static Pattern pattern(String line) {
+        return Pattern.compile("\\Q" + FREE.matcher(line).replaceAll(free ->
+                Matcher.quoteReplacement("\\E" + (free.group().isBlank() ? " +"
+                        : free.group().contains("…") ? ".*" : "[0-9a-f]+") + "\\Q")) + "\\E");
+    }
+
+    /// Fails if the page has a command that was not run.
+    public void requireAllRun() {
+        assertEquals(List.of(), sections.values().stream().flatMap(Deque::stream)
+                .map(Command::line).toList());
+    }
+
+    /// Kills the commands that still run.
+    @Override
+    public void close() {
+        started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+}
