@@ -26,6 +26,7 @@ module kv.member {
     exports kv.member.log to kv.server, kv.daemon;
     exports kv.member.loop to kv.server, kv.daemon;
     exports kv.member.peer to kv.server, kv.daemon;
+    exports kv.member.stopped to kv.daemon;
     exports kv.member.storage to kv.server, kv.daemon;
     exports kv.member.storage.takeover to kv.server, kv.daemon;
 }

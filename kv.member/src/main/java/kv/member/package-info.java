@@ -15,6 +15,7 @@
 /// | leases and their expiry | `lease` |
 /// | membership, and messages to other members | `cluster`, `peer` |
 /// | the data directory, and snapshots of it | `storage`, `snapshot` |
+/// | the state of a stopped member, for the tools | `stopped` |
 /// | compactions and checks for corruption | `upkeep` |
 /// | what all of them use | `config`, `loop`, `log` |
 package kv.member;

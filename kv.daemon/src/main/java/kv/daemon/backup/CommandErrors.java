@@ -3,6 +3,7 @@ package kv.daemon.backup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import kv.api.KvException;
 import kv.api.spi.storage.StorageException;
@@ -50,8 +51,11 @@ public final class CommandErrors {
     }
 
     private static String text(IOException failure) {
-        return failure instanceof NoSuchFileException missing
-                ? "open " + missing.getFile() + ": no such file or directory"
-                : failure.toString();
+        return switch (failure) {
+            case NoSuchFileException missing ->
+                    "open " + missing.getFile() + ": no such file or directory";
+            case AccessDeniedException denied -> "open " + denied.getFile() + ": permission denied";
+            default -> failure.toString();
+        };
     }
 }

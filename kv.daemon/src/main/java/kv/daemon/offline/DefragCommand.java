@@ -6,7 +6,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.spi.storage.StorageEngine;
+import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
+import kv.daemon.backup.StoppedDirectory;
+import kv.member.storage.DirectoryEngines;
+import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,12 +43,20 @@ final class DefragCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (StoppedMember member =
-                StoppedMember.open(dataDirectory, walDirectory, engine, providers)) {
-            long before = member.engine().sizes().totalBytes();
-            member.engine().defragment();
+        try (StoppedDirectory member = StoppedDirectory.open(dataDirectory, walDirectory)) {
+            member.provider(engine, providers);
+            StoppedMember.requireOwner(dataDirectory);
+        }
+        try (StoppedDirectory member =
+                        StoppedMember.lock(dataDirectory, walDirectory, engine, providers);
+                DirectoryEngines engines = DirectoryEngines.open(DiskFiles.INSTANCE,
+                        member.directory(), member.provider(engine, providers), engine.options(),
+                        member.log())) {
+            StorageEngine current = engines.current();
+            long before = current.sizes().totalBytes();
+            current.defragment();
             out.println(String.format(Locale.ROOT, "Finished defragmenting %s: %,d bytes before,"
-                    + " %,d after", dataDirectory, before, member.engine().sizes().totalBytes()));
+                    + " %,d after", dataDirectory, before, current.sizes().totalBytes()));
             return 0;
         }
     }

@@ -5,16 +5,20 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.spi.storage.StorageEngine;
+import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
+import kv.daemon.backup.StateOptions;
+import kv.daemon.backup.StoppedDirectory;
 import kv.daemon.backup.TextTable;
+import kv.member.storage.ReadOnlyEngine;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.engine.KvHash;
 import kv.store.file.DiskFiles;
-import kv.store.file.EtcdGuard;
 import kv.store.mvcc.StateSnapshot;
+import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +35,7 @@ final class HashKvCommand implements Callable<Integer> {
 
     private final Providers providers;
     private final PrintStream out;
+    private final PrintStream err;
 
     @Parameters(paramLabel = "PATH", description = "a database file, such as a snapshot, or the"
             + " data directory of a stopped member")
@@ -45,14 +50,18 @@ final class HashKvCommand implements Callable<Integer> {
     private Form form = Form.SIMPLE;
 
     @Mixin
+    private final StateOptions state = new StateOptions();
+
+    @Mixin
     private final EngineOptions engine = new EngineOptions();
 
     /// The output formats of etcdutl.
     enum Form { SIMPLE, FIELDS, JSON, TABLE }
 
-    HashKvCommand(Providers providers, PrintStream out) {
+    HashKvCommand(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;
         this.out = out;
+        this.err = err;
     }
 
     @Override
@@ -62,15 +71,30 @@ final class HashKvCommand implements Callable<Integer> {
     }
 
     private KvHash hash() throws IOException {
-        Path database = path.resolve("member/snap/db");
-        if (Files.isDirectory(path) && !EtcdGuard.databaseIn(DiskFiles.INSTANCE, path)) {
-            try (StoppedMember member =
-                    StoppedMember.open(path, Optional.empty(), engine, providers)) {
-                return StateSnapshot.hashKv(member.engine(), revision);
+        if (!Files.isDirectory(path)) {
+            return hash(path);
+        }
+        try (StoppedDirectory member = StoppedDirectory.open(path, state.walDirectory())) {
+            if (member.ofEtcd()) {
+                return hash(member.database());
+            }
+            try (ReadOnlyEngine stored = member.engine(engine, providers)) {
+                return StateSnapshot.hashKv(rows(stored.engine(), member.log()), revision);
             }
         }
-        try (BoltFile file = BoltFile.open(
-                DiskFiles.INSTANCE, Files.isDirectory(path) ? database : path)) {
+    }
+
+    private StorageEngine rows(StorageEngine stored, WalDirectory log) {
+        if (log.holdsLog() || state.walDirectory().isPresent()) {
+            return state.read(stored, log, err).rows();
+        }
+        err.println("warning: " + log.path() + " contains no log, so after a crash the newest"
+                + " changes are missing; name the log with --wal-dir");
+        return stored;
+    }
+
+    private KvHash hash(Path database) throws IOException {
+        try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, database)) {
             return StateSnapshot.hashKv(new BoltRows(file), revision);
         }
     }

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.member.storage.takeover.ReturnToEtcd;
 import kv.store.file.DiskFiles;

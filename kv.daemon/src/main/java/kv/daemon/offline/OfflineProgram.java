@@ -33,7 +33,7 @@ public final class OfflineProgram implements Runnable {
         line = new CommandLine(this);
         line.addSubcommand(new MigrateCommand(providers, err));
         line.addSubcommand(new DefragCommand(providers, out));
-        line.addSubcommand(new HashKvCommand(providers, out));
+        line.addSubcommand(new HashKvCommand(providers, out, err));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         CommandErrors.explainOn(err, line);
     }

@@ -1,80 +1,109 @@
 package kv.daemon.offline;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
 import kv.api.spi.storage.StorageEngine;
+import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
-import kv.member.storage.DirectoryEngines;
+import kv.daemon.backup.StoppedDirectory;
+import kv.member.stopped.StoppedState;
+import kv.member.storage.ReadOnlyEngine;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
-import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.wal.WalDirectory;
 
-/// The data directory of a stopped kvd member, locked, with its storage engine. Used by one thread.
+/// The data directory of a stopped kvd member, locked for a command that writes, with the state
+/// that the member has reached. Used by one thread.
 final class StoppedMember implements AutoCloseable {
 
-    private final DataDirectory directory;
-    private final DirectoryEngines engines;
-    private final WalDirectory log;
+    private final StoppedDirectory files;
+    private final ReadOnlyEngine engine;
+    private final StoppedState state;
 
-    private StoppedMember(DataDirectory directory, DirectoryEngines engines, WalDirectory log) {
-        this.directory = directory;
-        this.engines = engines;
-        this.log = log;
+    private StoppedMember(StoppedDirectory files, ReadOnlyEngine engine, StoppedState state) {
+        this.files = files;
+        this.engine = engine;
+        this.state = state;
     }
 
     /// Opens a directory.
     ///
     /// @param walDirectory directory of the log, if it is outside of the data directory
-    /// @throws StoreRefusal if the directory is in use or does not belong to kvd
+    /// @throws StoreRefusal if the directory is in use or does not belong to kvd, or if entries of
+    ///     its log are missing
     static StoppedMember open(Path path, Optional<Path> walDirectory, EngineOptions options,
             Providers providers) throws IOException {
-        FileAccess files = DiskFiles.INSTANCE;
-        if (!files.exists(path.resolve("member"))) {
-            throw new NoSuchFileException(path.resolve("member").toString());
-        }
-        DataDirectory directory = DataDirectory.open(files, path);
+        StoppedDirectory files = lock(path, walDirectory, options, providers);
+        ReadOnlyEngine engine = null;
         try {
-            String engine = directory.engine().orElseThrow(() -> foreign(directory));
-            WalDirectory log = WalDirectory.of(
-                    files, walDirectory.orElseGet(directory::walDirectory));
-            return new StoppedMember(directory, DirectoryEngines.open(files, directory,
-                    options.provider(engine, providers), options.options(), log), log);
+            engine = files.engine(options, providers);
+            StoppedState state = StoppedState.read(engine.engine(), files.log(), false);
+            if (state.loss().isPresent()) {
+                throw new StoreRefusal(files.log().path(), "is incomplete: "
+                        + String.join("; ", state.log().damage()), "check --wal-dir, or get the"
+                        + " readable data with kvd snapshot save FILE --data-dir " + path + ".");
+            }
+            return new StoppedMember(files, engine, state);
         } catch (RuntimeException | Error | IOException failed) {
-            directory.close();
-            throw failed;
+            try (files; ReadOnlyEngine _ = engine) {
+                throw failed;
+            }
         }
     }
 
-    private static StoreRefusal foreign(DataDirectory directory) {
-        return DiskFiles.INSTANCE.exists(directory.snapDirectory().resolve("db"))
-                ? new StoreRefusal(directory.root(), "is a data directory of etcd",
-                        "use etcdutl, or start kvd on it once, which takes it over.")
-                : new StoreRefusal(directory.root(), "contains no data of kvd",
-                        "check --data-dir.");
+    /// Locks a directory for writing, after checking without a change that it belongs to kvd.
+    static StoppedDirectory lock(Path path, Optional<Path> walDirectory, EngineOptions options,
+            Providers providers) throws IOException {
+        WalDirectory log;
+        try (StoppedDirectory read = StoppedDirectory.open(path, walDirectory)) {
+            read.provider(options, providers);
+            log = read.log();
+        }
+        return new StoppedDirectory(DataDirectory.open(DiskFiles.INSTANCE, path), log);
+    }
+
+    /// Checks that the files which this process creates belong to the owner of the member's files.
+    /// Otherwise the member could not use them.
+    ///
+    /// @throws StoreRefusal if they do not
+    static void requireOwner(Path path) throws IOException {
+        Path member = path.resolve("member");
+        UserPrincipal owner = Files.getOwner(member);
+        // Java cannot name a user who is not in the password file, so a new file is asked.
+        Path probe = Files.createTempFile(member, "owner", ".tmp");
+        try {
+            if (!Files.getOwner(probe).equals(owner)) {
+                throw new StoreRefusal(member, "belongs to user " + owner.getName()
+                        + ", who could not use the new files", "run this command as that user.");
+            }
+        } finally {
+            Files.delete(probe);
+        }
     }
 
     /// The data directory.
     DataDirectory directory() {
-        return directory;
+        return files.directory();
     }
 
-    /// The storage engine.
+    /// The storage engine with the committed entries that it lacks. It cannot be changed.
     StorageEngine engine() {
-        return engines.current();
+        return state.rows();
     }
 
     /// The directory of the log.
     WalDirectory log() {
-        return log;
+        return files.log();
     }
 
     @Override
-    public void close() {
-        engines.close();
-        directory.close();
+    public void close() throws IOException {
+        try (files) {
+            engine.close();
+        }
     }
 }

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// since.
 class OfflineProgramTest {
 
-    /// etcd's hash, revision and compact revision for the newest revision in its database.
-    private static final String HASH = "1959126422, 94, 35";
+    /// etcd's hash, revision and compact revision when it was killed. Its database ends at 94.
+    private static final String HASH = "684120033, 97, 35";
 
     @TempDir
     Path temp;

@@ -34,7 +34,7 @@ public final class StrayDatabase {
 
     /// Whether the place of the guard has a database with rows, or a file that cannot be read as
     /// one.
-    static boolean hasData(FileAccess files, Path dataDirectory) throws IOException {
+    public static boolean hasData(FileAccess files, Path dataDirectory) throws IOException {
         Path path = EtcdGuard.path(dataDirectory);
         if (!EtcdGuard.databaseIn(files, dataDirectory) || sizeBytes(files, path) == 0) {
             return false;

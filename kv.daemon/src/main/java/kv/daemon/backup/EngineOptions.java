@@ -1,16 +1,15 @@
-package kv.daemon.offline;
+package kv.daemon.backup;
 
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
-import kv.daemon.backup.Providers;
 import picocli.CommandLine.Option;
 
 /// The flags for storage engines, which are the same as those of the server. There is no flag that
 /// selects the engine, because the data directory records which one it uses.
-final class EngineOptions {
+public final class EngineOptions {
 
     @Option(names = "--plugin-dir", paramLabel = "DIR",
             description = "directory with additional plugins")
@@ -24,7 +23,8 @@ final class EngineOptions {
         return providers.storage(engine, plugins);
     }
 
-    StorageOptions options() {
+    /// The settings with which the engine is opened.
+    public StorageOptions options() {
         StorageOptions standard = StorageOptions.small();
         return new StorageOptions(standard.cacheBytes(), standard.writeBufferBytes(), settings);
     }

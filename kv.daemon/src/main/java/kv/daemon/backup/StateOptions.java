@@ -1,0 +1,59 @@
+package kv.daemon.backup;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import kv.api.spi.storage.StorageEngine;
+import kv.member.stopped.StoppedState;
+import kv.store.wal.WalDirectory;
+import picocli.CommandLine.Option;
+
+/// The flags that say which entries of a stopped member's log count, and what to do about damage.
+public final class StateOptions {
+
+    @Option(names = "--wal-dir", paramLabel = "DIR", description = "directory of the log"
+            + " (default: in the data directory)")
+    private Optional<Path> walDirectory = Optional.empty();
+
+    @Option(names = "--include-uncommitted", description = "also apply the entries that the member"
+            + " does not know to be committed")
+    private boolean uncommitted;
+
+    @Option(names = "--allow-damage", description = "use what is readable of a damaged member")
+    private boolean allowDamage;
+
+    /// The directory of the log, if it is outside of the data directory.
+    public Optional<Path> walDirectory() {
+        return walDirectory;
+    }
+
+    boolean allowsDamage() {
+        return allowDamage;
+    }
+
+    /// Applies the log to an engine, and prints what the result lacks.
+    ///
+    /// @throws SnapshotFailure if entries are missing and the flags do not allow that
+    public StoppedState read(StorageEngine engine, WalDirectory log, PrintStream err) {
+        StoppedState state = StoppedState.read(engine, log, uncommitted);
+        state.log().damage().forEach(damage -> err.println("warning: " + damage));
+        long index = state.applied().index();
+        if (state.loss().isPresent() && !allowDamage) {
+            throw SnapshotFailure.because(state.loss().get() + ". Next: "
+                    + (log.holdsLog() ? "" : "name the log with --wal-dir, ")
+                    + "use another member, or add --allow-damage for the data up to entry "
+                    + index + ".");
+        }
+        if (!state.log().damage().isEmpty()) {
+            err.println(state.loss().map(loss -> "warning: " + loss)
+                    .orElse("nothing is missing: the storage engine has the damaged entries"));
+        }
+        int unknown = state.undecided().size();
+        if (unknown > 0) {
+            err.println("warning: left out " + unknown + (unknown == 1 ? " entry" : " entries")
+                    + " of unknown outcome after entry " + index + ", which clients may have seen"
+                    + " acknowledged; see --include-uncommitted");
+        }
+        return state;
+    }
+}

@@ -1,0 +1,85 @@
+package kv.daemon.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import kv.api.spi.storage.StorageProvider;
+import kv.member.storage.ReadOnlyEngine;
+import kv.member.storage.takeover.StrayDatabase;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
+import kv.store.file.FileAccess;
+import kv.store.file.StoreRefusal;
+import kv.store.wal.ReadableLog;
+import kv.store.wal.WalDirectory;
+
+/// The data directory and the log of a stopped member of kvd or etcd, opened for reading. Nothing
+/// is created or changed in them. Used by one thread.
+///
+/// @param directory holds a shared lock, if the directory has a lock file
+public record StoppedDirectory(DataDirectory directory, WalDirectory log) implements AutoCloseable {
+
+    private static final FileAccess FILES = DiskFiles.INSTANCE;
+
+    /// Opens a directory.
+    ///
+    /// @param walDirectory directory of the log, if it is outside of the data directory
+    /// @throws StoreRefusal if the directory is in use
+    public static StoppedDirectory open(Path path, Optional<Path> walDirectory) throws IOException {
+        // Unlike a test for existence, this tells a missing directory from a forbidden one.
+        Files.newDirectoryStream(path.resolve("member")).close();
+        DataDirectory directory = DataDirectory.openReadOnly(FILES, path);
+        try {
+            WalDirectory log =
+                    WalDirectory.of(FILES, walDirectory.orElseGet(directory::walDirectory));
+            ReadableLog.requireUnused(log);
+            return new StoppedDirectory(directory, log);
+        } catch (RuntimeException | Error failed) {
+            directory.close();
+            throw failed;
+        }
+    }
+
+    /// The place of etcd's database.
+    public Path database() {
+        return EtcdGuard.path(directory.root());
+    }
+
+    /// Whether etcd has written the directory last. If kvd has run in it, a file in the place of
+    /// the database counts only if it is not kvd's guard and has data: `etcdctl defrag` of 3.4
+    /// creates an empty one.
+    public boolean ofEtcd() throws IOException {
+        return directory.engine().isEmpty() ? EtcdGuard.databaseIn(FILES, directory.root())
+                : StrayDatabase.hasData(FILES, directory.root());
+    }
+
+    /// Finds the plugin of the storage engine that has written the directory.
+    ///
+    /// @throws StoreRefusal if the directory does not belong to kvd
+    public StorageProvider provider(EngineOptions options, Providers providers) throws IOException {
+        if (ofEtcd()) {
+            throw new StoreRefusal(directory.root(), "is a data directory of etcd",
+                    directory.engine().isEmpty()
+                            ? "use etcdutl, or start kvd on it once, which takes it over."
+                            : "use etcdutl. kvd has run here too, and its data is still there.");
+        }
+        return options.provider(directory.engine().orElseThrow(() -> new StoreRefusal(
+                directory.root(), "contains no data of kvd", "check --data-dir.")), providers);
+    }
+
+    /// Opens the storage engine for reading.
+    ///
+    /// @throws StoreRefusal if the directory does not belong to kvd
+    /// @throws kv.api.spi.storage.StorageException if the engine is damaged
+    public ReadOnlyEngine engine(EngineOptions options, Providers providers) throws IOException {
+        return ReadOnlyEngine.open(directory, provider(options, providers), options.options(), log,
+                Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    @Override
+    public void close() {
+        directory.close();
+    }
+}

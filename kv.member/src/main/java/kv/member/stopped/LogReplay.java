@@ -1,0 +1,64 @@
+package kv.member.stopped;
+
+import java.util.List;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageEngine;
+import kv.member.apply.Alarms;
+import kv.member.apply.ApplyLoop;
+import kv.member.apply.CommandMeter;
+import kv.member.auth.token.NoTokens;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.LearnerLimit;
+import kv.member.command.KeyCounts;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.RequestMeters;
+import kv.member.command.SlowRequests;
+import kv.member.consensus.WalLoop;
+import kv.member.loop.Clock;
+import kv.member.loop.Wakeup;
+import kv.member.service.Headers;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.rows.TableRows;
+import kv.store.wal.EncodedEntry;
+
+/// Applies entries to an engine with the [ApplyLoop] of a running member, turn by turn on the
+/// caller's thread. A compaction is accepted but not run, as if the member had stopped just then.
+final class LogReplay {
+
+    private static final int BATCH_ENTRIES = 1024;
+
+    private final MvccStore store;
+    private final ApplyLoop loop;
+
+    LogReplay(StorageEngine engine) {
+        store = MvccStore.open(engine, MvccOptions.defaults(), Headers.REVISION_ONLY);
+        TableRows tables = store.view().tables();
+        MetricRegistry none = MetricRegistry.none();
+        RequestMeters meters = new RequestMeters(
+                Clock.SYSTEM, new KeyCounts(none), new SlowRequests(none, Long.MAX_VALUE));
+        loop = new ApplyLoop(new ApplyLoop.Parts(store, new Cluster(tables, new LearnerLimit(1)),
+                new Alarms(tables), new NoTokens(), new ProposalRegistry(new ProposalBudget(0)),
+                new CommandMeter(none, meters)), event -> { }, Wakeup.NONE, Wakeup.NONE);
+    }
+
+    /// Applies the entries that follow those applied so far, and commits them to the engine.
+    ///
+    /// @throws kv.raft.model.InvariantError if this version cannot apply one of them
+    void apply(List<EncodedEntry> entries) {
+        for (int i = 0; i < entries.size(); i += BATCH_ENTRIES) {
+            loop.apply(WalLoop.decode(
+                    entries.subList(i, Math.min(entries.size(), i + BATCH_ENTRIES))));
+            loop.doWork(0);
+            store.seal();
+            store.committer().finishBatches(() -> Long.MAX_VALUE);
+        }
+    }
+
+    /// Whether this member is the only voter after the entries applied so far.
+    boolean soleVoter(long memberId) {
+        return store.confState().filter(state -> state.voters().equals(List.of(memberId))
+                && state.votersOutgoing().isEmpty()).isPresent();
+    }
+}

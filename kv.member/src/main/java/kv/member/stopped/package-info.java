@@ -1,0 +1,9 @@
+/// The state of a stopped member, for the tools: its storage engine, and on top of it the entries
+/// of its log that the engine lacks after a crash. Nothing is written to the data directory.
+///
+/// Read [StoppedState][kv.member.stopped.StoppedState] first. `LogReplay` applies the entries with
+/// the code of a running member, and `OverlayEngine` keeps their changes in memory.
+///
+/// Not here: opening the engine (kv.member.storage), reading a damaged log (kv.store.wal), and the
+/// commands (kv.daemon).
+package kv.member.stopped;
