@@ -22,23 +22,20 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     + " flag"),
             ban("java.lang.System", "exit", "only the main programs may exit: throw an exception",
                     "kv.daemon.*", "kv.shell.Main*", "kv.bench.*", "kv.simulation.*"),
-            ban("java.lang.Runtime", "exit", "only the main programs may exit: throw an exception",
-                    "kv.daemon.*"),
+            ban("java.lang.Runtime", "exit", "only the main programs may exit: throw an exception"),
             ban("java.lang.Runtime", "halt", "only the fail-stop after a broken invariant may halt",
-                    "kv.daemon.*", "kv.server.loop.*", "kv.tck.CrashingWriter"),
+                    "kv.tck.CrashingWriter"),
             ban("java.lang.System", "out", "only command-line programs print: log through"
                     + " System.Logger",
-                    "kv.daemon.*", "kv.server.config.*", "kv.shell.*", "kv.bench.*",
-                    "kv.simulation.*", "kv.tck.*"),
+                    "kv.daemon.*", "kv.simulation.*", "kv.tck.*"),
             ban("java.lang.System", "err", "only command-line programs print: log through"
                     + " System.Logger",
-                    "kv.daemon.*", "kv.server.config.*", "kv.server.log.*", "kv.shell.*",
-                    "kv.bench.*", "kv.simulation.*",
+                    "kv.daemon.*", "kv.shell.*",
                     // Prints header fields in Go's format, not as records of the server's log.
                     "kv.plugin.protocol.http2.header.HeaderBlock"),
             ban("java.lang.System", "currentTimeMillis", "use an injected Clock, so that tests"
                     + " control time",
-                    "*Clock", "*Clock$*", "kv.bench.*"),
+                    "*Clock$*"),
             ban("java.lang.System", "nanoTime", "use an injected Clock, so that tests control time",
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*", "kv.shell.*",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),
@@ -82,7 +79,10 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
 
     /// Whether a class may use the banned member.
     boolean allows(String type) {
-        return allowed.stream().anyMatch(pattern -> type.matches(
-                pattern.replace("$", "\\$").replace(".", "\\.").replace("*", ".*")));
+        return allowed.stream().anyMatch(pattern -> matches(pattern, type));
+    }
+
+    static boolean matches(String pattern, String type) {
+        return type.matches(pattern.replace("$", "\\$").replace(".", "\\.").replace("*", ".*"));
     }
 }

@@ -6,6 +6,7 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BannedCallsTest {
@@ -16,6 +17,14 @@ class BannedCallsTest {
     /// @param banned prefixes of type names
     /// @param reason why the types are banned, and what to use instead
     private record Border(String inside, List<String> banned, String reason) { }
+
+    /// A reference from the class `user` to a method or field of the type `owner`.
+    private record Use(String user, String owner, String member) { }
+
+    private static final List<Use> USES = Repository.modules().stream()
+            .flatMap(module -> module.classes().stream())
+            .flatMap(BannedCallsTest::uses)
+            .toList();
 
     private static final List<Border> BORDERS = List.of(
             new Border("kv.raft", List.of("java.io.", "java.nio.file.", "java.nio.channels.",
@@ -35,12 +44,24 @@ class BannedCallsTest {
 
     @Test
     void productionCodeUsesNoBannedMember() {
-        Map<Ban, Findings> findings = new TreeMap<>(
-                (a, b) -> (a.owner() + a.member()).compareTo(b.owner() + b.member()));
-        for (ModuleFolder module : Repository.modules()) {
-            module.classes().forEach(model -> look(model, findings));
+        for (Ban ban : Ban.ALL) {
+            Findings findings = new Findings(ban.reason());
+            users(ban).forEach(type -> findings.addIf(
+                    !ban.allows(type), type + " uses " + ban.owner() + "." + ban.member()));
+            findings.assertNone();
         }
-        findings.values().forEach(Findings::assertNone);
+    }
+
+    @Test
+    void everyAllowedPatternMatchesAUse() {
+        Findings findings = new Findings("no class needs this exception: delete it in Ban");
+        for (Ban ban : Ban.ALL) {
+            for (String pattern : ban.allowed()) {
+                findings.addIf(users(ban).noneMatch(type -> Ban.matches(pattern, type)),
+                        ban.owner() + "." + ban.member() + ": " + pattern);
+            }
+        }
+        findings.assertNone();
     }
 
     @Test
@@ -70,17 +91,14 @@ class BannedCallsTest {
         }
     }
 
-    private static void look(ClassModel model, Map<Ban, Findings> findings) {
-        String name = References.name(model);
-        calls(model).forEach((call, entry) -> {
-            for (Ban ban : Ban.ALL) {
-                String owner = entry.owner().asInternalName().replace('/', '.');
-                if (ban.hits(owner, entry.name().stringValue()) && !ban.allows(name)) {
-                    findings.computeIfAbsent(ban, b -> new Findings(b.reason()))
-                            .add(name + " uses " + call);
-                }
-            }
-        });
+    /// The production classes that use a banned member, whether they may or not.
+    private static Stream<String> users(Ban ban) {
+        return USES.stream().filter(use -> ban.hits(use.owner(), use.member())).map(Use::user);
+    }
+
+    private static Stream<Use> uses(ClassModel model) {
+        return calls(model).values().stream().map(entry -> new Use(References.name(model),
+                entry.owner().asInternalName().replace('/', '.'), entry.name().stringValue()));
     }
 
     private static void lookAcross(ClassModel model, Border border, Findings findings) {

@@ -5,17 +5,17 @@ import java.util.List;
 import org.junit.jupiter.api.Assertions;
 
 /// The violations of one rule. Used by one test.
-final class Findings {
+public final class Findings {
 
     private final String rule;
     private final List<String> found = new ArrayList<>();
 
     /// @param rule the rule, its reason and what to do instead
-    Findings(String rule) {
+    public Findings(String rule) {
         this.rule = rule;
     }
 
-    void add(String place) {
+    public void add(String place) {
         found.add(place);
     }
 
@@ -26,7 +26,7 @@ final class Findings {
     }
 
     /// Fails with a list of all violations.
-    void assertNone() {
+    public void assertNone() {
         if (!found.isEmpty()) {
             Assertions.fail(rule + "\n  " + String.join("\n  ", found));
         }

@@ -85,11 +85,22 @@ class ModuleGraphTest {
         for (ModuleFolder module : PRODUCT) {
             for (String name : requires(module)) {
                 ONLY_IN.forEach((library, homes) -> findings.addIf(
-                        (name.equals(library) || name.startsWith(library + "."))
-                                && !homes.contains(module.expectedModuleName()),
+                        belongsTo(name, library) && !homes.contains(module.expectedModuleName()),
                         module.name() + " requires " + name));
             }
         }
+        findings.assertNone();
+    }
+
+    @Test
+    void everyAllowedDependencyIsNeeded() {
+        Findings findings = new Findings("a module is allowed a dependency that it does not have:"
+                + " delete it in MAY_REQUIRE or ONLY_IN");
+        MAY_REQUIRE.forEach((name, allowed) -> allowed.forEach(other -> findings.addIf(
+                !requires(module(name)).contains(other), name + ": " + other)));
+        ONLY_IN.forEach((library, homes) -> homes.forEach(name -> findings.addIf(
+                requires(module(name)).stream().noneMatch(other -> belongsTo(other, library)),
+                name + ": " + library)));
         findings.assertNone();
     }
 
@@ -143,11 +154,15 @@ class ModuleGraphTest {
         return channels ? Set.of("kv.api", "kv.transport") : Set.of("kv.api");
     }
 
+    private static boolean belongsTo(String module, String library) {
+        return module.equals(library) || module.startsWith(library + ".");
+    }
+
     private static ModuleFolder module(String name) {
         return PRODUCT.stream()
                 .filter(module -> module.expectedModuleName().equals(name))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new AssertionError(name + " does not exist: delete its rules"));
     }
 
     private static Set<String> requires(ModuleFolder module) {

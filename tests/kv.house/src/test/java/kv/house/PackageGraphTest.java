@@ -16,18 +16,16 @@ class PackageGraphTest {
 
     @Test
     void packagesHaveNoDependencyCycles() {
-        Findings findings = new Findings("packages of a module must not depend on each other in a"
-                + " cycle: move the shared type to a lower package, or invert the call");
+        Ratchet ratchet = new Ratchet("cycles", "packages of a module must not depend on each other"
+                + " in a cycle: move the shared type to a lower package, or invert the call");
         for (ModuleFolder module : Repository.modules()) {
             Map<String, Map<String, String>> graph = graph(module);
             List<String> cycles = graph.keySet().stream()
                     .flatMap(from -> cycleFrom(from, graph).stream())
                     .toList();
-            if (cycles.size() > new Ratchet().limit("cycles", module.name(), 0)) {
-                cycles.forEach(cycle -> findings.add(module.name() + ": " + cycle));
-            }
+            ratchet.check(module.name(), cycles.size(), 0, ", " + String.join("; ", cycles));
         }
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     /// Maps each package to the packages that it references, each with an example.

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The files of this repository. Compiled classes are those of the last build.
-final class Repository {
+public final class Repository {
 
     /// Folders with generated files, which are not checked.
     private static final Set<String> NOT_OURS = Set.of(
@@ -26,17 +26,17 @@ final class Repository {
     private Repository() {
     }
 
-    static Path root() {
+    public static Path root() {
         return ROOT;
     }
 
     /// Path relative to the repository, as used in messages.
-    static String name(Path path) {
+    public static String name(Path path) {
         return ROOT.relativize(path.toAbsolutePath()).toString();
     }
 
     /// A file with rules or exceptions of these tests.
-    static Path resource(String name) {
+    public static Path resource(String name) {
         return ROOT.resolve("tests/kv.house/src/test/resources/kv/house").resolve(name);
     }
 
@@ -58,7 +58,7 @@ final class Repository {
     }
 
     /// All files below a folder that match the condition, without generated ones.
-    static List<Path> files(Path under, Predicate<Path> wanted) {
+    public static List<Path> files(Path under, Predicate<Path> wanted) {
         List<Path> found = new ArrayList<>();
         if (!Files.exists(under)) {
             return found;
@@ -87,7 +87,7 @@ final class Repository {
         return found;
     }
 
-    static List<String> lines(Path file) {
+    public static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file);
         } catch (IOException e) {

@@ -26,58 +26,56 @@ class SizesTest {
     private static final int NESTING = 3;
     private static final int COLUMNS = 100;
 
-    private static final Ratchet RATCHET = new Ratchet();
-
     @Test
     void filesAreShort() {
-        Findings findings = new Findings("a file has at most " + FILE_LINES + " lines (a test "
+        Ratchet ratchet = new Ratchet("file", "a file has at most " + FILE_LINES + " lines (a test "
                 + TEST_FILE_LINES + "): split a type with two responsibilities");
         for (Source source : Source.ALL) {
             int lines = Repository.lines(source.file()).size();
-            check(findings, "file", Repository.name(source.file()), lines,
+            ratchet.check(Repository.name(source.file()), lines,
                     source.test() ? TEST_FILE_LINES : FILE_LINES);
         }
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     @Test
     void methodsAreShort() {
-        Findings findings = new Findings("a method has at most " + METHOD_LINES + " lines (in a"
-                + " test " + TEST_METHOD_LINES + "): extract methods, for example one for each case"
-                + " of a switch");
-        each((source, type, method) -> check(findings, "method", name(source, type, method),
+        Ratchet ratchet = new Ratchet("method", "a method has at most " + METHOD_LINES + " lines"
+                + " (in a test " + TEST_METHOD_LINES + "): extract methods, for example one for"
+                + " each case of a switch");
+        each((source, type, method) -> ratchet.check(name(source, type, method),
                 (int) (source.endLine(method) - source.startLine(method) + 1),
                 source.test() ? TEST_METHOD_LINES : METHOD_LINES));
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     @Test
     void methodsHaveFewParameters() {
-        Findings findings = new Findings("at most " + PARAMETERS
+        Ratchet ratchet = new Ratchet("parameters", "at most " + PARAMETERS
                 + " parameters: introduce a record, or split the type");
         each((source, type, method) -> {
             if (type.getKind() != Tree.Kind.RECORD || !isConstructor(method)) {
-                check(findings, "parameters", name(source, type, method),
+                ratchet.check(name(source, type, method),
                         method.getParameters().size(), PARAMETERS);
             }
         });
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     @Test
     void typesHaveFewFields() {
-        Findings findings = new Findings("at most " + FIELDS + " fields, without constants: split"
-                + " the type by responsibility, or group configuration in records");
+        Ratchet ratchet = new Ratchet("fields", "at most " + FIELDS + " fields, without constants:"
+                + " split the type by responsibility, or group configuration in records");
         for (Source source : Source.ALL) {
             new TreeScanner<Void, Void>() {
                 @Override
                 public Void visitClass(ClassTree type, Void nothing) {
-                    check(findings, "fields", name(source, type), fields(type), FIELDS);
+                    ratchet.check(name(source, type), fields(type), FIELDS);
                     return super.visitClass(type, nothing);
                 }
             }.scan(source.unit(), null);
         }
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     @Test
@@ -88,24 +86,24 @@ class SizesTest {
             int types = source.unit().getTypeDecls().size();
             counts.merge(Repository.name(folder), types, Integer::sum);
         }
-        Findings findings = new Findings("at most " + TYPES + " top-level types in a package: keep"
-                + " the central ones and move the others to a subpackage");
-        counts.forEach((folder, count) -> check(findings, "types", folder, count, TYPES));
-        findings.assertNone();
+        Ratchet ratchet = new Ratchet("types", "at most " + TYPES + " top-level types in a package:"
+                + " keep the central ones and move the others to a subpackage");
+        counts.forEach((folder, count) -> ratchet.check(folder, count, TYPES));
+        ratchet.assertMet();
     }
 
     @Test
     void blocksAreNotDeeplyNested() {
-        Findings findings = new Findings("at most " + NESTING + " levels of loops, branches and"
-                + " try blocks: return early, or extract a method");
-        each((source, type, method) -> check(findings, "nesting", name(source, type, method),
+        Ratchet ratchet = new Ratchet("nesting", "at most " + NESTING + " levels of loops, branches"
+                + " and try blocks: return early, or extract a method");
+        each((source, type, method) -> ratchet.check(name(source, type, method),
                 new Nesting().of(method), NESTING));
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     @Test
     void linesAreShort() {
-        Findings findings = new Findings("a line has at most " + COLUMNS + " columns");
+        Ratchet ratchet = new Ratchet("columns", "a line has at most " + COLUMNS + " columns");
         for (Source source : Source.ALL) {
             List<String> lines = Repository.lines(source.file());
             List<Integer> tooLong = new ArrayList<>();
@@ -114,22 +112,9 @@ class SizesTest {
                     tooLong.add(i + 1);
                 }
             }
-            String name = Repository.name(source.file());
-            findings.addIf(tooLong.size() > RATCHET.limit("columns", name, 0),
-                    name + ": lines " + tooLong);
+            ratchet.check(Repository.name(source.file()), tooLong.size(), 0, ", lines " + tooLong);
         }
-        findings.assertNone();
-    }
-
-    @Test
-    void exceptionsReferToExistingFiles() {
-        Findings findings = new Findings("ratchet.txt lists a file that no longer exists: delete"
-                + " the line");
-        for (String entry : RATCHET.entries().keySet()) {
-            String place = entry.split(" ")[1].replaceFirst("#.*", "");
-            findings.addIf(!Repository.root().resolve(place).toFile().exists(), entry);
-        }
-        findings.assertNone();
+        ratchet.assertMet();
     }
 
     /// Checks one method and adds its violation, if there is one.
@@ -151,12 +136,6 @@ class SizesTest {
                 }
             }.scan(source.unit(), null);
         }
-    }
-
-    private static void check(
-            Findings findings, String rule, String place, int size, int ordinary) {
-        int limit = RATCHET.limit(rule, place, ordinary);
-        findings.addIf(size > limit, place + ": " + size + " > " + limit);
     }
 
     private static int fields(ClassTree type) {

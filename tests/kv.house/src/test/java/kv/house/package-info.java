@@ -4,6 +4,6 @@
 /// [Repository] finds modules, sources and class files, [Source] parses sources with javac, and
 /// [Findings] collects violations. The tests are grouped by kind of rule.
 ///
-/// [LintTest] runs Checkstyle and ShellCheck on all files except the [UnlintedFiles]. An exception
-/// to a rule fails a test when nothing needs it any more.
+/// An exception to a rule fails a test when nothing needs it any more. The linters are in
+/// `kv.house.lint`.
 package kv.house;

@@ -1,4 +1,4 @@
-package kv.house;
+package kv.house.lint;
 
 import com.puppycrawl.tools.checkstyle.AbstractAutomaticBean.OutputStreamOptions;
 import com.puppycrawl.tools.checkstyle.Checker;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import kv.house.Repository;
 
 /// Runs Checkstyle with the rules of `checkstyle.xml`.
 final class Checkstyle {

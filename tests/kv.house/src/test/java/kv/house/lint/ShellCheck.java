@@ -1,4 +1,4 @@
-package kv.house;
+package kv.house.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kv.house.Repository;
 
 /// Runs the program `shellcheck`. Where it is missing, the calling test is skipped; with
 /// `-Dkvd.ci=true` or the environment variable `KVD_CI`, it fails.

@@ -1,4 +1,4 @@
-package kv.house;
+package kv.house.lint;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package kv.house;
+package kv.house.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
