@@ -395,6 +395,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>-Xmx1g ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
+            <excludedGroups>${kvd.test.excluded}</excludedGroups>
             <forkCount>${kvd.test.forks}</forkCount>
             <systemPropertyVariables>
               <kvd.root>${kvd.root}</kvd.root>
@@ -409,6 +410,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>-Xmx1g ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
+            <excludedGroups>${kvd.test.excluded}</excludedGroups>
             <systemPropertyVariables>
               <kvd.root>${kvd.root}</kvd.root>
               <kvd.image>${kvd.image}</kvd.image>

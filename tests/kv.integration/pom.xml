@@ -116,7 +116,6 @@
         <!-- The tests mostly wait for other processes, so three run in parallel. -->
         <configuration>
           <forkCount>3</forkCount>
-          <excludedGroups>${kvd.test.excluded}</excludedGroups>
           <!-- The servers and shells live for seconds too, so they use the same compiler option. -->
           <environmentVariables>
             <KVD_JVM_OPTS>${kvd.test.compiler}</KVD_JVM_OPTS>

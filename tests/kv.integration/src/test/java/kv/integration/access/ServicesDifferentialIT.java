@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dkvd.members=3` sends each call to another of three members, `-Dkvd.episodes=N` selects the
 /// number of runs, `-Dkvd.calls=N` the calls in each, and `-Dkvd.seed=N` repeats a run.
 @Tag("long")
+@Tag("newer-etcd")
 class ServicesDifferentialIT {
 
     private static final int EPISODES = Integer.getInteger("kvd.episodes", 2);
