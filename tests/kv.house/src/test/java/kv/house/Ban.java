@@ -23,7 +23,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.System", "exit", "only the main programs may exit: throw an exception",
                     "kv.daemon.*", "kv.shell.Main*", "kv.bench.*", "kv.simulation.*"),
             ban("java.lang.Runtime", "exit", "only the main programs may exit: throw an exception"),
-            ban("java.lang.Runtime", "halt", "only the fail-stop after a broken invariant may halt",
+            ban("java.lang.Runtime", "halt", "skips the orderly stop: throw an exception",
                     "kv.tck.CrashingWriter"),
             ban("java.lang.System", "out", "only command-line programs print: log through"
                     + " System.Logger",
