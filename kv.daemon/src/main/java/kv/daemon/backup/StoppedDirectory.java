@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.storage.ReadOnlyEngine;
+import kv.member.storage.takeover.ReturnInPlace;
 import kv.member.storage.takeover.StrayDatabase;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
@@ -30,6 +31,7 @@ public record StoppedDirectory(DataDirectory directory, WalDirectory log) implem
     public static StoppedDirectory open(Path path, Optional<Path> walDirectory) throws IOException {
         // Unlike a test for existence, this tells a missing directory from a forbidden one.
         Files.newDirectoryStream(path.resolve("member")).close();
+        ReturnInPlace.refuseUnfinished(FILES, path);
         DataDirectory directory = DataDirectory.openReadOnly(FILES, path);
         try {
             WalDirectory log =

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 import kv.api.pb.raftpb.Snapshot;
 import kv.api.spi.storage.StorageReads;
@@ -19,6 +20,7 @@ import kv.member.cluster.Membership;
 import kv.member.peer.WireSnapshots;
 import kv.raft.model.ConfState;
 import kv.raft.model.SnapshotMeta;
+import kv.store.bolt.BoltFile;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -43,24 +45,40 @@ import kv.transport.peer.PeerVersion;
 ///   member/wal/                      a log that begins at this position, with the entries after it
 /// ```
 ///
-/// The directory gets its final name when it is complete and durable. An instance writes one
-/// directory.
+/// `member` gets its name when it is complete and durable. Used by one thread.
 final class EtcdExport {
 
     private static final PeerVersion NEWEST = new PeerVersion(3, 7);
+    private static final String UNFINISHED = "member.migrating";
 
     private final FileAccess files;
-    private final StoppedMember member;
-    private final Path target;
     private final SnapshotMeta at;
+    private final WalContents log;
+    private final ExportedDatabase database;
+    private final Membership members;
 
-    /// @param member the stopped member whose data is exported
-    /// @param target the directory to create
-    EtcdExport(FileAccess files, StoppedMember member, Path target) {
+    /// Checks that etcd can continue as a member. Writes nothing.
+    ///
+    /// @param wanted the version of etcd that will use the directory; if empty, the version of the
+    ///     cluster
+    /// @throws StoreRefusal if the log of the member cannot be used
+    /// @throws kv.member.config.RefusedStart if an etcd of that version could not continue as this
+    ///     member
+    EtcdExport(FileAccess files, StoppedMember member, Optional<PeerVersion> wanted) {
         this.files = files;
-        this.member = member;
-        this.target = target.toAbsolutePath().normalize();
         at = position(member.engine(), member.engine().lastCommit().consistentIndex());
+        if (at.index() == 0) {
+            throw new StoreRefusal(member.log().path(), "has no entry that is known as committed",
+                    "start the member with kvd, wait until it is healthy, and stop it.");
+        }
+        log = Wal.inspect(member.log(), at.index(), entry -> entry.index() > at.index());
+        Membership stored = new Cluster(
+                TableRows.load(member.engine()), new LearnerLimit(1)).membership();
+        PeerVersion version = wanted.or(() -> PeerVersion.parse(stored.version())).orElse(NEWEST);
+        PeerVersion cluster = TargetVersion.ofCluster(version, stored);
+        TargetVersion.requireReadable(version, log.entries());
+        database = new ExportedDatabase(member.engine(), at, version, cluster);
+        members = stored.withVersion(ClusterVersions.text(cluster));
     }
 
     private static SnapshotMeta position(StorageReads engine, long index) {
@@ -71,51 +89,45 @@ final class EtcdExport {
         return new SnapshotMeta(index, term, members);
     }
 
-    /// Writes the directory.
+    /// The version of etcd for which the directory is written.
+    PeerVersion version() {
+        return database.target();
+    }
+
+    /// Writes the directory, which may be an empty volume. Durable on return.
     ///
-    /// @param wanted the version of etcd that will use the directory; if empty, the version of the
-    ///     cluster
-    /// @return the version for which the directory was written
-    /// @throws StoreRefusal if the directory exists, or the log of the member cannot be used
-    /// @throws kv.member.config.RefusedStart if an etcd of that version could not continue as this
-    ///     member
-    PeerVersion write(Optional<PeerVersion> wanted) throws IOException {
-        if (!files.list(target).isEmpty()) {
+    /// @param progress receives the bytes of the database that are written so far
+    /// @throws StoreRefusal if the directory has other files than those of an interrupted export
+    void write(Path target, LongConsumer progress) throws IOException {
+        if (!List.of("lost+found", UNFINISHED).containsAll(files.list(target))) {
             throw new StoreRefusal(target, "is not empty", "choose a new directory.");
         }
-        if (at.index() == 0) {
-            throw new StoreRefusal(member.log().path(), "belongs to a member that has applied"
-                    + " nothing yet", "start etcd with a new directory instead.");
-        }
-        WalContents log = Wal.inspect(
-                member.log(), at.index(), entry -> entry.index() > at.index());
-        Membership members = new Cluster(
-                TableRows.load(member.engine()), new LearnerLimit(1)).membership();
-        PeerVersion version =
-                wanted.or(() -> PeerVersion.parse(members.version())).orElse(NEWEST);
-        PeerVersion cluster = TargetVersion.ofCluster(version, members);
-        TargetVersion.requireReadable(version, log.entries());
-        write(new ExportedDatabase(member.engine(), at, version, cluster),
-                members.withVersion(ClusterVersions.text(cluster)), log);
-        return version;
-    }
-
-    private void write(ExportedDatabase database, Membership members, WalContents log)
-            throws IOException {
-        Path part = target.resolveSibling(target.getFileName() + ".part");
+        Path part = target.resolve(UNFINISHED);
         files.deleteTree(part);
-        Path snap = part.resolve("member").resolve("snap");
-        files.createDurably(snap);
-        database.write(files, snap.resolve("db"));
-        writeMembers(snap, members);
-        files.syncDirectory(snap);
-        writeLog(part.resolve("member").resolve("wal"), log);
-        files.delete(target);
-        files.rename(part, target);
-        files.syncDirectory(target.getParent());
+        try {
+            writeMember(part, progress);
+        } catch (RuntimeException | IOException failed) {
+            files.deleteTree(part);
+            throw failed;
+        }
+        files.rename(part, target.resolve("member"));
+        files.syncDirectory(target);
     }
 
-    private void writeMembers(Path snap, Membership members) throws IOException {
+    private void writeMember(Path member, LongConsumer progress) throws IOException {
+        Path snap = member.resolve("snap");
+        files.createDurably(snap);
+        database.write(files, snap.resolve("db"), progress);
+        // It may become the only copy of the data.
+        try (BoltFile written = BoltFile.open(files, snap.resolve("db"))) {
+            written.check();
+        }
+        writeMembers(snap);
+        files.syncDirectory(snap);
+        writeLog(member.resolve("wal"));
+    }
+
+    private void writeMembers(Path snap) throws IOException {
         ByteString data = Snapshot.newBuilder(WireSnapshots.of(at))
                 .setData(ByteString.copyFrom(V2Document.of(members.members(), members.removed(),
                         members.version(), at.index())))
@@ -132,7 +144,7 @@ final class EtcdExport {
         }
     }
 
-    private void writeLog(Path path, WalContents log) {
+    private void writeLog(Path path) {
         WalDirectory directory = WalDirectory.of(files, path);
         WalState state = new WalState(log.state().term(), log.state().vote(),
                 Math.max(log.state().commit(), at.index()));

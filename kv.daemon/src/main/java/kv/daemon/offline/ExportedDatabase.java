@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
@@ -32,13 +33,16 @@ record ExportedDatabase(
         StorageEngine engine, SnapshotMeta at, PeerVersion target, PeerVersion cluster) {
 
     private static final int BLOCK_BYTES = 1 << 20;
+    private static final long PROGRESS_BYTES = 256L << 20;
     private static final PeerVersion FIRST_WITH_STORAGE_VERSION = new PeerVersion(3, 6);
     private static final PeerVersion FIRST_WITH_TERM = new PeerVersion(3, 5);
     /// An empty value in [ExportedRows], which removes the row.
     private static final byte[] NONE = {};
 
     /// Writes the file. On return its content is durable, but its name in the directory is not.
-    void write(FileAccess files, Path path) throws IOException {
+    ///
+    /// @param progress receives the bytes written so far, after each 256 MB
+    void write(FileAccess files, Path path, LongConsumer progress) throws IOException {
         try (StorageSnapshot rows = engine.snapshot();
                 StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
             BoltStream stream = BoltStream.of(new ExportedRows(new RowsWithoutCheckpoints(rows),
@@ -49,6 +53,9 @@ record ExportedDatabase(
             for (int read = stream.read(block, 0, block.length); read > 0;
                     read = stream.read(block, 0, block.length)) {
                 file.write(ByteBuffer.wrap(block, 0, read), at);
+                if ((at + read) / PROGRESS_BYTES > at / PROGRESS_BYTES) {
+                    progress.accept(at + read);
+                }
                 at += read;
             }
             file.syncAll();

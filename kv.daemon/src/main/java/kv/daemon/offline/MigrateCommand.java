@@ -7,35 +7,45 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
+import kv.member.storage.takeover.ReturnInPlace;
 import kv.member.storage.takeover.ReturnToEtcd;
+import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
+import kv.store.file.FileAccess;
 import kv.transport.peer.PeerVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/// The command `kvd migrate --to-etcd`, which writes the data of a stopped member as a data
-/// directory of etcd.
+/// The command `kvd migrate`, which gives a stopped member back to etcd: in its data directory, or
+/// in a new one.
 @Command(name = "migrate", description = "Writes the data of a stopped member as a data directory"
-        + " of etcd, with which etcd continues as the same member. kvd no longer starts on the"
-        + " old directory.")
+        + " of etcd, with which etcd continues as the same member: in place, or in a new"
+        + " directory.")
 final class MigrateCommand implements Callable<Integer> {
 
     private final Providers providers;
     private final PrintStream err;
 
     @Option(names = "--data-dir", required = true, paramLabel = "DIR",
-            description = "data directory of kvd, not in use by a server; its data remains"
-                    + " unchanged")
+            description = "data directory of kvd, not in use by a server")
     private Path dataDirectory;
 
     @Option(names = "--wal-dir", paramLabel = "DIR", description = "directory of the log"
             + " (default: in the data directory)")
     private Optional<Path> walDirectory = Optional.empty();
 
-    @Option(names = "--to-etcd", required = true, paramLabel = "DIR",
-            description = "data directory to create for etcd")
-    private Path target;
+    @Option(names = "--in-place", description = "convert the data directory itself, so that etcd"
+            + " starts with the same flags; if this is interrupted, run it again")
+    private boolean inPlace;
+
+    @Option(names = "--to-etcd", paramLabel = "DIR", description = "data directory to create for"
+            + " etcd; the data in the old one remains unchanged, but kvd no longer starts on it")
+    private Optional<Path> target = Optional.empty();
 
     @Option(names = "--target-version", paramLabel = "X.Y", description = "version of the etcd that"
             + " will use it, 3.4 to 3.7 (default: the version of the cluster)")
@@ -44,6 +54,9 @@ final class MigrateCommand implements Callable<Integer> {
     @Mixin
     private final EngineOptions engine = new EngineOptions();
 
+    @Spec
+    private CommandSpec spec;
+
     MigrateCommand(Providers providers, PrintStream err) {
         this.providers = providers;
         this.err = err;
@@ -51,16 +64,73 @@ final class MigrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (inPlace == target.isPresent()) {
+            throw new ParameterException(
+                    spec.commandLine(), "give either --in-place or --to-etcd=DIR");
+        }
         Optional<PeerVersion> wanted = version.map(TargetVersion::parse);
-        try (StoppedMember member =
-                StoppedMember.open(dataDirectory, walDirectory, engine, providers)) {
-            PeerVersion written =
-                    new EtcdExport(DiskFiles.INSTANCE, member, target).write(wanted);
-            ReturnToEtcd.mark(DiskFiles.INSTANCE, member.directory(),
-                    target.toAbsolutePath().normalize());
-            err.println("wrote " + target + "; continue with etcd " + written
-                    + " and the flags of this member, with --data-dir " + target);
+        if (inPlace) {
+            returnInPlace(wanted);
+        } else {
+            export(target.get(), wanted);
         }
         return 0;
+    }
+
+    private StoppedMember open() throws IOException {
+        return StoppedMember.open(dataDirectory, walDirectory, engine, providers);
+    }
+
+    private void export(Path created, Optional<PeerVersion> wanted) throws IOException {
+        FileAccess files = DiskFiles.INSTANCE;
+        try (StoppedMember member = open()) {
+            ReturnToEtcd.target(files, member.directory()).ifPresent(earlier ->
+                    err.println("Warning: this member was already given back to etcd in " + earlier
+                            + ". If etcd has run there, do not use " + created
+                            + ": it lacks all later writes and votes."));
+            var export = new EtcdExport(files, member, wanted);
+            Path absolute = created.toAbsolutePath().normalize();
+            export.write(absolute, this::progress);
+            ReturnToEtcd.mark(files, member.directory(), absolute);
+            err.println("wrote " + created + "; continue with etcd " + export.version()
+                    + " and the flags of this member, with --data-dir " + created
+                    + (walDirectory.isEmpty() ? ""
+                            : " and --wal-dir " + created.resolve("member").resolve("wal")));
+        }
+    }
+
+    private void returnInPlace(Optional<PeerVersion> wanted) throws IOException {
+        FileAccess files = OwnedFiles.like(dataDirectory.resolve("member"));
+        String etcd = "etcd";
+        if (!ReturnInPlace.unfinished(files, dataDirectory) && !returned(files)) {
+            etcd += " " + begin(files, wanted);
+        }
+        try (DataDirectory directory = DataDirectory.open(files, dataDirectory)) {
+            new ReturnInPlace(files, directory).finish().ifPresent(renamed ->
+                    err.println("etcd's files from before the takeover are now in " + renamed
+                            + "; delete them when you no longer need them"));
+        }
+        err.println(dataDirectory + " is a data directory of etcd; continue with " + etcd
+                + " and the flags of this member");
+    }
+
+    private boolean returned(FileAccess files) throws IOException {
+        try (DataDirectory directory = DataDirectory.openReadOnly(files, dataDirectory)) {
+            return directory.engine().isEmpty() && EtcdGuard.databaseIn(files, dataDirectory);
+        }
+    }
+
+    private PeerVersion begin(FileAccess files, Optional<PeerVersion> wanted) throws IOException {
+        try (StoppedMember member = open()) {
+            ReturnToEtcd.refuse(files, member.directory());
+            var export = new EtcdExport(files, member, wanted);
+            new ReturnInPlace(files, member.directory())
+                    .begin(member.log(), staged -> export.write(staged, this::progress));
+            return export.version();
+        }
+    }
+
+    private void progress(long bytes) {
+        err.println("wrote " + (bytes >> 20) + " MB of the database");
     }
 }

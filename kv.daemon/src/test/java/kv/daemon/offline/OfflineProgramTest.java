@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageProvider;
@@ -94,6 +95,74 @@ class OfflineProgramTest {
         assertEquals(HASH, run(0, "hashkv", etcd.resolve("member/snap/db")));
         takeOver(etcd);
         assertEquals(HASH, run(0, "hashkv", etcd));
+    }
+
+    @Test
+    void goesBackInPlaceAndIsTakenOverAgainTwice() {
+        for (int round = 1; round <= 2; round++) {
+            assertTrue(run(0, "migrate", "--data-dir", kvd, "--in-place")
+                    .contains("etcd-original." + round));
+            assertEquals(HASH, run(0, "hashkv", kvd.resolve("member/snap/db")));
+            run(0, "migrate", "--data-dir", kvd, "--in-place");
+            takeOver(kvd);
+            assertEquals(HASH, run(0, "hashkv", kvd));
+        }
+    }
+
+    /// Only root can give files away; for other users this shows that nothing is tried.
+    @Test
+    void goesBackInPlaceWithTheLogsDirectoryAndTheOwner() throws IOException {
+        Path log = Files.move(kvd.resolve("member/wal"), temp.resolve("log"));
+        int self = (int) Files.getAttribute(kvd, "unix:uid");
+        int owner = self == 0 ? 65_534 : self;
+        for (String name : Fixtures.tree(temp).keySet()) {
+            Files.setAttribute(temp.resolve(name), "unix:uid", owner);
+        }
+
+        run(0, "migrate", "--data-dir", kvd, "--wal-dir", log, "--in-place");
+
+        for (String name : Fixtures.tree(temp).keySet()) {
+            assertEquals(owner, Files.getAttribute(temp.resolve(name), "unix:uid"), name);
+        }
+        assertEquals(List.of("snap"), DiskFiles.INSTANCE.list(kvd.resolve("member")));
+        Files.move(log, kvd.resolve("member/wal"));
+        takeOver(kvd);
+        assertEquals(HASH, run(0, "hashkv", kvd));
+    }
+
+    @Test
+    void aRefusedReturnInPlaceKeepsTheMember() throws IOException {
+        Map<String, Integer> before = Fixtures.tree(kvd);
+        assertTrue(run(1, "migrate", "--data-dir", kvd).contains("either --in-place or"));
+        assertTrue(run(1, "migrate", "--data-dir", kvd, "--in-place", "--wal-dir", temp)
+                .contains("--wal-dir"));
+        assertEquals(before, Fixtures.tree(kvd));
+    }
+
+    @Test
+    void namesTheNewPlaceOfALogOutsideOfTheDataDirectory() throws IOException {
+        Path log = Files.move(kvd.resolve("member/wal"), temp.resolve("log"));
+        Path etcd = temp.resolve("etcd");
+        assertTrue(run(0, "migrate", "--data-dir", kvd, "--wal-dir", log, "--to-etcd", etcd)
+                .endsWith("--wal-dir " + etcd.resolve("member/wal")));
+    }
+
+    @Test
+    void writesToAnEmptyVolumeAndDeletesNothingBesideIt() throws IOException {
+        Files.createDirectories(temp.resolve("etcd/lost+found"));
+        Path other = Files.createDirectory(temp.resolve("etcd.part")).resolve("file");
+        Files.createFile(other);
+        run(0, "migrate", "--data-dir", kvd, "--to-etcd", temp.resolve("etcd"));
+        assertTrue(Files.exists(other));
+        assertEquals(HASH, run(0, "hashkv", temp.resolve("etcd")));
+    }
+
+    @Test
+    void doesNotSilentlyGiveAMemberBackTwice() {
+        run(0, "migrate", "--data-dir", kvd, "--to-etcd", temp.resolve("first"));
+        assertTrue(run(0, "migrate", "--data-dir", kvd, "--to-etcd", temp.resolve("second"))
+                .contains("already given back to etcd in " + temp.resolve("first")));
+        assertTrue(run(1, "migrate", "--data-dir", kvd, "--in-place").contains("was given back"));
     }
 
     @Test

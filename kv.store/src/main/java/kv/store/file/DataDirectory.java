@@ -23,6 +23,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
 ///   <data-dir>/member/snap/db           keeps etcd from starting, see EtcdGuard
+///   <data-dir>/member/returning/        the files for etcd, while it gets the directory back
 ///   <data-dir>/etcd-original/           etcd's files, if kvd has taken over its directory
 ///   <data-dir>/restoring/               a restore in progress, or an interrupted one
 /// ```
@@ -185,6 +186,12 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException failed) {
             throw BrokenStore.naming(memberDirectory().resolve(ENGINE_RECORD), failed);
         }
+    }
+
+    /// Deletes the record of the storage engine, whose files must be gone. Durable on return.
+    public void forgetEngine() throws IOException {
+        files.delete(memberDirectory().resolve(ENGINE_RECORD));
+        files.syncDirectory(memberDirectory());
     }
 
     /// The name of the storage engine that wrote this directory; empty if the directory is new.

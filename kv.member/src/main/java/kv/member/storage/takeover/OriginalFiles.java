@@ -3,6 +3,8 @@ package kv.member.storage.takeover;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import kv.store.file.DataDirectory;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
@@ -79,7 +81,7 @@ final class OriginalFiles {
         for (Path segment : segments) {
             Path copy = target.resolve(segment.getFileName());
             if (segment.equals(segments.getLast()) || !files.link(segment, copy)) {
-                copy(segment, copy);
+                copy(files, segment, copy);
             }
         }
         files.syncDirectory(target);
@@ -88,7 +90,8 @@ final class OriginalFiles {
         files.syncDirectory(root);
     }
 
-    private void copy(Path file, Path copy) throws IOException {
+    /// Copies a file. The copy is durable on return, but not its name.
+    static void copy(FileAccess files, Path file, Path copy) throws IOException {
         try (StoreFile opened = files.open(file, OpenMode.READ)) {
             SparseCopy.make(files, opened, copy);
         }
@@ -98,7 +101,7 @@ final class OriginalFiles {
     void replaceDatabase() throws IOException {
         files.delete(part);
         if (!files.link(EtcdGuard.path(root), part)) {
-            copy(EtcdGuard.path(root), part);
+            copy(files, EtcdGuard.path(root), part);
         }
         files.syncDirectory(part.getParent());
         EtcdGuard.write(files, root);
@@ -133,5 +136,21 @@ final class OriginalFiles {
         files.rename(part, database(original));
         files.syncDirectory(target);
         return true;
+    }
+
+    /// Renames the directory to `etcd-original.N`, with the first number that is free.
+    ///
+    /// @return the new path; empty if there is no such directory
+    Optional<Path> retire() throws IOException {
+        complete();
+        if (!files.exists(original)) {
+            return Optional.empty();
+        }
+        Path free = IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> root.resolve(original.getFileName() + "." + number))
+                .filter(path -> !files.exists(path)).findFirst().orElseThrow();
+        files.rename(original, free);
+        files.syncDirectory(root);
+        return Optional.of(free);
     }
 }

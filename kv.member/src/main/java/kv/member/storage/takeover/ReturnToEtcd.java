@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
@@ -35,16 +36,23 @@ public final class ReturnToEtcd {
         files.syncDirectory(member);
     }
 
-    /// Checks that there is no mark.
+    /// Checks that there is no mark, and that no return in place is unfinished.
     ///
-    /// @throws StoreRefusal if there is one
+    /// @throws StoreRefusal if the member must not continue with the data of kvd
     public static void refuse(FileAccess files, DataDirectory directory) {
-        Path mark = directory.memberDirectory().resolve(MARK);
-        if (files.exists(mark)) {
+        ReturnInPlace.refuseUnfinished(files, directory.root());
+        target(files, directory).ifPresent(target -> {
             throw new StoreRefusal(directory.root(), "was given back to etcd, which continues in "
-                    + target(files, mark), "start etcd there, or kvd, which takes that directory"
-                    + " over. Only if etcd has never run there, delete " + mark + ".");
-        }
+                    + target, "start etcd there, or kvd, which takes that directory over. Only if"
+                    + " etcd has never run there, delete "
+                    + directory.memberDirectory().resolve(MARK) + ".");
+        });
+    }
+
+    /// The directory of etcd that the mark names; empty if there is no mark.
+    public static Optional<String> target(FileAccess files, DataDirectory directory) {
+        return Optional.of(directory.memberDirectory().resolve(MARK)).filter(files::exists)
+                .map(mark -> target(files, mark));
     }
 
     private static String target(FileAccess files, Path mark) {

@@ -5,10 +5,10 @@
 /// between them. `EtcdMemberReader` reads from the database and the log what etcd had applied. The
 /// members come from the database (`ListedMembers`) or, before etcd 3.6, from a snapshot file and
 /// the log (`ReplayedMembers`). `OriginalFiles` keeps etcd's files, and `KeptVersion` makes sure
-/// that the operator can return to etcd. [ReturnToEtcd] marks a
-/// directory whose member has done so.
+/// that the operator can return to etcd. [ReturnInPlace] gives the directory back, and
+/// [ReturnToEtcd] marks one whose member has returned with another.
 ///
 /// kvd continues etcd's log in place, because both have the same format (kv.store.wal). Not here:
-/// the format of the database (kv.store.bolt), and the conversion back to a directory of etcd
+/// the format of the database (kv.store.bolt), and writing the files for etcd
 /// (kv.daemon.offline).
 package kv.member.storage.takeover;
