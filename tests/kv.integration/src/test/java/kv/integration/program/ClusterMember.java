@@ -4,8 +4,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,19 +35,21 @@ public final class ClusterMember implements AutoCloseable {
     private Path program;
     private final Path directory;
     private final URI client;
-    private final URI listen;
     private final Rpc rpc;
     private final Map<String, String> environment = new TreeMap<>();
+    private final List<Socket> reserved = new ArrayList<>();
+    private URI listen;
     private URI peer;
     private List<String> entrance = List.of();
     private Process process;
 
-    private ClusterMember(String name, Path program, Path directory) throws IOException {
+    /// Creates a member that runs this etcd or kvd, without starting it.
+    public ClusterMember(String name, Path program, Path directory) throws IOException {
         this.name = name;
         this.program = program;
         this.directory = directory;
-        this.client = URI.create("http://127.0.0.1:" + freePort());
-        this.listen = URI.create("http://127.0.0.1:" + freePort());
+        this.client = reserveUrl();
+        this.listen = reserveUrl();
         this.peer = listen;
         this.rpc = new Rpc(client);
     }
@@ -62,11 +66,14 @@ public final class ClusterMember implements AutoCloseable {
         return new ClusterMember(name, RealEtcd.binary(), parent.resolve(name));
     }
 
-    /// Returns a port that is free at the moment.
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+    /// Returns a URL with a free port. A socket that is bound and does not listen keeps the system
+    /// from giving the port to another process while the member is stopped.
+    private URI reserveUrl() throws IOException {
+        Socket socket = new Socket();
+        reserved.add(socket);
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return URI.create("http://127.0.0.1:" + socket.getLocalPort());
     }
 
     /// Returns the value of `--initial-cluster` for these members.
@@ -101,6 +108,17 @@ public final class ClusterMember implements AutoCloseable {
         return this;
     }
 
+    /// Gives the member another peer URL, on which it listens from its next start on.
+    public void changePeerUrl() throws IOException {
+        listen = reserveUrl();
+        peer = listen;
+    }
+
+    /// From now on, runs this etcd or kvd. Must be called while the member is stopped.
+    public void become(Path other) {
+        program = other;
+    }
+
     /// From now on, runs kvd with the member's data. Must be called while the member is stopped.
     public void becomeKvd() {
         program = RunningServer.image().resolve("bin/kvd");
@@ -128,7 +146,10 @@ public final class ClusterMember implements AutoCloseable {
                 "--initial-advertise-peer-urls", peer.toString(), "--skip-hash-check");
     }
 
-    private static void run(String... command) throws IOException {
+    /// Runs a command to its end.
+    ///
+    /// @throws IOException with the output, if the command fails
+    public static void run(String... command) throws IOException {
         Process running = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(running.getInputStream().readAllBytes());
         if (running.onExit().join().exitValue() != 0) {
@@ -179,6 +200,11 @@ public final class ClusterMember implements AutoCloseable {
     /// The member's name in the cluster.
     public String name() {
         return name;
+    }
+
+    /// The member's data directory.
+    public Path directory() {
+        return directory;
     }
 
     /// The peer URL on which the member listens.
@@ -338,6 +364,13 @@ public final class ClusterMember implements AutoCloseable {
         rpc.close();
         if (process != null) {
             kill();
+        }
+        for (Socket socket : reserved) {
+            try {
+                socket.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 }

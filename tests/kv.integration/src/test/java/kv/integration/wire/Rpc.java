@@ -2,17 +2,22 @@ package kv.integration.wire;
 
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 
 /// Calls gRPC methods by name, with a client that is independent of kvd.
@@ -43,6 +48,22 @@ public final class Rpc implements AutoCloseable {
     public <M extends Message> M unary(String method, Message request, M like) {
         return ClientCalls.blockingUnaryCall(channel,
                 Rpc.<Message, M>descriptor(method, MethodType.UNARY, like), options(), request);
+    }
+
+    /// Sends one request as a user, and returns the responses, for which the iterator waits.
+    ///
+    /// @param token the user's token; empty for none
+    /// @param limit the time limit of the whole call
+    public <M extends Message> Iterator<M> responses(
+            String method, Message request, M like, String token, Duration limit) {
+        Metadata headers = new Metadata();
+        if (!token.isEmpty()) {
+            headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
+        }
+        return ClientCalls.blockingServerStreamingCall(ClientInterceptors.intercept(
+                        channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
+                Rpc.<Message, M>descriptor(method, MethodType.SERVER_STREAMING, like),
+                CallOptions.DEFAULT.withDeadlineAfter(limit), request);
     }
 
     /// Opens a bidirectional stream without a deadline.

@@ -1,0 +1,281 @@
+package kv.integration.drill;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import kv.api.pb.authpb.Permission;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmType;
+import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
+import kv.api.pb.etcdserverpb.AuthRoleDeleteRequest;
+import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
+import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionRequest;
+import kv.api.pb.etcdserverpb.AuthStatusRequest;
+import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
+import kv.api.pb.etcdserverpb.AuthUserDeleteRequest;
+import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.v3electionpb.CampaignRequest;
+import kv.api.pb.v3lockpb.LockRequest;
+import kv.api.pb.v3lockpb.UnlockRequest;
+import kv.integration.wire.RandomRequests;
+
+/// Random calls of all services, by users with limited rights, to any member. Their responses may
+/// be errors; what they do to the members is checked by [Agreement].
+final class Calls {
+
+    /// Each user begins with the role of the same name.
+    private static final List<String> USERS = List.of("writer", "reader", "half");
+    private static final int KEYS = 24;
+    private static final int FIRST_LEASE = 1000;
+    private static final int LEASES = 6;
+    private static final int LEASE_TTL_S = 10_000;
+    private static final int MAX_REQUEST_BYTES = 100_000;
+    private static final int LOGGED_CHARACTERS = 1000;
+
+    private final Cluster cluster;
+    private final Client client;
+    private final SplittableRandom random;
+    private final RandomRequests requests;
+    private boolean alarm;
+
+    Calls(Cluster cluster, long seed) {
+        this.cluster = cluster;
+        this.client = cluster.client;
+        this.random = new SplittableRandom(seed);
+        this.requests = new RandomRequests(seed, true);
+    }
+
+    /// Creates the users, their roles and some leases.
+    void prepare() throws IOException {
+        Node at = cluster.voters().getFirst();
+        for (String user : Stream.concat(Stream.of(Client.ROOT), USERS.stream()).toList()) {
+            addUser(at, user);
+            administer(at, AuthRoleAddRequest.newBuilder().setName(user).build());
+            administer(at, grantRole(user, user));
+        }
+        administer(at, grant("writer", Permission.Type.WRITE, "k/", "k0"));
+        administer(at, grant("reader", Permission.Type.READ, "k/", "k0"));
+        administer(at, grant("half", Permission.Type.READWRITE, "k/", "k/m"));
+        for (int i = 0; i < LEASES / 2; i++) {
+            administer(at, LeaseGrantRequest.newBuilder().setID(FIRST_LEASE + i)
+                    .setTTL(LEASE_TTL_S).build());
+        }
+    }
+
+    /// Raises or clears the alarm `NOSPACE`.
+    void alarm(boolean on) throws IOException {
+        Node at = pick(cluster.voters());
+        cluster.journal.step((on ? "  raise" : "  clear") + " NOSPACE at " + at);
+        administer(at, AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE).setMemberID(1)
+                .setAction(on ? AlarmRequest.AlarmAction.ACTIVATE
+                        : AlarmRequest.AlarmAction.DEACTIVATE).build());
+        alarm = on;
+    }
+
+    /// Sends this many calls, and changes one password.
+    void send(int count) throws IOException {
+        changePassword(pick(cluster.voters()), pick(List.of(Client.ROOT, pick(USERS))));
+        for (int i = 0; i < count; i++) {
+            cluster.requireAlive();
+            Node at = pick(cluster.voters());
+            String user = random.nextInt(3) == 0 ? Client.ROOT : pick(USERS);
+            if (alarm && EtcdFault.RIGHTS_IGNORED_DURING_ALARM.isIn(at.program)) {
+                user = Client.ROOT;
+            }
+            int kind = random.nextInt(100);
+            if (kind < 55) {
+                sendRequest(at, user);
+            } else if (kind < 78) {
+                call(at, user, singleWrite(), Empty.getDefaultInstance());
+            } else if (kind < 90) {
+                changeUsers(at);
+            } else {
+                call(at, user, otherService(), Empty.getDefaultInstance());
+            }
+        }
+    }
+
+    private void sendRequest(Node at, String user) throws IOException {
+        RandomRequests.Asked asked = requests.next();
+        Message request = asked.request();
+        if (request.getSerializedSize() > MAX_REQUEST_BYTES) {
+            return;
+        }
+        if (request instanceof TxnRequest txn
+                && EtcdFault.RANGE_CHECKED_BY_ONE_MEMBER.isIn(at.program)) {
+            request = txn.toBuilder().clearSuccess().clearFailure()
+                    .addAllSuccess(nestRanges(txn.getSuccessList()))
+                    .addAllFailure(nestRanges(txn.getFailureList())).build();
+        }
+        call(at, user, request, asked.like()).ifPresent(response -> {
+            var header = (ResponseHeader) response.getField(
+                    response.getDescriptorForType().findFieldByName("header"));
+            requests.answered(asked, header.getRevision());
+        });
+    }
+
+    /// All members check a range that is in a nested transaction.
+    private static List<RequestOp> nestRanges(List<RequestOp> operations) {
+        return operations.stream().map(op -> op.hasRequestRange() ? nested(op) : op).toList();
+    }
+
+    private static RequestOp nested(RequestOp operation) {
+        return RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.newBuilder().addSuccess(operation)).build();
+    }
+
+    /// A transaction with one write, so that a single rule decides whether it is permitted.
+    private TxnRequest singleWrite() {
+        RequestOp.Builder write = RequestOp.newBuilder();
+        if (random.nextInt(5) == 0) {
+            write.getRequestDeleteRangeBuilder().setKey(bytes(key()))
+                    .setPrevKv(random.nextBoolean());
+        } else {
+            write.getRequestPutBuilder().setKey(bytes(key())).setPrevKv(random.nextBoolean())
+                    .setLease(random.nextBoolean() ? lease() : 0);
+        }
+        return TxnRequest.newBuilder()
+                .addSuccess(random.nextBoolean() ? nested(write.build()) : write.build()).build();
+    }
+
+    private void changeUsers(Node at) throws IOException {
+        String user = pick(USERS);
+        String role = pick(USERS);
+        switch (random.nextInt(8)) {
+            case 0 -> {
+                administer(at, AuthUserDeleteRequest.newBuilder().setName(user).build());
+                client.passwords().remove(user);
+                addUser(at, user);
+                administer(at, grantRole(user, user));
+            }
+            case 1 -> administer(at, grantRole(user, "extra"));
+            case 2 -> administer(at,
+                    AuthUserRevokeRoleRequest.newBuilder().setName(user).setRole("extra").build());
+            case 3 -> administer(at, AuthRoleDeleteRequest.newBuilder().setRole("extra").build());
+            case 4 -> administer(at, AuthRoleAddRequest.newBuilder().setName("extra").build());
+            case 5 -> administer(at, AuthRoleRevokePermissionRequest.newBuilder().setRole(role)
+                    .setKey(bytes(key())).build());
+            default -> administer(at, grant(random.nextBoolean() ? role : "extra",
+                    Permission.Type.forNumber(random.nextInt(3)), key(),
+                    random.nextBoolean() ? key() : ""));
+        }
+    }
+
+    /// A lock or an election always has the same lease, so that no call waits for another.
+    private Message otherService() {
+        long lease = lease();
+        ByteString name = bytes("k/lock" + lease);
+        return switch (random.nextInt(8)) {
+            case 0 -> LockRequest.newBuilder().setName(name).setLease(lease).build();
+            case 1 -> UnlockRequest.newBuilder()
+                    .setKey(name.concat(bytes("/" + Long.toHexString(lease)))).build();
+            case 2 -> CampaignRequest.newBuilder().setName(name).setLease(lease)
+                    .setValue(bytes(key())).build();
+            case 3 -> WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
+                    .setKey(bytes(key())).setStartRevision(1).setPrevKv(true)).build();
+            case 4 -> LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+            case 5 -> DefragmentRequest.getDefaultInstance();
+            case 6 -> AuthStatusRequest.getDefaultInstance();
+            default -> MemberListRequest.newBuilder().setLinearizable(true).build();
+        };
+    }
+
+    private void addUser(Node at, String user) throws IOException {
+        String password = password();
+        Message request =
+                AuthUserAddRequest.newBuilder().setName(user).setPassword(password).build();
+        note(at, Client.ROOT, request, "until it is answered");
+        cluster.change(at, request, "user name already exists");
+        client.passwords().put(user, password);
+    }
+
+    /// If root's change is undecided, root may have either password.
+    private void changePassword(Node at, String user) throws IOException {
+        String password = password();
+        Message request = AuthUserChangePasswordRequest.newBuilder().setName(user)
+                .setPassword(password).build();
+        note(at, Client.ROOT, request, "until it is answered");
+        cluster.change(at, request, "authentication failed");
+        client.passwords().put(user, password);
+    }
+
+    /// Repeats a request of root until it succeeds or is refused.
+    private void administer(Node at, Message request) throws IOException {
+        note(at, Client.ROOT, request, cluster.ask(at + " answers", () -> {
+            try {
+                client.send(at, request);
+                return "done";
+            } catch (StatusRuntimeException failure) {
+                if (Client.undecided(failure)) {
+                    throw failure;
+                }
+                return failure.getMessage();
+            }
+        }));
+    }
+
+    private Optional<Message> call(Node at, String user, Message request, Message like)
+            throws IOException {
+        try {
+            Message response = client.call(at, user, request, like);
+            note(at, user, request, "done");
+            return Optional.of(response);
+        } catch (StatusRuntimeException failure) {
+            note(at, user, request, failure.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void note(Node at, String user, Message request, String outcome) throws IOException {
+        String text = Facts.line(request);
+        cluster.journal.call("%s at %s: %s %s: %s".formatted(user, at,
+                request.getDescriptorForType().getName(),
+                text.substring(0, Math.min(text.length(), LOGGED_CHARACTERS)), outcome));
+    }
+
+    private static Message grantRole(String user, String role) {
+        return AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build();
+    }
+
+    private static Message grant(String role, Permission.Type type, String key, String end) {
+        return AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(Permission
+                .newBuilder().setPermType(type).setKey(bytes(key)).setRangeEnd(bytes(end))).build();
+    }
+
+    private String password() {
+        return "secret " + random.nextInt(1_000_000);
+    }
+
+    private String key() {
+        return "k/" + (char) ('a' + random.nextInt(KEYS));
+    }
+
+    private long lease() {
+        return FIRST_LEASE + random.nextInt(LEASES);
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+}

@@ -1,0 +1,350 @@
+package kv.integration.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberListResponse;
+import kv.api.pb.etcdserverpb.MemberPromoteRequest;
+import kv.api.pb.etcdserverpb.MemberRemoveRequest;
+import kv.api.pb.etcdserverpb.MemberUpdateRequest;
+import kv.api.pb.etcdserverpb.MoveLeaderRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.integration.program.Await;
+import kv.integration.program.ClusterMember;
+
+/// The members of a drill, and what an operator does with them. Each operation waits until it has
+/// taken effect, and fails as soon as a member ends that should be running.
+final class Cluster implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final long POLL_MS = 100;
+    private static final List<String> FLAGS =
+            List.of("--election-timeout=700", "--bcrypt-cost=4", "--strict-reconfig-check=false");
+
+    final Client client = new Client();
+    final Journal journal;
+
+    private final Path directory;
+    private final boolean shortLogs;
+    private final List<Node> members = new CopyOnWriteArrayList<>();
+    private final List<Node> created = new ArrayList<>();
+
+    /// @param shortLogs whether members keep so few entries that others need snapshots
+    Cluster(Path directory, boolean shortLogs) {
+        this.directory = directory;
+        this.shortLogs = shortLogs;
+        this.journal = new Journal(directory);
+    }
+
+    List<Node> members() {
+        return List.copyOf(members);
+    }
+
+    List<Node> members(Predicate<Node> condition) {
+        return members.stream().filter(condition).toList();
+    }
+
+    /// The running members that serve all requests.
+    List<Node> voters() {
+        return members(node -> node.started && !node.learner);
+    }
+
+    /// Founds a cluster with one member for each program, in place of the present members.
+    ///
+    /// @param snapshot the data of the new cluster, if it has any
+    void found(List<Program> programs, Optional<Path> snapshot) throws IOException {
+        members.forEach(this::kill);
+        members.clear();
+        for (Program program : programs) {
+            members.add(create(program));
+        }
+        journal.step("  found a cluster of " + members);
+        for (Node node : snapshot.isPresent() ? members : List.<Node>of()) {
+            ClusterMember.run(node.program.restorer().toString(), "snapshot", "restore",
+                    snapshot.get().toString(), "--name", node.name(),
+                    "--data-dir", node.process.directory().toString(),
+                    "--initial-cluster", initialCluster(),
+                    "--initial-advertise-peer-urls", node.process.peer().toString());
+        }
+        for (Node node : members) {
+            launch(node, "new");
+        }
+        awaitServing();
+        for (Node node : members) {
+            node.id = ask("the id of " + node, () -> status(node).getHeader().getMemberId());
+        }
+    }
+
+    /// Saves a snapshot of a member.
+    Path save(Node node) throws IOException {
+        journal.step("  save a snapshot of " + node);
+        Path file = directory.resolve(node.name() + ".db");
+        await("a snapshot is saved", () -> {
+            client.save(node, file);
+            return true;
+        });
+        return file;
+    }
+
+    /// Adds a member through another one, without starting it.
+    Node add(Program program, boolean learner, Node at) throws IOException {
+        Node node = create(program);
+        node.learner = learner;
+        journal.step("  add " + node + " at " + at);
+        change(at, MemberAddRequest.newBuilder().addPeerURLs(node.process.peer().toString())
+                .setIsLearner(learner).build(), "Peer URLs already exists");
+        awaitPeerUrl(node);
+        members.add(node);
+        return node;
+    }
+
+    void promote(Node learner, Node at) throws IOException {
+        journal.step("  promote " + learner + " at " + at);
+        await(learner + " is promoted", () -> {
+            Node leader = leader();
+            boolean refused =
+                    client.usersOn() && EtcdFault.FORWARDED_PROMOTION_REFUSED.isIn(leader.program);
+            try {
+                change(refused ? leader : at, MemberPromoteRequest.newBuilder().setID(learner.id)
+                        .build(), "can only promote a learner member$");
+                return true;
+            } catch (StatusRuntimeException behind) {
+                if (behind.getMessage().matches("(?s).*(in sync with leader|not leader).*")) {
+                    return false;
+                }
+                throw behind;
+            }
+        });
+        learner.learner = false;
+        await(learner + " knows that it votes", () -> !status(learner).getIsLearner());
+    }
+
+    /// Gives a member another peer URL, on which it listens from its next start on.
+    void update(Node node, Node at) throws IOException {
+        journal.step("  update the peer URL of " + node + " at " + at);
+        node.process.changePeerUrl();
+        node.updatedAsLearner |= node.learner;
+        change(at, MemberUpdateRequest.newBuilder().setID(node.id)
+                .addPeerURLs(node.process.peer().toString()).build(), "Peer URLs already exists");
+        awaitPeerUrl(node);
+    }
+
+    void remove(Node node, Node at) throws IOException {
+        journal.step("  remove " + node + " at " + at);
+        members.remove(node);
+        change(at, MemberRemoveRequest.newBuilder().setID(node.id).build(), "member not found");
+        for (Node voter : voters()) {
+            await(voter + " knows about the removal",
+                    () -> list(voter).stream().noneMatch(listed -> listed.getID() == node.id));
+        }
+        kill(node);
+    }
+
+    void moveLeader(Node target) throws IOException {
+        journal.step("  let " + target + " lead");
+        await(target + " leads", () -> {
+            Node leader = leader();
+            if (leader != target) {
+                change(leader, MoveLeaderRequest.newBuilder().setTargetID(target.id).build(),
+                        "not leader");
+            }
+            return leader == target;
+        });
+    }
+
+    /// Converts the directory of a stopped kvd member for an etcd.
+    void migrate(Node node, Program etcd) throws IOException {
+        journal.step("  migrate " + node + " to " + etcd);
+        Path data = node.process.directory();
+        Path written = data.resolveSibling(node.name() + ".new");
+        ClusterMember.run(node.program.path().toString(), "migrate", "--data-dir", data.toString(),
+                "--to-etcd", written.toString(), "--target-version", etcd.minor());
+        node.process.loseData();
+        Files.move(written, data);
+        node.become(etcd);
+    }
+
+    /// Starts a member without waiting for it.
+    void start(Node node) throws IOException {
+        journal.step("  start " + node);
+        launch(node, "existing");
+    }
+
+    /// Starts a kvd that must refuse to run, and name a way out.
+    void requireRefusal(Node node, String wayOut) throws IOException {
+        start(node);
+        node.started = false;
+        await(node + " refuses to start", () -> !node.process.runs());
+        assertEquals(1, node.process.awaitEnd(), "the exit code of " + node);
+        assertTrue(node.process.log().contains(wayOut), node + " must name " + wayOut);
+    }
+
+    /// Stops a member with SIGTERM or SIGKILL.
+    void stop(Node node, boolean kill) throws IOException {
+        journal.step((kill ? "  kill " : "  stop ") + node);
+        requireAlive();
+        if (kill) {
+            kill(node);
+        } else {
+            node.started = false;
+            node.process.stop();
+        }
+    }
+
+    /// Waits until all running members follow a leader, and the voters serve linearizable reads.
+    void awaitServing() throws IOException {
+        for (Node node : voters()) {
+            ask(node + " serves", () -> client.call(node, RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k")).build(), Empty.getDefaultInstance()));
+        }
+        for (Node node : members(node -> node.started && node.learner)) {
+            await(node + " follows", () -> {
+                long committed = status(leader()).getRaftIndex();
+                client.renewToken(voters().getFirst());
+                return status(node).getRaftAppliedIndex() >= committed;
+            });
+        }
+    }
+
+    Node leader() throws IOException {
+        List<Node> leaders = new ArrayList<>();
+        await("a member leads", () -> leaders.addAll(
+                voters().stream().filter(node -> status(node).getLeader() == node.id).toList()));
+        return leaders.getFirst();
+    }
+
+    /// Sends a request as root until it is answered.
+    ///
+    /// @param done a pattern for the refusal of a request that has already taken effect
+    void change(Node at, Message request, String done) throws IOException {
+        await(at + " answers " + request.getDescriptorForType().getName(), () -> {
+            try {
+                client.send(at, request);
+            } catch (StatusRuntimeException refusal) {
+                if (!Pattern.compile(done).matcher(refusal.getMessage()).find()) {
+                    throw refusal;
+                }
+            }
+            return true;
+        });
+    }
+
+    /// Repeats a call until it is answered.
+    <T> T ask(String what, Supplier<T> call) throws IOException {
+        List<T> answer = new ArrayList<>();
+        await(what, () -> answer.add(call.get()));
+        return answer.getFirst();
+    }
+
+    /// Waits for a condition, whose calls may be undecided meanwhile.
+    void await(String what, Await.Question condition) throws IOException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        StatusRuntimeException last = null;
+        while (System.nanoTime() - deadline < 0) {
+            requireAlive();
+            try {
+                if (condition.ask()) {
+                    return;
+                }
+            } catch (StatusRuntimeException failure) {
+                if (!Client.undecided(failure)) {
+                    throw failure;
+                }
+                last = failure;
+            }
+            Await.pause(POLL_MS);
+        }
+        throw new AssertionError("timed out waiting until " + what, last);
+    }
+
+    void requireAlive() {
+        for (Node node : members) {
+            if (node.started && !node.process.runs()) {
+                throw new AssertionError(node + " has ended");
+            }
+        }
+    }
+
+    /// The members according to one of them.
+    List<Member> list(Node at) {
+        return client.call(at, MemberListRequest.getDefaultInstance(),
+                MemberListResponse.getDefaultInstance()).getMembersList();
+    }
+
+    /// The last lines that each member has logged.
+    String logs() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (Node node : members(node -> Files.exists(directory.resolve(node.name() + ".log")))) {
+            text.append("\n").append(node).append(" logged\n").append(node.process.log());
+        }
+        return text.toString();
+    }
+
+    private StatusResponse status(Node node) {
+        return client.call(node, StatusRequest.getDefaultInstance(),
+                StatusResponse.getDefaultInstance());
+    }
+
+    /// Waits until all voters list a member with its peer URL, and notes its id.
+    private void awaitPeerUrl(Node node) throws IOException {
+        String url = node.process.peer().toString();
+        for (Node voter : voters()) {
+            await(voter + " knows the URL of " + node, () -> {
+                var found = list(voter).stream()
+                        .filter(listed -> listed.getPeerURLsList().contains(url)).findFirst();
+                found.ifPresent(listed -> node.id = listed.getID());
+                return found.isPresent();
+            });
+        }
+    }
+
+    private Node create(Program program) throws IOException {
+        created.add(new Node("m" + created.size(), program, directory));
+        return created.getLast();
+    }
+
+    private String initialCluster() {
+        return ClusterMember.initialCluster(members.stream().map(node -> node.process).toList());
+    }
+
+    private void launch(Node node, String state) throws IOException {
+        List<String> flags = new ArrayList<>(FLAGS);
+        flags.addAll(shortLogs ? node.program.shortLog() : List.of());
+        flags.addAll(List.of("--initial-cluster", initialCluster(),
+                "--initial-cluster-state", state));
+        node.process.start(flags.toArray(String[]::new));
+        node.started = true;
+    }
+
+    private void kill(Node node) {
+        if (node.started) {
+            node.started = false;
+            node.process.kill();
+        }
+    }
+
+    @Override
+    public void close() {
+        created.forEach(node -> node.process.close());
+    }
+}

@@ -1,0 +1,35 @@
+package kv.integration.drill;
+
+/// Faults that a cluster of etcd has without kvd. The drill avoids or tolerates each only with the
+/// versions that have it.
+enum EtcdFault {
+
+    /// Only the member that answers a transaction checks its ranges. If one is compacted or not
+    /// permitted, that member drops the writes and the others apply them (etcd issue 18667).
+    RANGE_CHECKED_BY_ONE_MEMBER("3.7.0"),
+
+    /// With users on, the leader refuses a promotion that a follower forwards (etcd issue 20757).
+    FORWARDED_PROMOTION_REFUSED("3.5.33"),
+
+    /// After `member update`, a learner is listed as a voter and cannot be promoted, although it
+    /// has no vote (etcd issue 21694).
+    UPDATED_LEARNER_LISTED_AS_VOTER("3.5.33"),
+
+    /// During an alarm, the rights of users are not checked.
+    RIGHTS_IGNORED_DURING_ALARM("3.6.0"),
+
+    /// A restart applies the entries after the last change of a key again. A put that had failed
+    /// then succeeds if its lease was granted afterwards.
+    FAILED_WRITE_APPLIED_AT_RESTART("3.5.0");
+
+    private final String absentFrom;
+
+    /// @param absentFrom the oldest of the drilled versions that does not have the fault
+    EtcdFault(String absentFrom) {
+        this.absentFrom = absentFrom;
+    }
+
+    boolean isIn(Program program) {
+        return program.before(absentFrom);
+    }
+}

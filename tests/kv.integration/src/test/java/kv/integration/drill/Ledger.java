@@ -1,0 +1,71 @@
+package kv.integration.drill;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.integration.program.Await;
+
+/// Writes new keys to all members in turn while a step runs, and remembers the acknowledged ones.
+final class Ledger {
+
+    /// Sorts before the keys of [Calls], whose ranges may have no end.
+    static final String PREFIX = "a/";
+
+    private static final long REST_MS = 100;
+
+    private final Cluster cluster;
+    private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
+    private final AtomicInteger keys = new AtomicInteger();
+    private CompletableFuture<Void> writer = CompletableFuture.completedFuture(null);
+    private volatile boolean writing;
+
+    Ledger(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void resume() {
+        writing = true;
+        writer = CompletableFuture.runAsync(this::writeUntilPaused, Thread::startVirtualThread);
+    }
+
+    /// Stops writing, and waits for the last write.
+    ///
+    /// @return whether it was writing
+    boolean pause() {
+        boolean was = writing;
+        writing = false;
+        writer.join();
+        return was;
+    }
+
+    /// Writes one key, and returns whether that was acknowledged.
+    boolean write(Node at) {
+        String key = PREFIX + keys.incrementAndGet();
+        try {
+            cluster.client.send(at,
+                    PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+            return acknowledged.add(key);
+        } catch (StatusRuntimeException failure) {
+            return false;
+        }
+    }
+
+    Set<String> acknowledged() {
+        return acknowledged;
+    }
+
+    private void writeUntilPaused() {
+        for (int turn = 0; writing; turn++) {
+            List<Node> voters = cluster.voters();
+            if (!voters.isEmpty()) {
+                write(voters.get(turn % voters.size()));
+            }
+            Await.pause(REST_MS);
+        }
+    }
+}

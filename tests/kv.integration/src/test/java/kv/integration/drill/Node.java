@@ -1,0 +1,68 @@
+package kv.integration.drill;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import kv.integration.program.ClusterMember;
+
+/// A member of the drilled cluster: its process, and what the drill knows about it.
+final class Node {
+
+    final ClusterMember process;
+    volatile Program program;
+    volatile long id;
+    volatile boolean learner;
+    /// Whether its peer URL was changed while it was a learner.
+    boolean updatedAsLearner;
+    /// Whether it runs etcd or has etcd's files, and so keeps the cluster at etcd's version.
+    boolean holdsVersion;
+    /// Whether the drill has started the process and not stopped it.
+    volatile boolean started;
+
+    Node(String name, Program program, Path parent) throws IOException {
+        this.process = new ClusterMember(name, program.path(), parent.resolve(name));
+        become(program);
+    }
+
+    /// Runs another program from the next start on.
+    void become(Program other) {
+        program = other;
+        holdsVersion |= !other.isKvd();
+        process.become(other.path());
+    }
+
+    String name() {
+        return process.name();
+    }
+
+    boolean isKvd() {
+        return program.isKvd();
+    }
+
+    /// Whether the client port accepts connections.
+    boolean listens() {
+        try (Socket socket = new Socket(process.client().getHost(), process.client().getPort())) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    /// The version of the cluster according to this member, such as `3.4`.
+    String clusterVersion() throws IOException {
+        URLConnection connection = process.client().resolve("/version").toURL().openConnection();
+        connection.setReadTimeout((int) Client.LIMIT.toMillis());
+        try (InputStream text = connection.getInputStream()) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceFirst("(?s).*\"etcdcluster\":\"(\\d+\\.\\d+).*", "$1");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name() + " (" + program + (learner ? ", learner)" : ")");
+    }
+}

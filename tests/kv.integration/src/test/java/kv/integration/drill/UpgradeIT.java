@@ -1,0 +1,52 @@
+package kv.integration.drill;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import kv.integration.program.RunningServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Upgrades three members of a released kvd, whose image is in `-Dkvd.released=PATH`, one after the
+/// other under load, with users and leases. While the cluster is mixed, both releases lead in
+/// turn. Without the property, the members are restarted with the image under test.
+@Tag("long")
+@Timeout(900)
+class UpgradeIT {
+
+    private static final String RELEASED = System.getProperty("kvd.released", "");
+    private static final long SEED = Long.getLong("kvd.upgrade.seed", 1);
+
+    @Test
+    void membersAreUpgradedOneByOne() throws IOException {
+        Program next = Program.kvd(RunningServer.image());
+        Program released = RELEASED.isEmpty() ? next : Program.kvd(Path.of(RELEASED));
+        String repeat = DrillIT.COMMAND + "UpgradeIT -Dkvd.released=" + RELEASED
+                + " -Dkvd.upgrade.seed=" + SEED;
+        Drill.run(new Drill.Programs(released, released, next), SEED, repeat, drill -> {
+            drill.found(3);
+            drill.take(List.of(Step.SWITCH_USERS));
+            drill.beginMove();
+            List<Node> members = drill.cluster.members();
+            for (Node node : members) {
+                drill.take("upgrade " + node.name(), _ -> upgrade(drill, node));
+                drill.take("an upgraded member leads", _ -> drill.cluster.moveLeader(node));
+                if (node != members.getLast()) {
+                    drill.take("a released member leads",
+                            _ -> drill.cluster.moveLeader(members.getLast()));
+                }
+            }
+            drill.take(List.of(Step.KILL));
+        });
+    }
+
+    /// The member misses calls, so that it catches up from a member of either release.
+    private static void upgrade(Drill drill, Node node) throws IOException {
+        drill.cluster.stop(node, false);
+        drill.cluster.awaitServing();
+        drill.sendCalls();
+        node.become(drill.kvd());
+        drill.cluster.start(node);
+    }
+}
