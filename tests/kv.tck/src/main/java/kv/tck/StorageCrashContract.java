@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -121,8 +123,10 @@ public abstract class StorageCrashContract {
     /// Fails unless the engine contains the first part of the workload, including everything that
     /// the writer has reported as committed or synced.
     void assertRecovers(Path directory, Workload workload, String run, Promises promises) {
+        Optional<CommitPoint> read = readOnly(directory, workload);
         try (StorageEngine engine = provider().open(directory, CrashingWriter.OPTIONS)) {
             CommitPoint point = engine.lastCommit();
+            assertEquals(point, read.orElse(point), () -> run + "opened read-only");
             if (provider().capabilities().contains(Capability.DURABLE)) {
                 assertTrue(point.sequence() >= promises.synced, () -> run + point + promises);
             } else {
@@ -133,6 +137,25 @@ public abstract class StorageCrashContract {
             }
             workload.first(point.sequence()).assertShownBy(engine);
             engine.verify();
+        }
+    }
+
+    /// Opens an engine read-only, and fails unless it shows the first part of the workload and
+    /// writes nothing.
+    ///
+    /// @return its last commit; empty if the provider cannot open an engine read-only
+    Optional<CommitPoint> readOnly(Path directory, Workload workload) {
+        Map<Path, String> before = DirectoryState.of(directory);
+        try (StorageEngine engine =
+                provider().openReadOnly(directory, CrashingWriter.OPTIONS).orElse(null)) {
+            if (engine == null) {
+                return Optional.empty();
+            }
+            workload.first(engine.lastCommit().sequence()).assertShownBy(engine);
+            engine.verify();
+            return Optional.of(engine.lastCommit());
+        } finally {
+            assertEquals(before, DirectoryState.of(directory), "written while read-only");
         }
     }
 

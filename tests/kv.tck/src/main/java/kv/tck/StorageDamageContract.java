@@ -10,15 +10,20 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.StorageSnapshot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +58,7 @@ public abstract class StorageDamageContract extends StoragePowerContract {
             List<Path> files = files(copy);
             Path file = flip % 2 == 0 ? files.getLast() : files.get(random.nextInt(files.size()));
             String place = "seed " + seed + ": " + flipABit(file, random);
+            assertReadsOrRefuses(copy, seed);
             found += damageFound(copy, file, last, seed, place) ? 1 : 0;
         }
         assertTrue(found >= FLIPS / 2, found + " of " + FLIPS + " were found, seed " + seed);
@@ -91,6 +97,62 @@ public abstract class StorageDamageContract extends StoragePowerContract {
         first.close();
     }
 
+    @Test
+    void showsItsRowsReadOnlyAndAcceptsNoChange() throws IOException {
+        Path directory = Files.createDirectory(disk.resolve("read"));
+        assertEquals(CommitPoint.NONE,
+                readOnly(directory, new Workload(1)).orElse(CommitPoint.NONE));
+        CommitPoint last = fill(directory, 1);
+        Map<Path, String> before = DirectoryState.of(directory);
+        try (StorageEngine engine =
+                provider().openReadOnly(directory, StorageOptions.small()).orElse(null)) {
+            if (engine == null) {
+                return; // the method is optional
+            }
+            boolean durable = provider().capabilities().contains(Capability.DURABLE);
+            CommitPoint point = durable ? last : CommitPoint.NONE;
+            assertEquals(point, engine.lastCommit());
+            assertThrows(IllegalStateException.class,
+                    () -> engine.commit(RecordedBatch.after(point)));
+            assertThrows(IllegalStateException.class, engine::defragment);
+            assertEquals(point, engine.sync());
+            try (StorageSnapshot snapshot = engine.snapshot()) {
+                new Workload(1).first(point.sequence()).assertShownBy(snapshot);
+            }
+        } finally {
+            assertEquals(before, DirectoryState.of(directory), "written while read-only");
+        }
+    }
+
+    @Test
+    void verifiesInStepsUntilItIsDoneOrToldToEnd() throws IOException {
+        Path directory = written(Files.createDirectory(disk.resolve("steps")));
+        try (StorageEngine engine = provider().open(directory, StorageOptions.small())) {
+            List<Long> steps = new ArrayList<>();
+            Set<Long> totals = new HashSet<>();
+            engine.verify((done, total) -> {
+                totals.add(total);
+                return steps.add(done);
+            });
+            assertEquals(steps.stream().sorted().toList(), steps);
+            assertEquals(Set.of(steps.getLast()), totals);
+            assertTrue(steps.getLast() > 0);
+
+            steps.clear();
+            engine.verify((done, total) -> !steps.add(done));
+            assertEquals(1, steps.size());
+        }
+    }
+
+    /// Fails if an engine that is opened read-only shows damaged rows or writes.
+    private void assertReadsOrRefuses(Path directory, long seed) {
+        try {
+            readOnly(directory, new Workload(seed));
+        } catch (StorageException e) {
+            assertTrue(e.getMessage().contains(directory.toString()), e.getMessage());
+        }
+    }
+
     private CommitPoint fill(Path directory, long seed) {
         try (StorageEngine engine = provider().open(directory, StorageOptions.small())) {
             Workload workload = new Workload(seed);
@@ -116,7 +178,7 @@ public abstract class StorageDamageContract extends StoragePowerContract {
         try (StorageEngine engine = provider().open(directory, StorageOptions.small())) {
             assertEquals(last, engine.lastCommit(), place);
             new Workload(seed).first(last.sequence()).assertShownBy(engine);
-            engine.verify();
+            engine.verify((done, total) -> true);
             return false;
         } catch (StorageException e) {
             assertTrue(e.getMessage().contains(directory.toString()), place + e.getMessage());

@@ -18,7 +18,8 @@
 /// [kv.tck.Recording] of its writes and syncs, and [kv.tck.PowerLoss] creates possible states of
 /// the disk after a power failure at any step. [kv.tck.StorageDamageContract] flips bits in the
 /// files of an engine. The properties `kvd.tck.crashes`, `kvd.tck.images` and `kvd.tck.flips` set
-/// the number of rounds.
+/// the number of rounds. After each crash and each flip the engine is also opened read-only, if its
+/// provider can do that.
 ///
 /// Not here: crash tests of the member's log, which are in kv.simulation.
 package kv.tck;

@@ -1,0 +1,33 @@
+package kv.tck;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Describes a directory, so that a test can tell whether anything was written to it. Stateless.
+final class DirectoryState {
+
+    private DirectoryState() {
+    }
+
+    /// The time of the last change and a hash of the content, for everything in the directory and
+    /// for itself.
+    static Map<Path, String> of(Path directory) {
+        Map<Path, String> state = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                int content = Files.isDirectory(file)
+                        ? 0 : Arrays.hashCode(Files.readAllBytes(file));
+                state.put(file, Files.getLastModifiedTime(file) + " " + content);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return state;
+    }
+}
