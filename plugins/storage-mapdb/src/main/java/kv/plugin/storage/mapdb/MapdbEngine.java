@@ -14,6 +14,7 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
+import kv.plugin.storage.mapdb.pages.DamagedFile;
 import org.mapdb.DBException;
 
 /// MapDB's tables on pages that are updated atomically. The engine's thread commits, syncs, takes
@@ -25,7 +26,7 @@ import org.mapdb.DBException;
 ///   exceed the write buffer. The disk always contains a complete commit, at least as new as the
 ///   last sync.
 /// - A defragmentation copies the store to new files. Commits wait for it; running reads continue
-///   on the old files. If the copy fails, only the caller gets an error and the engine continues.
+///   on the old files. If the copy cannot be written, only the caller gets an error.
 final class MapdbEngine implements StorageEngine {
 
     private static final int JOURNAL_BUFFERS = 4;
@@ -111,8 +112,8 @@ final class MapdbEngine implements StorageEngine {
         return store.sizes();
     }
 
-    /// Copies the store and then switches to the copy. Only a failure while switching makes this
-    /// instance unusable.
+    /// Copies the store and then switches to the copy. Only damage, or a failure while switching,
+    /// makes this instance unusable.
     @Override
     public void defragment() {
         requireWritable();
@@ -147,7 +148,9 @@ final class MapdbEngine implements StorageEngine {
         try {
             requireSpace();
             return store.rewritten(journalBytes(), flushBytes, () -> closing);
-        } catch (StorageException | DBException e) {
+        } catch (DamagedFile | DBException e) {
+            throw fail(e);
+        } catch (StorageException e) {
             throw new StorageException("MapDB in " + directory + " was not defragmented and"
                     + " continues unchanged: " + e.getMessage(), e);
         }
@@ -262,8 +265,7 @@ final class MapdbEngine implements StorageEngine {
     }
 
     private StorageException fail(Throwable e) {
-        failure = new StorageException("MapDB in " + directory + " failed: " + e.getMessage()
-                + "; all acknowledged data is in the member's log", e);
+        failure = new StorageException("MapDB in " + directory + " failed: " + e.getMessage(), e);
         return failure;
     }
 

@@ -58,8 +58,7 @@ public final class MapdbProvider implements StorageProvider {
             return opening.get();
         } catch (DBException e) {
             throw new StorageException("the MapDB store in " + directory + " is damaged: "
-                    + e.getMessage() + ". Restore it from a backup, or move the member's data"
-                    + " directory aside and restore a snapshot or rejoin the cluster", e);
+                    + e.getMessage(), e);
         }
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import kv.api.spi.storage.StorageException;
 
-/// Creates error messages for damaged files, with a safe next step.
+/// Creates error messages for damaged files.
 final class Damage {
 
     private Damage() {
@@ -13,20 +13,14 @@ final class Damage {
     /// @param offset position in the file where the damage starts
     /// @param what describes the damage
     static StorageException at(Path file, long offset, String what) {
-        return new StorageException(file + " is damaged at offset " + offset + ": " + what
-                + ". " + wayOut(file), null);
+        return new DamagedFile(file + " is damaged at offset " + offset + ": " + what);
     }
 
     static StorageException of(Path file, String what) {
-        return new StorageException(file + ": " + what + ". " + wayOut(file), null);
+        return new DamagedFile(file + ": " + what);
     }
 
     static StorageException failed(Path file, IOException e) {
         return new StorageException(file + " cannot be read or written: " + e.getMessage(), e);
-    }
-
-    private static String wayOut(Path file) {
-        return "Restore " + file.toAbsolutePath().getParent() + " from a backup, or move the"
-                + " member's data directory aside and restore a snapshot or rejoin the cluster";
     }
 }

@@ -159,7 +159,7 @@ final class Journal implements AutoCloseable {
                             + " follows instead of flush " + expected);
                 }
                 expected++;
-                visitor.record(record.flush, record.entries());
+                visitor.record(record.flush, record.entries(end + RECORD_HEAD_BYTES));
                 end = aligned(end + RECORD_HEAD_BYTES + record.body.capacity());
             }
         } catch (IOException e) {
@@ -267,22 +267,25 @@ final class Journal implements AutoCloseable {
     /// The pages of a record.
     ///
     /// @param numbers ascending
-    record Entries(int[] numbers, PageSource source) {
+    /// @param offsets where the data of each page is in the journal; negative for a page of zeros
+    record Entries(int[] numbers, long[] offsets, PageSource source) {
     }
 
     private record Record(int count, Flush flush, ByteBuffer body) {
 
-        Entries entries() {
+        Entries entries(long bodyOffset) {
+            long[] offsets = new long[count];
             int[] numbers = new int[count];
             byte[][] pages = new byte[count][];
             ByteBuffer rest = body.slice(0, body.capacity() - Integer.BYTES);
             for (int i = 0; i < count; i++) {
                 int number = rest.getInt();
                 numbers[i] = number < 0 ? ~number : number;
+                offsets[i] = number < 0 ? -1 : bodyOffset + rest.position();
                 pages[i] = number < 0 ? Pages.ZEROS : new byte[PageFormat.DATA_BYTES];
                 rest.get(pages[i], 0, number < 0 ? 0 : PageFormat.DATA_BYTES);
             }
-            return new Entries(numbers,
+            return new Entries(numbers, offsets,
                     number -> pages[Arrays.binarySearch(numbers, number)]);
         }
     }

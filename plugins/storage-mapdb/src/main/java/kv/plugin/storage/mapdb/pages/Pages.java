@@ -31,6 +31,7 @@ public final class Pages implements AutoCloseable {
     private final long journalBytes;
     private final Map<Integer, byte[]> fresh = new ConcurrentHashMap<>();
     private final List<PageVersion> versions = new ArrayList<>();
+    private final JournaledPages journaled = new JournaledPages();
     private final OldPages old;
     private Flush last = new Flush(0, 0);
     private Journal journal;
@@ -61,8 +62,8 @@ public final class Pages implements AutoCloseable {
         }
     }
 
-    /// Opens the store in a directory without writing to it. The pages in its journal stay on the
-    /// heap, like those of commits that are not flushed.
+    /// Opens the store in a directory without writing to it. Pages that are in its journal are read
+    /// from there.
     public static Pages openReadOnly(PageFiles files) {
         Pages pages = new Pages(files, PageFile.openReadOnly(files.pages()), 0);
         try {
@@ -117,15 +118,14 @@ public final class Pages implements AutoCloseable {
         last = journal.before();
         journal.replay((flush, entries) -> {
             last = flush;
-            for (int number : entries.numbers()) {
-                fresh.put(number, entries.source().page(number));
-            }
+            journaled.add(entries);
         });
+        journaled.map(files.journal());
         file.lastFlush(last.number());
         requireNothingNewer();
         count = last.pages();
         int stored = count;
-        while (fresh.containsKey(stored - 1)) {
+        while (journaled.contains(stored - 1)) {
             stored--;
         }
         file.requirePages(stored);
@@ -229,7 +229,7 @@ public final class Pages implements AutoCloseable {
     /// Verifies the pages on disk with `from <= number < to`, except those that are outdated there.
     public void verify(int from, int to) {
         for (int page = from; page < to; page++) {
-            String fault = fresh.containsKey(page) ? null : file.fault(page);
+            String fault = journaled.contains(page) ? null : file.fault(page);
             if (fault != null) {
                 throw file.damaged(page, fault);
             }
@@ -243,7 +243,7 @@ public final class Pages implements AutoCloseable {
             return newest;
         }
         byte[] bytes = new byte[PAGE_BYTES];
-        String fault = file.copy(page, 0, bytes, 0, PAGE_BYTES);
+        String fault = copyStored(page, 0, bytes, 0, PAGE_BYTES);
         if (fault != null) {
             throw file.damaged(page, fault);
         }
@@ -256,10 +256,18 @@ public final class Pages implements AutoCloseable {
     public String copyNewest(int page, int at, byte[] into, int position, int length) {
         byte[] newest = fresh.get(page);
         if (newest == null) {
-            return file.copy(page, at, into, position, length);
+            return copyStored(page, at, into, position, length);
         }
         System.arraycopy(newest, at, into, position, length);
         return null;
+    }
+
+    private String copyStored(int page, int at, byte[] into, int position, int length) {
+        if (readOnly() && journaled.contains(page)) {
+            journaled.copy(page, at, into, position, length);
+            return null;
+        }
+        return file.copy(page, at, into, position, length);
     }
 
     /// Creates the exception for damage that [#copyNewest] has found.
@@ -284,6 +292,7 @@ public final class Pages implements AutoCloseable {
 
     private void closeIfUnused() {
         if (retired && versions.isEmpty()) {
+            journaled.close();
             file.close();
         }
     }
