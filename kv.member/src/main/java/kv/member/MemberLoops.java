@@ -57,6 +57,7 @@ public final class MemberLoops {
 
     private static final long READ_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long SYNC_AGE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long UNSYNCED_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long SYNC_BYTES = 64L << 20;
 
     private final RaftLoop raft;
@@ -124,7 +125,7 @@ public final class MemberLoops {
         engine = new EngineLoop(state.store().committer(), new EngineMeter(
                         world.metrics(), times.commits(), times.defragmentations()),
                 new EngineLoop.SyncPolicy(
-                        config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES),
+                        config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES, UNSYNCED_NS),
                 wal::durableIndex, at -> raft.tell(new RaftEvent.Synced(at)),
                 wakeups.apply(), wakeups.engine());
         retired = new RetiredEngines(

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.ConfStates;
@@ -31,6 +32,7 @@ public final class EngineLoop implements Loop {
     private final Mailbox<Runnable> tasks;
     private final EngineMeter meter;
     private Synced synced;
+    private long syncDueNs = Long.MAX_VALUE;
     private long sizesNs;
     private boolean measured = true;
     private volatile StorageEngine.Sizes sizes;
@@ -39,13 +41,14 @@ public final class EngineLoop implements Loop {
     private record Synced(long index, long atNs) {
     }
 
-    /// When the engine is synced: after a number of log entries or after a number of bytes,
+    /// When the engine is synced: after a number of log entries, a number of bytes or some time,
     /// whichever comes first.
     ///
     /// @param entries number of log entries since the last sync
     /// @param entriesAgeNs minimum time between two syncs because of `entries`
     /// @param sizeBytes bytes written since the last sync
-    public record SyncPolicy(long entries, long entriesAgeNs, long sizeBytes) {
+    /// @param ageNs time since the oldest commit that is not synced
+    public record SyncPolicy(long entries, long entriesAgeNs, long sizeBytes, long ageNs) {
     }
 
     /// @param meter measures the engine
@@ -126,6 +129,9 @@ public final class EngineLoop implements Loop {
             syncIfDue(nowNs);
             measured = false;
         }
+        if (nowNs >= syncDueNs) {
+            syncByTime();
+        }
         if (!measured && nowNs - sizesNs >= SIZE_AGE_NS) {
             measure();
             sizesNs = nowNs;
@@ -135,7 +141,7 @@ public final class EngineLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        return measured ? Long.MAX_VALUE : sizesNs + SIZE_AGE_NS;
+        return Math.min(syncDueNs, measured ? Long.MAX_VALUE : sizesNs + SIZE_AGE_NS);
     }
 
     /// Called when the member stops. Does not wait for a compaction, because the next start resumes
@@ -147,7 +153,11 @@ public final class EngineLoop implements Loop {
     }
 
     private void syncIfDue(long nowNs) {
-        boolean many = engine().lastCommit().consistentIndex() - synced.index() >= policy.entries()
+        CommitPoint last = engine().lastCommit();
+        // The first commit is synced at once. With an empty engine, a member that has lost its log
+        // would look like a new one.
+        syncDueNs = last.sequence() == 1 ? nowNs : Math.min(syncDueNs, nowNs + policy.ageNs());
+        boolean many = last.consistentIndex() - synced.index() >= policy.entries()
                 && nowNs - synced.atNs() >= policy.entriesAgeNs();
         if (many || committer.unsyncedBytes() >= policy.sizeBytes()) {
             synced = new Synced(synced.index(), nowNs);
@@ -155,7 +165,16 @@ public final class EngineLoop implements Loop {
         }
     }
 
+    /// Limits what is lost if the log gets damaged. Releases no part of the log, which members that
+    /// are behind may still need.
+    private void syncByTime() {
+        syncDueNs = Long.MAX_VALUE;
+        engine().sync();
+        measured = false;
+    }
+
     private void sync() {
+        syncDueNs = Long.MAX_VALUE;
         long index = committer.sync();
         if (index > synced.index()) {
             synced = new Synced(index, synced.atNs());

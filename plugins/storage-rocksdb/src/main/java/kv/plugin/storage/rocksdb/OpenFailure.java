@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 
-/// Creates error messages for a directory that cannot be opened, with a safe next step.
+/// Creates error messages for a directory that cannot be opened.
 final class OpenFailure {
 
     private OpenFailure() {
@@ -33,7 +33,7 @@ final class OpenFailure {
             return "the RocksDB database in " + directory + " cannot be written: " + reason;
         }
         return "the RocksDB database in " + directory + " is damaged: " + reason
-                + damagedTables(directory) + "; nothing was changed. " + wayOut(directory);
+                + damagedTables(directory) + "; nothing was changed";
     }
 
     /// Finds the damaged table files, because RocksDB's message may only name the manifest.
@@ -59,11 +59,6 @@ final class OpenFailure {
 
     static String headless(Path directory) {
         return "the RocksDB database in " + directory + " has table files but no CURRENT file;"
-                + " nothing was changed. " + wayOut(directory);
-    }
-
-    private static String wayOut(Path directory) {
-        return "Restore " + directory + " from a backup, or move the member's data directory"
-                + " aside and restore a snapshot or rejoin the cluster";
+                + " nothing was changed";
     }
 }

@@ -87,7 +87,12 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public CommitPoint sync() {
-        perform(this::flush);
+        perform(() -> {
+            flush();
+            if (!settings.readOnly()) {
+                SmallFiles.merge(reads.db(), reads.family(Table.KEY));
+            }
+        });
         return point;
     }
 
@@ -261,9 +266,7 @@ final class RocksEngine implements StorageEngine {
 
     private StorageException broken(RocksDBException e) {
         return new StorageException(
-                "RocksDB in " + directory + " failed: " + e.getMessage()
-                        + "; all acknowledged data is in the member's log",
-                e);
+                "RocksDB in " + directory + " failed: " + e.getMessage(), e);
     }
 
     /// A call to RocksDB's native library.
