@@ -97,8 +97,8 @@ public final class SnapshotSender {
 
         @Override
         public long open() {
-            file = BoltStream.of(
-                    new RowsWithoutCheckpoints(snapshot.rows()), () -> false).orElseThrow();
+            file = reading(() -> BoltStream.of(
+                    new RowsWithoutCheckpoints(snapshot.rows()), () -> false).orElseThrow());
             LOG.info("sending database snapshot", "snapshot-index",
                     header.getSnapshot().getMetadata().getIndex(),
                     "remote-peer-id", Long.toHexString(request.to()), "bytes", file.sizeBytes());
@@ -107,12 +107,25 @@ public final class SnapshotSender {
 
         @Override
         public int read(byte[] target) {
-            return file.read(target, 0, target.length);
+            return reading(() -> file.read(target, 0, target.length));
+        }
+
+        /// Runs a read of the engine. Damage is thrown again on kvd-apply, where it stops the
+        /// member; on this thread it would only end the transfer.
+        private <T> T reading(Supplier<T> read) {
+            try {
+                return read.get();
+            } catch (StorageException damaged) {
+                apply.run(() -> {
+                    throw damaged;
+                });
+                throw new IllegalStateException(damaged.getMessage(), damaged);
+            }
         }
 
         @Override
         public boolean isClosed(RuntimeException failure) {
-            return failure instanceof StorageException || failure instanceof IllegalStateException;
+            return failure instanceof IllegalStateException;
         }
 
         @Override

@@ -77,12 +77,8 @@ final class SnapshotSending {
     }
 
     private void begin() {
-        try {
-            file = BoltStream.of(new RowsWithoutCheckpoints(rows), call::cancelled).orElse(null);
-        } catch (StorageException | IllegalStateException closed) {
-            refuse(closed(closed));
-            return;
-        }
+        read(() -> file =
+                BoltStream.of(new RowsWithoutCheckpoints(rows), call::cancelled).orElse(null));
         if (file == null) {
             end();
             return;
@@ -101,11 +97,7 @@ final class SnapshotSending {
 
     private void produce() {
         while (true) {
-            try {
-                sendWhileReady();
-            } catch (StorageException | IllegalStateException closed) {
-                refuse(closed(closed));
-            }
+            read(this::sendWhileReady);
             if (call.cancelled()) {
                 end();
             }
@@ -155,8 +147,20 @@ final class SnapshotSending {
         sentChunks++;
     }
 
-    private static KvException closed(RuntimeException reason) {
-        return new KvException(StatusCode.UNAVAILABLE, reason.getMessage());
+    /// Runs a step that reads from the engine, and ends the call if it fails. Clients repeat a call
+    /// after `UNAVAILABLE`, which only helps if a snapshot has replaced the engine.
+    ///
+    /// @throws StorageException if the engine is damaged, which stops the member
+    private void read(Runnable step) {
+        try {
+            step.run();
+        } catch (IllegalStateException closed) {
+            refuse(new KvException(StatusCode.UNAVAILABLE, closed.getMessage()));
+        } catch (StorageException damaged) {
+            LOG.error("failed to read a database snapshot", "error", damaged.getMessage());
+            refuse(new KvException(StatusCode.DATA_LOSS, damaged.getMessage()));
+            throw damaged;
+        }
     }
 
     private void refuse(KvException refusal) {
