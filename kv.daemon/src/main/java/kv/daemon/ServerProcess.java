@@ -23,6 +23,7 @@ import kv.server.StartException;
 import kv.server.assembly.Host;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
+import kv.store.file.WaysOut;
 
 /// A process that runs one server, from the arguments to the exit code. The main thread waits for
 /// the end; the server calls the methods of [Host] one after the other.
@@ -113,6 +114,10 @@ final class ServerProcess implements Host {
         ExitCode code = ExitCode.of(failure);
         if (code == ExitCode.BROKEN_INVARIANT) {
             LOG.failure("stopping after an internal error", failure);
+        }
+        if (code == ExitCode.ENGINE_FAILED) {
+            LOG.error("the storage engine has failed", "next-step",
+                    "if it is damaged, " + WaysOut.DAMAGED_ENGINE);
         }
         LOG.fatal("stopping after a fatal error", "error", failure, "reason", code,
                 "exit-code", code.number());

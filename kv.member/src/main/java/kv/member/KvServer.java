@@ -64,9 +64,10 @@ public final class KvServer implements RunningMember {
         engine = thread("kvd-engine", world);
         walCall = new LoopCall(raftThread);
         applyCall = new LoopCall(raftThread);
-        member = Member.open(config, bootstrap, engines, world,
+        member = Member.check(config, bootstrap, engines, world,
                 new MemberLoops.Wakeups(raftThread, walCall, applyCall, engine), reads);
         services = member.services();
+        MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
         member.loops().peers().expulsion().thenRunAsync(
                 () -> failure.complete(new RemovedMember()),
@@ -77,7 +78,8 @@ public final class KvServer implements RunningMember {
         return new LoopThread(name, world.clock(), failure::complete);
     }
 
-    /// Opens a member's state. Nothing runs before [#start()].
+    /// Opens a member's state. Its files are not changed before [#beginWriting()], unless the member
+    /// is new or forced to be a cluster of its own. Nothing runs before [#start()].
     ///
     /// @param bootstrap the initial state of a member that has no log yet
     /// @param engines the storage engine, which only this member uses; the caller closes it after
@@ -93,6 +95,12 @@ public final class KvServer implements RunningMember {
     /// @throws kv.member.config.RefusedStart if the data differs
     public void compareWithPeers() {
         member.tasks().checks().compareAtStart();
+    }
+
+    /// Makes the engine writable and repairs the log. Called when nothing can refuse the start any
+    /// more, before other members are served and before [#start()].
+    public void beginWriting() {
+        member.beginWriting();
     }
 
     @Override
@@ -184,6 +192,9 @@ public final class KvServer implements RunningMember {
 
     @Override
     public CompletableFuture<Void> probe(boolean serializable) {
+        if (failure.isDone()) {
+            return CompletableFuture.failedFuture(failure.join());
+        }
         CompletableFuture<Void> answered = new CompletableFuture<>();
         Runnable read = () -> services.context().pool().run(
                 () -> readOneKey(answered), answered::completeExceptionally);
@@ -240,6 +251,7 @@ public final class KvServer implements RunningMember {
         member.state().store().stopReads();
         member.loops().peers().close();
         engine.close();
+        member.state().recoveredLog().wal().close(); // its loop may have failed, or never run
         reads.close();
         if (!failure.isDone()) {
             member.saveIndex();

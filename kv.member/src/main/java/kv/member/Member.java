@@ -1,5 +1,7 @@
 package kv.member;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.util.List;
@@ -45,6 +47,7 @@ public final class Member {
     private final MemberLoops loops;
     private final MemberServices services;
     private final BackgroundTasks tasks;
+    private volatile boolean writing;
 
     private Member(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, ReadPool pool) {
@@ -65,16 +68,23 @@ public final class Member {
             MemberEnvironment world) {
         WalDirectory directory = new WalDirectory(world.files(),
                 config.member().walDirectory(), world.limits().segmentBytes());
-        RecoveredLog recoveredLog = RecoveredLog.open(directory, engines.current(), bootstrap,
-                config.cluster().state() == ClusterState.FORCED);
-        recoveredLog.found().torn().ifPresent(torn -> LOG.warn(
-                "removed an incomplete write from the end of the log",
-                "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
-                "last-index", torn.lastIndex()));
-        Headers headers = new Headers(
-                recoveredLog.clusterId(), recoveredLog.memberId(), () -> loops.raft().view());
-        MvccStore store = MvccStore.open(engines.current(), indexFile.take(engines.current()),
-                options(config, world), headers);
+        boolean forced = config.cluster().state() == ClusterState.FORCED && directory.holdsLog();
+        RecoveredLog found = RecoveredLog.open(directory, engines.current(), bootstrap);
+        try {
+            Headers headers =
+                    new Headers(found.clusterId(), found.memberId(), () -> loops.raft().view());
+            MvccStore store = MvccStore.open(engines.current(), indexFile.read(engines.current()),
+                    options(config, world), headers);
+            return state(config, world, forced ? found.forced(bootstrap) : found, engines, store,
+                    headers);
+        } catch (RuntimeException | Error refused) {
+            found.wal().close();
+            throw refused;
+        }
+    }
+
+    private static MemberLoops.State state(ServerConfig config, MemberEnvironment world,
+            RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
         ProposalBudget budget =
                 new ProposalBudget(Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_PROPOSALS);
         return new MemberLoops.State(recoveredLog, engines, store,
@@ -97,7 +107,32 @@ public final class Member {
     /// @throws kv.store.file.StoreRefusal if the log is damaged or does not match the engine
     public static Member open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
+        Member member = check(config, bootstrap, engines, world, wakeups, reads);
+        member.beginWriting();
+        return member;
+    }
+
+    /// Opens a member's state like `open`, but leaves an existing log and the engine unchanged
+    /// until [#beginWriting], so that the caller can still refuse the start.
+    static Member check(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
         return new Member(config, bootstrap, engines, world, wakeups, new ReadPool(reads));
+    }
+
+    /// Makes the engine writable and repairs the log. Called before the loops run.
+    void beginWriting() {
+        try {
+            state.engines().beginWriting();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot open the storage engine", e);
+        }
+        state.recoveredLog().wal().repair();
+        state.recoveredLog().found().torn().ifPresent(torn -> LOG.warn(
+                "removed an incomplete write from the end of the log",
+                "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
+                "last-index", torn.lastIndex()));
+        indexFile.delete();
+        writing = true;
     }
 
     /// Opens a member that cannot receive snapshots from other members.
@@ -134,7 +169,7 @@ public final class Member {
 
     /// Makes the next start faster. Called after all loops have ended without a failure.
     void saveIndex() {
-        if (state.engines().durable()) {
+        if (writing && state.engines().durable()) {
             indexFile.save(state.store());
         }
     }

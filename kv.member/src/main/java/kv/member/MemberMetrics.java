@@ -1,12 +1,16 @@
 package kv.member;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageException;
 import kv.member.apply.Alarms;
 import kv.member.lease.LeaseLoop;
 import kv.member.snapshot.SnapshotInstall;
+import kv.store.file.BrokenStore;
 import kv.store.lease.Lessor;
+import kv.store.range.InconsistentStore;
 import kv.store.watch.WatchCounts;
 
 /// The metrics of a member, under etcd's names. Their values are read when the metrics are
@@ -58,6 +62,16 @@ final class MemberMetrics {
                         "alarm_type", Alarms.name(alarm))).set(active));
         store(registry, state, loops);
         watch(registry, state.store().watch().counts());
+    }
+
+    /// Registers the metric that tells whether the engine or the log has stopped the member.
+    static void bind(MetricRegistry registry, CompletableFuture<Throwable> failure) {
+        gauge(registry, "kvd_storage_failed",
+                "1 if the member is stopping because its data is damaged or its disk has failed.",
+                () -> flag(switch (failure.getNow(null)) {
+                    case StorageException _, BrokenStore _, InconsistentStore _ -> true;
+                    case null, default -> false;
+                }));
     }
 
     /// Registers the metrics of received snapshots.

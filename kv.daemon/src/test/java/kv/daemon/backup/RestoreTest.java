@@ -140,8 +140,8 @@ class RestoreTest {
         WalDirectory log =
                 WalDirectory.of(DiskFiles.INSTANCE, directory.resolve("member/wal"));
         try (StorageEngine engine = open(directory)) {
-            RecoveredLog.open(log, engine, THREE, true).wal().close();
-            RecoveredLog found = RecoveredLog.open(log, engine, THREE, false);
+            RecoveredLog.open(log, engine, THREE).forced(THREE).wal().close();
+            RecoveredLog found = RecoveredLog.open(log, engine, THREE);
             found.wal().close();
             List<ConfChange> changes = found.found().entries().stream()
                     .map(entry -> ConfChanges.decode(EntryKind.CONF_CHANGE, entry.content())
@@ -159,7 +159,7 @@ class RestoreTest {
         Path directory = restore(unpack("snapshots/v3.7.1-tombstones"), 0);
         try (StorageEngine engine = open(directory)) {
             RecoveredLog found = RecoveredLog.open(WalDirectory.of(DiskFiles.INSTANCE,
-                    directory.resolve("member/wal")), engine, THREE, false);
+                    directory.resolve("member/wal")), engine, THREE);
             found.wal().close();
             assertEquals(THREE.self().id(), found.memberId());
             assertEquals(THREE.clusterId(), found.clusterId());
@@ -214,7 +214,7 @@ class RestoreTest {
 
     private static long firstIndex(Path directory) {
         try (StorageEngine engine = open(directory)) {
-            RecoveredLog found = RecoveredLog.open(log(directory), engine, THREE, false);
+            RecoveredLog found = RecoveredLog.open(log(directory), engine, THREE);
             found.wal().close();
             return found.tail(1 << 20).firstIndex();
         }
@@ -231,7 +231,7 @@ class RestoreTest {
         try (StorageEngine empty = ENGINE.open(
                 Files.createDirectory(temp.resolve("empty")), StorageOptions.small())) {
             StoreRefusal refusal = assertThrows(StoreRefusal.class,
-                    () -> RecoveredLog.open(log, empty, THREE, false));
+                    () -> RecoveredLog.open(log, empty, THREE));
             assertTrue(refusal.getMessage().contains("engine is empty"), refusal.getMessage());
         }
     }

@@ -19,6 +19,7 @@ import kv.raft.model.LogStorage;
 import kv.raft.model.NodeIds;
 import kv.raft.model.SnapshotMeta;
 import kv.store.file.StoreRefusal;
+import kv.store.file.WaysOut;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MemberRow;
 import kv.store.schema.MetaRows;
@@ -51,25 +52,42 @@ public record RecoveredLog(
 
     private static final long FOUNDING_TERM = 1;
 
-    /// Opens the log in a directory, or creates one for a new member.
+    /// Opens the log in a directory, or creates one for a new member. An existing log is not
+    /// changed until [Wal#repair] is called or a record is added.
     ///
     /// @param engine the open storage engine, which has not been changed since it was opened
     /// @param bootstrap the initial state if there is no log
-    /// @param forced whether a member with a log restarts as a cluster of its own
     /// @throws StoreRefusal when log and engine do not fit together, or the log is damaged
     public static RecoveredLog open(WalDirectory directory, StorageEngine engine,
-            ClusterBootstrap bootstrap, boolean forced) {
+            ClusterBootstrap bootstrap) {
         WalPosition applied = appliedTo(engine);
-        boolean founded = !directory.holdsLog();
-        if (founded) {
+        if (!directory.holdsLog()) {
             refuseEngineWithoutLog(directory, applied);
             found(directory, bootstrap);
         }
-        OpenedWal opened = Wal.open(directory, applied, applied.index());
+        OpenedWal opened = Wal.check(directory, applied, applied.index());
         Metadata metadata = metadata(directory, opened.contents().metadata());
-        RecoveredLog found = new RecoveredLog(metadata.getNodeID(), metadata.getClusterID(),
+        return new RecoveredLog(metadata.getNodeID(), metadata.getClusterID(),
                 opened.wal(), opened.contents(), applied, confState(engine));
-        return forced && !founded ? ForcedCluster.force(found, bootstrap) : found;
+    }
+
+    /// Checks an engine against the log as [#open] does, and changes neither.
+    ///
+    /// @throws StoreRefusal when they do not fit together, or the log is damaged
+    public static void compare(WalDirectory directory, StorageEngine engine) {
+        WalPosition applied = appliedTo(engine);
+        if (directory.holdsLog()) {
+            Wal.check(directory, applied, applied.index()).wal().close();
+        } else {
+            refuseEngineWithoutLog(directory, applied);
+        }
+    }
+
+    /// Changes the log so that the member restarts as a cluster of its own.
+    ///
+    /// @param bootstrap contains this member's peer URLs, in case its log does not
+    public RecoveredLog forced(ClusterBootstrap bootstrap) {
+        return ForcedCluster.force(this, bootstrap);
     }
 
     /// Creates the log in the form in which the Raft core reads it.
@@ -114,7 +132,8 @@ public record RecoveredLog(
         if (applied.index() > 0) {
             throw new StoreRefusal(directory.path(), "contains no log, but the storage engine has"
                     + " applied entries up to " + applied.index(),
-                    "restore the log segments, or use a new --data-dir.");
+                    "check --wal-dir, or put the log back if it was moved. If it is lost, "
+                            + WaysOut.DAMAGE);
         }
     }
 
@@ -142,7 +161,7 @@ public record RecoveredLog(
             return Metadata.parseFrom(encoded);
         } catch (InvalidProtocolBufferException e) {
             throw new StoreRefusal(directory.path(), "does not identify the member that wrote it",
-                    "remove this member from the cluster and add it again with a new directory.");
+                    WaysOut.DAMAGE);
         }
     }
 

@@ -44,7 +44,7 @@ final class ReceivedFile implements SnapshotSink {
         this.onFailure = onFailure;
         String name = DirectoryEngines.fileName(at);
         finished = directory.resolve(name);
-        unfinished = directory.resolve(name + ".tmp");
+        unfinished = directory.resolve(name + DirectoryEngines.UNFINISHED);
         files.createDirectories(directory);
         files.delete(unfinished);
         file = files.open(unfinished, OpenMode.CREATE_NEW);

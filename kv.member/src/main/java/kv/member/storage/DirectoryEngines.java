@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.member.consensus.RecoveredLog;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
@@ -20,17 +22,25 @@ import kv.store.wal.WalPosition;
 /// names the current one; it is replaced by a rename. So the directory of an open engine is never
 /// moved.
 ///
-/// At start, the directory that [EngineFiles] finds becomes the current one. The others are
-/// deleted.
+/// At start, the engine that [EngineFiles] finds is opened read-only, because opening it for
+/// writing may already delete files that a damaged engine no longer refers to. [#beginWriting]
+/// makes it the current one, and deletes the others.
 public final class DirectoryEngines implements Engines, AutoCloseable {
+
+    /// Ends the name of a snapshot file that is being received.
+    public static final String UNFINISHED = ".tmp";
 
     private final FileAccess files;
     private final DataDirectory directory;
     private final StorageProvider provider;
     private final StorageOptions options;
     private final EngineFiles found;
-    private final StorageEngine current;
+    private final Path first;
     private final List<Opened> open = new ArrayList<>();
+    private StorageEngine current;
+    /// The snapshot from which an engine without files was loaded.
+    private Optional<WalPosition> source = Optional.empty();
+    private boolean writing;
 
     private record Opened(StorageEngine engine, Path files) {
     }
@@ -42,28 +52,75 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         this.provider = provider;
         this.options = options;
         found = new EngineFiles(files, directory, provider);
-        Path place = found.current(log);
-        if (!place.equals(directory.engineDirectory(provider.name()))) {
-            directory.moveEngine(provider.name(), place.getFileName().toString());
-        }
-        current = open(place);
-        if (!durable()) {
-            Optional<WalPosition> loaded = found.refill(current, log);
-            if (loaded.isPresent()) {
-                deleteFilesBut(fileName(loaded.get()));
-            }
-        }
-        deleteAllBut(place.getFileName().toString());
+        first = found.current(log);
     }
 
-    /// Opens the current engine, after completing an interrupted replacement.
+    /// Opens the current engine for reading, and changes nothing until [#beginWriting]. Exceptions:
+    /// the engine of a new member is created, and so is one that keeps no files; and a plugin that
+    /// cannot open an engine read-only opens it for writing.
     ///
     /// @param log the log, whose snapshot records are read; it is not changed
+    /// @throws IOException if the directory cannot be read
+    public static DirectoryEngines check(FileAccess files, DataDirectory directory,
+            StorageProvider provider, StorageOptions options, WalDirectory log)
+            throws IOException {
+        var engines = new DirectoryEngines(files, directory, provider, options, log);
+        try {
+            engines.openFirst(log);
+            return engines;
+        } catch (IOException | RuntimeException | Error failed) {
+            engines.close();
+            throw failed;
+        }
+    }
+
+    /// Opens the current engine for writing, for a caller that runs no member.
+    ///
     /// @throws IOException if the directory cannot be read or changed
+    /// @throws kv.store.file.StoreRefusal if the log is damaged or does not match the engine;
+    ///        nothing was changed
     public static DirectoryEngines open(FileAccess files, DataDirectory directory,
             StorageProvider provider, StorageOptions options, WalDirectory log)
             throws IOException {
-        return new DirectoryEngines(files, directory, provider, options, log);
+        DirectoryEngines engines = check(files, directory, provider, options, log);
+        try {
+            RecoveredLog.compare(log, engines.current());
+            engines.beginWriting();
+            return engines;
+        } catch (IOException | RuntimeException | Error failed) {
+            engines.close();
+            throw failed;
+        }
+    }
+
+    private void openFirst(WalDirectory log) throws IOException {
+        if (!durable()) {
+            current = open(first);
+            source = found.refill(current, log);
+            return;
+        }
+        Optional<StorageEngine> readOnly = files.exists(first)
+                ? provider.openReadOnly(first, options)
+                : Optional.<StorageEngine>of(new EmptyEngine()).filter(_ -> log.holdsLog());
+        current = readOnly.isPresent() ? remember(new StartingEngine(readOnly.get()), first)
+                : open(first);
+    }
+
+    @Override
+    public void beginWriting() throws IOException {
+        if (writing) {
+            return;
+        }
+        writing = true;
+        if (current instanceof StartingEngine starting) {
+            files.createDurably(first);
+            starting.reopen(() -> provider.open(first, options));
+        }
+        if (!first.equals(directory.engineDirectory(provider.name()))) {
+            directory.moveEngine(provider.name(), first.getFileName().toString());
+        }
+        deleteOtherEngines();
+        deleteSnapshotsBut(source);
     }
 
     @Override
@@ -78,7 +135,10 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
 
     private StorageEngine open(Path place) throws IOException {
         files.createDurably(place);
-        StorageEngine engine = provider.open(place, options);
+        return remember(provider.open(place, options), place);
+    }
+
+    private StorageEngine remember(StorageEngine engine, Path place) {
         synchronized (open) {
             open.add(new Opened(engine, place));
         }
@@ -86,20 +146,21 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     }
 
     /// Deletes the files of incomplete and replaced engines.
-    private void deleteAllBut(String kept) throws IOException {
+    private void deleteOtherEngines() throws IOException {
         for (String name : files.list(directory.memberDirectory())) {
-            if (found.isEngine(name) && !name.equals(kept)) {
+            if (found.isEngine(name) && !name.equals(first.getFileName().toString())) {
                 files.deleteTree(directory.memberDirectory().resolve(name));
             }
         }
-        if (durable()) {
-            deleteFilesBut("");
-        }
     }
 
-    private void deleteFilesBut(String kept) throws IOException {
+    /// Deletes received snapshots, complete or not. Files with other names are not kvd's.
+    private void deleteSnapshotsBut(Optional<WalPosition> kept) throws IOException {
+        String keptName = kept.map(DirectoryEngines::fileName).orElse("");
         for (String name : files.list(directory.snapDirectory())) {
-            if (!name.equals(kept) && name.matches("[0-9a-f]+-[0-9a-f]+\\.snap\\.db.*")) {
+            String finished = name.endsWith(UNFINISHED)
+                    ? name.substring(0, name.length() - UNFINISHED.length()) : name;
+            if (EngineFiles.snapshotPosition(finished).isPresent() && !name.equals(keptName)) {
                 files.delete(directory.snapDirectory().resolve(name));
             }
         }
@@ -133,7 +194,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
             return;
         }
         try {
-            deleteFilesBut(fileName(at));
+            deleteSnapshotsBut(Optional.of(at));
         } catch (IOException failed) {
             throw BrokenStore.naming(directory.snapDirectory(), failed);
         }

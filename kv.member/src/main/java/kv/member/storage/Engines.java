@@ -9,8 +9,14 @@ import kv.store.wal.WalPosition;
 /// installed. Only one replacement is prepared at a time.
 public interface Engines {
 
-    /// The engine with which the member starts.
+    /// The engine with which the member starts. It may be read-only until [#beginWriting].
     StorageEngine current();
+
+    /// Called when the start has checked everything: makes the engine writable, and deletes what an
+    /// interrupted replacement has left. Only the first call has an effect.
+    ///
+    /// @throws IOException if the data directory cannot be changed
+    void beginWriting() throws IOException;
 
     /// Whether the engine keeps its data on disk. Otherwise it is loaded from the snapshot file at
     /// each start, so the file must not be deleted.

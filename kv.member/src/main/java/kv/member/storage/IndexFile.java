@@ -27,14 +27,14 @@ public final class IndexFile {
         file = new CheckedFile(files, DataDirectory.savedIndex(dataDirectory));
     }
 
-    /// Reads the index, and deletes the file, because the first commit outdates it.
+    /// Reads the index.
     ///
     /// @return empty if the index must be built from the engine
-    public Optional<SavedIndex> take(StorageEngine engine) {
+    public Optional<SavedIndex> read(StorageEngine engine) {
         Optional<SavedIndex> saved = Optional.empty();
         try {
             if (file.files().exists(file.path())) {
-                saved = Optional.of(readAndDelete(engine));
+                saved = Optional.of(SavedIndex.read(file, engine));
                 LOG.info("loaded the saved key index", "path", file.path());
             }
         } catch (IOException unusable) {
@@ -60,11 +60,13 @@ public final class IndexFile {
         }
     }
 
-    private SavedIndex readAndDelete(StorageEngine engine) throws IOException {
+    /// Deletes the file, because the first commit outdates it.
+    public void delete() {
         try {
-            return SavedIndex.read(file, engine);
-        } finally {
             file.files().delete(file.path());
+        } catch (IOException failed) {
+            LOG.warn("could not delete the saved key index",
+                    "path", file.path(), "error", failed.getMessage());
         }
     }
 }

@@ -11,6 +11,11 @@ import kv.store.wal.WalPosition;
 record SingleEngine(StorageEngine current) implements Engines {
 
     @Override
+    public void beginWriting() {
+        // the engine is writable already
+    }
+
+    @Override
     public boolean durable() {
         return true;
     }

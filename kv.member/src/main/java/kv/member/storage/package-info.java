@@ -3,8 +3,9 @@
 ///
 /// [Engines][kv.member.storage.Engines] is the interface;
 /// [DirectoryEngines][kv.member.storage.DirectoryEngines] implements it on disk, and completes an
-/// interrupted replacement at start. [LoadedSnapshot][kv.member.storage.LoadedSnapshot] fills an
-/// engine with a database file.
+/// interrupted replacement at start. [ReadOnlyEngine][kv.member.storage.ReadOnlyEngine] opens the
+/// engine of a stopped member. [LoadedSnapshot][kv.member.storage.LoadedSnapshot] fills an engine
+/// with a database file.
 ///
 /// Not here: how a snapshot is received (kv.member.snapshot).
 package kv.member.storage;

@@ -39,14 +39,14 @@ class ForcedClusterTest {
         return new MemberRow(id, List.of("http://h:" + id), false, "m" + id, List.of());
     }
 
-    private RecoveredLog open(boolean forced) {
+    private RecoveredLog open() {
         return RecoveredLog.open(
                 WalDirectory.of(DiskFiles.INSTANCE, temp.resolve("wal")),
-                new HeapEngine(HeapState.EMPTY), THREE, forced);
+                new HeapEngine(HeapState.EMPTY), THREE);
     }
 
     private void propose(long... removed) {
-        RecoveredLog log = open(false);
+        RecoveredLog log = open();
         List<EncodedEntry> removals = new ArrayList<>();
         for (long id : removed) {
             removals.add(EncodedEntry.of(log.wal().lastIndex() + removals.size() + 1, 1,
@@ -60,8 +60,8 @@ class ForcedClusterTest {
 
     /// Returns the members that are removed in the log of the forced cluster.
     private List<Long> removedAfterForce() {
-        open(true).wal().close();
-        RecoveredLog log = open(false);
+        open().forced(THREE).wal().close();
+        RecoveredLog log = open();
         log.wal().close();
         assertEquals(log.wal().lastIndex(), log.found().state().commit());
         return log.found().entries().stream().skip(MEMBERS.size())
@@ -88,7 +88,7 @@ class ForcedClusterTest {
         wal.sync();
         wal.close();
 
-        RecoveredLog forced = open(true);
+        RecoveredLog forced = open().forced(THREE);
         forced.wal().close();
         Membership members = Membership.EMPTY;
         for (EncodedEntry entry : forced.found().entries()) {

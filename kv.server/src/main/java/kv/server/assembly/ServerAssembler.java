@@ -156,7 +156,6 @@ final class ServerAssembler {
         takeover = assembly.add(Part.DATA_DIRECTORY,
                 EtcdTakeover.prepare(files, directory, wal, engine.provider(), working));
         Engines engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
-        StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
         var chance = new SplittableRandom();
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
@@ -164,6 +163,8 @@ final class ServerAssembler {
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }
+        server.beginWriting();
+        StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
         member = server;
         ServerMetrics.bind(registry(), config, member);
         return member;
@@ -229,7 +230,7 @@ final class ServerAssembler {
         var options = new StorageOptions(
                 standard.cacheBytes(), standard.writeBufferBytes(), config.storage().options());
         try {
-            return DirectoryEngines.open(files, directory, provider, options,
+            return DirectoryEngines.check(files, directory, provider, options,
                     WalDirectory.of(files, config.member().walDirectory()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the storage engine", e);

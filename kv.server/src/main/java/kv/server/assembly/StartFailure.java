@@ -8,6 +8,7 @@ import kv.member.config.RefusedStart;
 import kv.server.port.PortHolder;
 import kv.store.file.BrokenStore;
 import kv.store.file.StoreRefusal;
+import kv.store.file.WaysOut;
 
 /// Converts the exceptions that can end a start into a [RefusedStart], which has a message and
 /// advice for the operator. Stateless.
@@ -28,12 +29,14 @@ final class StartFailure {
             case BrokenStore broken -> RefusedStart
                     .because("the disk failed while starting", broken).advise(broken.nextStep());
             case StorageException engine -> RefusedStart
-                    .because("the storage engine cannot be opened", engine);
+                    .because("the storage engine cannot be opened", engine)
+                    .advise("if it is damaged, " + WaysOut.DAMAGED_ENGINE);
             case UncheckedIOException files -> RefusedStart
                     .because(files.getMessage(), String.valueOf(files.getCause()))
                     .advise("check that user " + System.getProperty("user.name")
                             + " can read and write there");
-            default -> RefusedStart.because("failed to start", failure);
+            default -> RefusedStart.because("failed to start", failure)
+                    .advise("if the error concerns stored data, " + WaysOut.DAMAGE);
         };
     }
 

@@ -86,7 +86,8 @@ public final class BrokenStore extends Error {
     /// at start.
     public static BrokenStore corrupt(Path file, long offset, String problem) {
         return new BrokenStore(Cause.CORRUPT, file, offset,
-                file + " is damaged at offset " + offset + ": " + problem + ".", CHECK_DISK, null);
+                file + " is damaged at offset " + offset + ": " + problem + ".",
+                "check the disk and the kernel log, and " + WaysOut.DAMAGE, null);
     }
 
     private static final String CHECK_DISK =

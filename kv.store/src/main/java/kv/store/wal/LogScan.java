@@ -226,8 +226,8 @@ final class LogScan {
             if (from.index() == 0) {
                 throw new StoreRefusal(directory.path(), "continues after a snapshot, but the"
                         + " storage engine is empty",
-                        "restore the engine's directory; if it is lost, "
-                                + Refusals.REPLACE_MEMBER);
+                        "put the engine's directory back if it was moved. If it is damaged or"
+                                + " lost, " + Refusals.REPLACE_MEMBER);
             }
             throw new StoreRefusal(directory.path(), last.index() < from.index()
                     ? "ends at entry " + last.index() + ", but the storage engine has applied "

@@ -1,13 +1,12 @@
 package kv.store.wal;
 
 import kv.store.file.StoreRefusal;
+import kv.store.file.WaysOut;
 
 /// Creates the error messages for logs with which the server must not start.
 final class Refusals {
 
-    static final String REPLACE_MEMBER = "keep a copy of the data directory; then, in a cluster,"
-            + " remove this member and add it again with an empty directory, or, if it is the only"
-            + " member, restore a snapshot into a new directory.";
+    static final String REPLACE_MEMBER = WaysOut.DAMAGE;
 
     private Refusals() {}
 

@@ -36,6 +36,7 @@ public final class Wal implements AutoCloseable {
     private long lastIndex;
     private long durableIndex;
     private boolean dirty;
+    private Runnable pendingRepair;
 
     private Wal(WalDirectory directory, ByteString metadata, List<SegmentName> segments,
             EntryOffsets offsets, StoreFile tail, RecordWriter writer) {
@@ -104,40 +105,53 @@ public final class Wal implements AutoCloseable {
         directory.finish(SegmentName.FIRST);
     }
 
-    /// Opens an existing log, reads the entries after a position, and removes an incomplete write
-    /// at the end.
+    /// Opens an existing log like [#check], and repairs it.
+    public static OpenedWal open(WalDirectory directory, WalPosition from, long floor) {
+        OpenedWal opened = check(directory, from, floor);
+        try {
+            opened.wal().repair();
+            return opened;
+        } catch (RuntimeException | Error failed) {
+            opened.wal().close();
+            throw failed;
+        }
+    }
+
+    /// Opens an existing log and reads the entries after a position. Changes nothing until
+    /// [#repair] is called or a record is added.
     ///
     /// @param from position that the storage engine has durably applied; entries after it are
     ///        returned
     /// @param floor the engine's consistent index, which must be in the log; no entry at or below
     ///        it is removed
-    /// @throws StoreRefusal if the log is damaged or does not match the engine; it is then
-    ///        unchanged
-    public static OpenedWal open(WalDirectory directory, WalPosition from, long floor) {
+    /// @throws StoreRefusal if the log is damaged or does not match the engine
+    public static OpenedWal check(WalDirectory directory, WalPosition from, long floor) {
         List<SegmentName> segments = directory.segmentsAfter(from);
         LogScan scan = new LogScan(directory, from);
         scan.read(segments);
         StoreFile tail = directory.open(segments.getLast(), OpenMode.WRITE);
         try {
-            return open(directory, scan, tail, floor);
+            return check(directory, scan, tail, floor);
         } catch (RuntimeException | Error refused) {
             tail.close();
             throw refused;
         }
     }
 
-    private static OpenedWal open(
+    private static OpenedWal check(
             WalDirectory directory, LogScan scan, StoreFile tail, long floor) {
         requireUnused(tail);
         final Optional<TornTail> torn = LogRepair.judge(scan, tail, floor);
         scan.requirePosition();
-        directory.deleteUnfinished();
-        LogRepair.prepareTail(directory, tail, scan.endOffset(), torn);
 
         RecordWriter writer = new RecordWriter(scan.checksum(), tail, scan.endOffset());
         // Includes the segments that were not read, so that they can be deleted later.
         Wal wal = new Wal(directory, scan.metadata(), directory.segments(), scan.offsets(), tail,
                 writer);
+        wal.pendingRepair = () -> {
+            directory.deleteUnfinished();
+            LogRepair.prepareTail(directory, tail, scan.endOffset(), torn);
+        };
         wal.wanted = scan.state();
         wal.written = scan.state();
         wal.lastIndex = scan.last().index();
@@ -146,12 +160,23 @@ public final class Wal implements AutoCloseable {
                 scan.snapshots(), scan.earlier(), scan.last(), torn));
     }
 
+    /// Removes what a crash has left behind: an incomplete write at the end, and unfinished
+    /// segments. Only the first call has an effect.
+    public void repair() {
+        Runnable due = pendingRepair;
+        if (due != null) {
+            pendingRepair = null;
+            due.run();
+        }
+    }
+
     /// Adds entries and then the state to the batch.
     ///
     /// @param entries in order; if the first is at or below the last index, it replaces that entry
     ///        and all later ones
     /// @param state the new state, or null if unchanged
     public void append(List<EncodedEntry> entries, WalState state) {
+        repair();
         for (int i = 0; i < entries.size(); i++) {
             append(entries.get(i));
         }
@@ -228,6 +253,7 @@ public final class Wal implements AutoCloseable {
     /// Writes a snapshot record after the batch and makes both durable. All entries up to it must
     /// be durable in the engine. A snapshot beyond the last index restarts the log after it.
     public void saveSnapshot(WalSnapshot snapshot) {
+        repair();
         writer.addRecord(Frame.SNAPSHOT, RecordContents.encode(snapshot));
         if (snapshot.index() > lastIndex) {
             lastIndex = snapshot.index();
@@ -240,6 +266,7 @@ public final class Wal implements AutoCloseable {
     /// Replaces all entries by a snapshot and restarts the log after it. Durable on return. The
     /// next batch must contain the matching state.
     public void beginAnew(WalSnapshot snapshot) {
+        repair();
         sync();
         writer.addRecord(Frame.SNAPSHOT, RecordContents.encode(snapshot));
         lastIndex = snapshot.index();

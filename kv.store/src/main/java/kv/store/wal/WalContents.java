@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param earlier positions up to the requested one at which the term changes, starting with the
 ///        first entry that was read
 /// @param last position of the newest entry, or of the newest snapshot if no entry follows it
-/// @param torn the incomplete write that was removed from the end, if there was one
+/// @param torn the incomplete write at the end, which a repair removes, if there is one
 public record WalContents(
         ByteString metadata,
         WalState state,

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
@@ -131,7 +132,7 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
     void deleteUnfinished() {
         try {
             for (String name : files.list(path)) {
-                if (name.endsWith(UNFINISHED)) {
+                if (name.matches("[0-9]+" + Pattern.quote(UNFINISHED))) {
                     files.delete(path.resolve(name));
                 }
             }

@@ -6,7 +6,7 @@ public class StorageException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /// @param message names the file, the position and the next safe step
+    /// @param message names the file and the position
     public StorageException(String message, Throwable cause) {
         super(message, cause);
     }

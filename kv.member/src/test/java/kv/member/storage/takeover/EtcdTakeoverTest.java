@@ -87,7 +87,7 @@ class EtcdTakeoverTest {
                 StorageEngine engine = ROCKSDB.open(
                         directory.engineDirectory("rocksdb"), StorageOptions.small())) {
             RecoveredLog log = RecoveredLog.open(WalDirectory.of(
-                    DiskFiles.INSTANCE, directory.walDirectory()), engine, UNUSED, false);
+                    DiskFiles.INSTANCE, directory.walDirectory()), engine, UNUSED);
             log.wal().close();
             assertEquals(golden.id(), log.memberId());
             assertEquals(golden.clusterId(), log.clusterId());

@@ -209,7 +209,7 @@ final class Machine implements NetworkHost, Clock {
         DataDirectory directory = DataDirectory.open(disk, config.member().dataDirectory());
         disk.syncDirectory(config.member().dataDirectory().getParent());
         directory.claimEngine(heap.name());
-        Engines engines = DirectoryEngines.open(disk, directory, heap, StorageOptions.small(),
+        Engines engines = DirectoryEngines.check(disk, directory, heap, StorageOptions.small(),
                 new WalDirectory(disk, config.member().walDirectory(),
                         shared.limits().segmentBytes()));
         MemberObserver observer = shared.checkers().observer(number);

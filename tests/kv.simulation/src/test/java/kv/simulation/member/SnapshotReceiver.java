@@ -130,7 +130,7 @@ final class SnapshotReceiver {
         Path root = config.member().dataDirectory();
         DataDirectory directory = DataDirectory.open(disk, root);
         directory.claimEngine("heap");
-        DirectoryEngines engines = DirectoryEngines.open(disk, directory, heaps,
+        DirectoryEngines engines = DirectoryEngines.check(disk, directory, heaps,
                 StorageOptions.small(), WalDirectory.of(disk, config.member().walDirectory()));
         RandomGenerator elections = new SplittableRandom(random.nextLong());
         ClusterBootstrap joining =
