@@ -78,8 +78,8 @@ public final class KvServer implements RunningMember {
         return new LoopThread(name, world.clock(), failure::complete);
     }
 
-    /// Opens a member's state. Its files are not changed before [#beginWriting()], unless the member
-    /// is new or forced to be a cluster of its own. Nothing runs before [#start()].
+    /// Opens a member's state. Its files are not changed before [#beginWriting()], unless the
+    /// member is new or forced to be a cluster of its own. Nothing runs before [#start()].
     ///
     /// @param bootstrap the initial state of a member that has no log yet
     /// @param engines the storage engine, which only this member uses; the caller closes it after

@@ -1,10 +1,10 @@
 package kv.member.storage;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
@@ -67,15 +67,13 @@ public final class ReadOnlyEngine implements AutoCloseable {
 
     /// Copies the content, but not the permissions: the original may be read-only.
     private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.toList()) {
-                Path target = to.resolve(file.getFileName());
-                if (Files.isDirectory(file)) {
-                    copy(file, Files.createDirectory(target));
-                } else {
-                    try (var out = Files.newOutputStream(target)) {
-                        Files.copy(file, out);
-                    }
+        for (String name : DiskFiles.INSTANCE.list(from)) {
+            Path file = from.resolve(name);
+            if (Files.isDirectory(file)) {
+                copy(file, Files.createDirectory(to.resolve(name)));
+            } else {
+                try (OutputStream out = Files.newOutputStream(to.resolve(name))) {
+                    Files.copy(file, out);
                 }
             }
         }

@@ -74,7 +74,8 @@ final class ServerAssembler {
     private final FileAccess files;
     private ServerConfig config;
     private Ports ports;
-    private RunningMember member;
+    private Engines engines;
+    private KvServer member;
     private EtcdTakeover takeover;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
     private boolean converts;
@@ -155,7 +156,7 @@ final class ServerAssembler {
         ReturnToEtcd.refuse(files, directory);
         takeover = assembly.add(Part.DATA_DIRECTORY,
                 EtcdTakeover.prepare(files, directory, wal, engine.provider(), working));
-        Engines engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
+        engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
         var chance = new SplittableRandom();
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
@@ -163,8 +164,6 @@ final class ServerAssembler {
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }
-        server.beginWriting();
-        StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
         member = server;
         ServerMetrics.bind(registry(), config, member);
         return member;
@@ -178,20 +177,25 @@ final class ServerAssembler {
         }
     }
 
-    /// Makes the data directory kvd's. The program that wrote it may no longer start there
-    /// afterwards, so all later steps that can refuse the start are done or tried first.
+    /// Begins to write to the data directory, and makes it kvd's. The program that wrote it may no
+    /// longer start there afterwards, so all later steps that can refuse the start are done or
+    /// tried first.
     void claimDirectory() {
         if (converts) {
             makeClientProtocols();
-            tryLaterPorts();
         }
+        tryLaterPorts();
+        member.beginWriting();
         takeover.commit();
+        StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
     }
 
     private void tryLaterPorts() {
         try (var trial = new PortTrial(config, plugins, ports.loops(), ports.tls())) {
             config.listen().metrics().forEach(trial::metrics);
-            trial.console(clientUrl());
+            if (converts) { // too slow for every start
+                trial.console(clientUrl());
+            }
         }
     }
 

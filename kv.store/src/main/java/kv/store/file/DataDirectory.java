@@ -41,6 +41,8 @@ public final class DataDirectory implements AutoCloseable {
     private final Path root;
     /// Null if a directory without a lock file is only read.
     private final StoreFile lock;
+    /// What the lock file contained before this process wrote its pid; null if it did not.
+    private ByteBuffer formerHolder;
 
     private DataDirectory(FileAccess files, Path root, StoreFile lock) {
         this.files = files;
@@ -58,6 +60,9 @@ public final class DataDirectory implements AutoCloseable {
             StoreFile lock = lock(files, root);
             refuseUnfinishedRestore(files, root, lock);
             DataDirectory opened = new DataDirectory(files, root, lock);
+            opened.formerHolder = content(lock);
+            opened.writeLock(
+                    StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
             files.createDirectories(opened.snapDirectory());
             files.syncDirectory(opened.memberDirectory());
             files.syncDirectory(root);
@@ -108,10 +113,12 @@ public final class DataDirectory implements AutoCloseable {
         if (!lock.tryLock()) {
             throw used(root, lock);
         }
-        byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
-        lock.truncate(0);
-        lock.write(ByteBuffer.wrap(pid), 0);
         return lock;
+    }
+
+    private void writeLock(ByteBuffer holder) {
+        lock.truncate(0);
+        lock.write(holder, 0);
     }
 
     private static StoreRefusal used(Path root, StoreFile lock) {
@@ -259,11 +266,18 @@ public final class DataDirectory implements AutoCloseable {
         files.delete(lock.path());
     }
 
-    /// Unlocks the directory.
+    /// Unlocks the directory. The lock file gets its former content back, so that a refused start
+    /// changes nothing.
     @Override
     public void close() {
-        if (lock != null) {
-            lock.close();
+        try (lock) {
+            if (formerHolder != null) {
+                writeLock(formerHolder);
+            }
+        } catch (BrokenStore _) {
+            // The content only serves a message, and the disk may be why the server stops.
+        } finally {
+            formerHolder = null;
         }
     }
 
@@ -275,8 +289,12 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static String text(StoreFile file) {
+        return StandardCharsets.US_ASCII.decode(content(file)).toString().strip();
+    }
+
+    private static ByteBuffer content(StoreFile file) {
         ByteBuffer content = ByteBuffer.allocate(ENGINE_RECORD_MAX_BYTES);
         file.read(content, 0);
-        return StandardCharsets.US_ASCII.decode(content.flip()).toString().strip();
+        return content.flip();
     }
 }

@@ -98,7 +98,8 @@ public final class EtcdTakeover implements AutoCloseable {
         }
         if (pending) {
             load(log);
-        } else {
+        } else if (directory.engine().isPresent() || !log.holdsLog()) {
+            // A record that was lost is written again only when the engine has been checked.
             directory.claimEngine(provider.name());
         }
     }
