@@ -8,6 +8,7 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.lease.LeaderLeases;
@@ -80,7 +81,9 @@ public final class LeaseHandler implements HttpHandler {
             if (answer.getGrantedTTL() == 0) {
                 PlainText.error(exchange, NOT_FOUND, "lease not found");
             } else {
-                respond(exchange, wrapped(answer.toBuilder().clearHeader().build()));
+                // An etcd follower fills the header in, and panics if there is none.
+                respond(exchange, wrapped(answer.toBuilder()
+                        .setHeader(ResponseHeader.getDefaultInstance()).build()));
             }
         }, refusal -> PlainText.error(exchange, FAILED, refusal.getMessage()));
     }

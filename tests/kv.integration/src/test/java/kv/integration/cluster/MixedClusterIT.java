@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
@@ -87,6 +89,7 @@ class MixedClusterIT {
             ClusterMember leader = first.leads() ? first : second;
             leader.transferLeadershipTo(kvd);
             stage("the leader");
+            requireTimeToLive(first);
             join(kvd, third);
             requireSnapshot(kvd, "send");
             promote(kvd, third.id());
@@ -115,6 +118,16 @@ class MixedClusterIT {
     private static void requireSnapshot(ClusterMember kvd, String way) throws IOException {
         Await.until("kvd counts a snapshot: " + way,
                 () -> kvd.metric("etcd_network_snapshot_" + way + "_success") > 0);
+    }
+
+    /// A follower asks its leader for the remaining time of a lease.
+    private static void requireTimeToLive(ClusterMember follower) {
+        long lease = follower.rpc().unary("etcdserverpb.Lease/LeaseGrant",
+                LeaseGrantRequest.newBuilder().setTTL(600).build(),
+                LeaseGrantResponse.getDefaultInstance()).getID();
+        assertEquals(600, follower.rpc().unary("etcdserverpb.Lease/LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(lease).build(),
+                LeaseTimeToLiveResponse.getDefaultInstance()).getGrantedTTL());
     }
 
     private static void promote(ClusterMember first, long id) throws IOException {
