@@ -37,6 +37,7 @@
       --add-exports kv.member/kv.member.loop=kv.simulation
       --add-exports kv.member/kv.member.snapshot=kv.simulation
       --add-exports kv.member/kv.member.peer=kv.simulation
+      --add-exports kv.member/kv.member.version=kv.simulation
       --add-exports kv.member/kv.member.service=kv.simulation
       --add-exports kv.member/kv.member.service.maintenance=kv.simulation
       --add-exports kv.member/kv.member.command=kv.simulation
@@ -133,6 +134,8 @@
             <arg>kv.member/kv.member.snapshot=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.peer=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.version=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.service=kv.simulation</arg>
             <arg>--add-exports</arg>

@@ -29,4 +29,5 @@ module kv.member {
     exports kv.member.stopped to kv.daemon;
     exports kv.member.storage to kv.server, kv.daemon;
     exports kv.member.storage.takeover to kv.server, kv.daemon;
+    exports kv.member.version to kv.server, kv.daemon;
 }

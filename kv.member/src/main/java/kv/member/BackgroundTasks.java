@@ -24,7 +24,7 @@ public final class BackgroundTasks {
     /// @param thread wakes the thread that runs the tasks
     BackgroundTasks(OpenedMember member, MemberServices services, Wakeup thread) {
         ServiceContext context = services.context();
-        publication = new Publication(context, member.world().clock(),
+        publication = new Publication(context, services.versions(), member.world().clock(),
                 member.config().member().name(),
                 member.config().cluster().advertiseClient().stream()
                         .map(Object::toString).toList());

@@ -90,6 +90,14 @@ public final class KvServer implements RunningMember {
         return new KvServer(config, bootstrap, engines, world);
     }
 
+    /// Checks that this member can run beside the releases of etcd that the other members run.
+    /// Called before [#start()].
+    ///
+    /// @throws kv.member.config.RefusedStart if it cannot
+    public void requireCompatiblePeers() {
+        services.versions().agreement().requireCompatible();
+    }
+
     /// Compares this member's data with that of the other members. Called before [#start()].
     ///
     /// @throws kv.member.config.RefusedStart if the data differs
@@ -157,7 +165,7 @@ public final class KvServer implements RunningMember {
 
     @Override
     public String reportedVersion() {
-        PeerVersion own = services.versions().own();
+        PeerVersion own = services.versions().survey().own();
         return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);
     }
 

@@ -12,7 +12,6 @@ import kv.member.apply.Alarms;
 import kv.member.auth.token.TokenOptions;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterBootstrap;
-import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.Membership;
 import kv.member.command.KeyCounts;
@@ -57,8 +56,7 @@ public final class Member {
                 state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups);
         connect(bootstrap);
         OpenedMember opened = new OpenedMember(config, world, state, loops);
-        services = new MemberServices(opened, pool, wakeups.apply(),
-                () -> ClusterVersions.speaksV2(version(bootstrap)));
+        services = new MemberServices(opened, pool, wakeups.apply());
         tasks = new BackgroundTasks(opened, services, wakeups.engine());
         MemberMetrics.bind(world.metrics(), state, loops);
         MemberMetrics.bind(world.metrics(), state.store().lessor(), services.leases());
@@ -140,13 +138,6 @@ public final class Member {
             StorageEngine storage, MemberEnvironment world, MemberLoops.Wakeups wakeups,
             Executor reads) {
         return open(config, bootstrap, Engines.only(storage), world, wakeups, reads);
-    }
-
-    /// The cluster version at start. A member that joins a running cluster gets it from the other
-    /// members, because its own log does not contain it yet.
-    private String version(ClusterBootstrap bootstrap) {
-        String known = state.cluster().membership().version();
-        return known.isEmpty() ? bootstrap.version() : known;
     }
 
     /// Connects to the members in the stored state, or, if there are none yet, to those in the

@@ -1,10 +1,13 @@
 package kv.member;
 
 import java.security.SecureRandom;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.AuthService;
 import kv.api.service.CallGate;
@@ -17,6 +20,7 @@ import kv.api.service.LockService;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.member.apply.OldestMemberCheck;
 import kv.member.auth.AccessGate;
 import kv.member.auth.Logins;
 import kv.member.auth.Passwords;
@@ -37,7 +41,9 @@ import kv.member.config.Version;
 import kv.member.lease.LeaderGate;
 import kv.member.lease.LeaseLoop;
 import kv.member.loop.Wakeup;
+import kv.member.peer.MemberSurvey;
 import kv.member.peer.RemoteCluster;
+import kv.member.peer.RuleAgreement;
 import kv.member.peer.VersionMonitor;
 import kv.member.service.CountedGate;
 import kv.member.service.Leadership;
@@ -62,6 +68,7 @@ import kv.member.service.maintenance.StateHashes;
 import kv.member.service.maintenance.StatusReport;
 import kv.member.snapshot.SnapshotStreams;
 import kv.member.storage.takeover.KeptVersion;
+import kv.member.version.Deviation;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.PeerVersion;
@@ -104,14 +111,13 @@ public final class MemberServices {
 
     /// @param pool runs reads that may block
     /// @param leaseThread wakes the thread that runs the lease loop
-    /// @param speaksV2 whether the cluster may have members that run etcd 3.4
-    MemberServices(OpenedMember member, ReadPool pool, Wakeup leaseThread,
-            BooleanSupplier speaksV2) {
+    MemberServices(OpenedMember member, ReadPool pool, Wakeup leaseThread) {
         this.member = member;
-        context = newContext(pool, speaksV2);
+        MemberSurvey survey = newSurvey();
+        context = newContext(pool, survey);
         gate = newGate();
         quota = newQuota();
-        versions = newVersions();
+        versions = newVersions(survey);
         leases = newLeases(leaseThread);
         LeaseTimes times = new LeaseTimes(context, leases);
         leaseRouting = new LeaseRouting(context, times, member.loops().raft(),
@@ -138,7 +144,7 @@ public final class MemberServices {
                 .with(ElectionService.class, new MemberElection(basic));
     }
 
-    private ServiceContext newContext(ReadPool pool, BooleanSupplier speaksV2) {
+    private ServiceContext newContext(ReadPool pool, MemberSurvey survey) {
         MemberLoops.State state = member.state();
         MemberEnvironment world = member.world();
         Callers callers = new TokenCallers(state.tokens(), state.store()::view,
@@ -148,7 +154,8 @@ public final class MemberServices {
                 state.registry(), world.interceptor().proposals(member.loops().raft()::propose),
                 world.clock(), callers, new Proposer.Limits(member::backlog,
                         member.config().limits().maxRequestBytes(), member.requestTimeoutNs(),
-                        speaksV2));
+                        new OldestMemberCheck(
+                                survey, state.cluster(), state.alarms(), state.store()::view)));
         Reads reads = new Reads(member.loops().raft(), world.clock(), member.requestTimeoutNs());
         return new ServiceContext(proposer, callers, reads, pool,
                 state.store()::view, state.cluster(), state.headers());
@@ -158,7 +165,7 @@ public final class MemberServices {
         Passwords passwords = new Passwords(context.pool().threads(ReadLane.PASSWORD),
                 new SecureRandom(), member.config().auth().bcryptCost());
         return new ReplicatedAuth(context, passwords,
-                new Logins(context, passwords, member.state().tokens()));
+                new Logins(context, passwords, member.state().tokens()), versions.survey());
     }
 
     private MemberGate newGate() {
@@ -177,17 +184,32 @@ public final class MemberServices {
         return made;
     }
 
-    private VersionMonitor newVersions() {
+    /// A start waits for the responses, so they have less time than those to other requests.
+    private MemberSurvey newSurvey() {
         KeptVersion own = new KeptVersion(
                 member.world().files(), member.config().member().dataDirectory(), OWN_VERSION);
-        return new VersionMonitor(member.id(), own, member::leadingTerm, context.cluster(),
-                new RemoteCluster(member.world().network(),
-                        member.config().timing().requestTimeoutMs()), context.proposer());
+        RemoteCluster remote = new RemoteCluster(
+                member.world().network(), 1_000 + member.config().timing().electionMs());
+        return new MemberSurvey(member.id(), own, member.state().cluster()::membership,
+                remote::program, member.loops().peers().links()::activeSinceNs);
+    }
+
+    private VersionMonitor newVersions(MemberSurvey survey) {
+        return new VersionMonitor(survey,
+                new RuleAgreement(survey, context.cluster(), this::features, context.proposer()),
+                member::leadingTerm, context.cluster(), context.proposer());
+    }
+
+    private Set<Deviation.Feature> features() {
+        return Stream.of(Deviation.Feature.values()).filter(feature -> switch (feature) {
+            case USERS -> context.view().get().users().enabled();
+            case NOSPACE -> member.state().alarms().raised(AlarmType.NOSPACE);
+        }).collect(Collectors.toSet());
     }
 
     private LeaseLoop newLeases(Wakeup thread) {
         LeaseLoop loop = new LeaseLoop(member.state().store().lessor(), member::leadingTerm,
-                new LeaseGate(context.proposer(), versions::programs),
+                new LeaseGate(context.proposer(), versions.survey()::kinds),
                 LeaseLoop.Timing.from(member.world().clock(),
                         TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs())),
                 MemberMetrics.grantedSeconds(member.world().metrics())::observe, thread);

@@ -5,6 +5,7 @@ import java.util.List;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.cluster.Membership;
 import kv.member.command.CommandPayload;
+import kv.member.command.V2Request;
 import kv.member.config.RefusedStart;
 import kv.store.wal.EncodedEntry;
 import kv.transport.peer.PeerVersion;
@@ -76,7 +77,8 @@ final class TargetVersion {
             InternalRaftRequest request = CommandPayload.parse(entry).request();
             boolean recent = request.hasClusterVersionSet() || request.hasClusterMemberAttrSet()
                     || request.hasDowngradeInfoSet() || request.hasAuthStatus();
-            return !recent || target.compareTo(FIRST_WITH_V3_ENTRIES) >= 0;
+            return !recent || V2Request.accompanies(request)
+                    || target.compareTo(FIRST_WITH_V3_ENTRIES) >= 0;
         } catch (InvalidProtocolBufferException unknown) {
             return false;
         }

@@ -4,6 +4,8 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.version.ApplyRules;
+import kv.member.version.Deviation;
 
 /// Which alarms refuse a command. Checked when the command is applied, because an alarm may have
 /// been raised after the proposal. All members have the same alarms, so they reach the same
@@ -19,14 +21,16 @@ enum AlarmPolicy {
     GROWS;
 
     /// @throws KvException if an active alarm refuses the command
-    void check(Alarms alarms, InternalRaftRequest command) {
+    void check(Alarms alarms, InternalRaftRequest command, ApplyRules rules) {
         if (this == HARMLESS || alarms.active().isEmpty()) {
             return;
         }
         if (alarms.raised(AlarmType.CORRUPT)) {
             throw new KvException(ErrorCode.CORRUPT);
         }
-        if (alarms.raised(AlarmType.NOSPACE) && growthBytes(command) > 0) {
+        boolean free = rules.has(Deviation.NESTED_PUT_FREE) && command.hasTxn()
+                && !GrowthCost.putsDirectly(command.getTxn());
+        if (alarms.raised(AlarmType.NOSPACE) && growthBytes(command) > 0 && !free) {
             throw new KvException(ErrorCode.NO_SPACE);
         }
     }

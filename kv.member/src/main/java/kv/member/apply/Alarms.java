@@ -9,6 +9,8 @@ import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.spi.storage.Table;
+import kv.member.version.ApplyRules;
+import kv.member.version.Deviation;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 import kv.store.schema.AlarmRow;
@@ -74,14 +76,15 @@ public final class Alarms {
 
     /// Activates, deactivates or lists alarms. The type is handled as a number, because a client
     /// may send one that this version does not know; `NONE` lists all types.
-    AlarmResponse apply(AlarmRequest request, WriteTxn txn) {
+    AlarmResponse apply(AlarmRequest request, ApplyRules rules, WriteTxn txn) {
         AlarmMember alarm = AlarmMember.newBuilder()
                 .setMemberID(request.getMemberID()).setAlarmValue(request.getAlarmValue()).build();
         AlarmResponse.Builder answer = AlarmResponse.newBuilder();
         switch (request.getAction()) {
             case GET -> answer.addAllAlarms(ofKind(request.getAlarmValue()));
             case ACTIVATE -> {
-                if (request.getAlarm() != AlarmType.NONE) {
+                if (request.getAlarm() != AlarmType.NONE
+                        || rules.has(Deviation.ALARM_NONE_RAISED)) {
                     change(alarm, active.contains(alarm), true, txn);
                     answer.addAlarms(alarm);
                 }

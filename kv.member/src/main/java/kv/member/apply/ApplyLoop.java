@@ -13,6 +13,7 @@ import kv.member.cluster.ConfChanges;
 import kv.member.command.CommandPayload;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalRegistry;
+import kv.member.command.V2Request;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.ReadBatch;
 import kv.member.consensus.ReadRequest;
@@ -193,7 +194,15 @@ public final class ApplyLoop implements Loop {
     }
 
     private void applyCommand(CommandPayload payload, WriteTxn txn) {
-        InternalRaftRequest command = read(payload);
+        InternalRaftRequest command;
+        try {
+            command = payload.request();
+        } catch (V2Request.KeyChange change) {
+            applier.skip(change);
+            return;
+        } catch (InvalidProtocolBufferException e) {
+            throw new InvariantError("a committed entry cannot be decoded: " + e.getMessage());
+        }
         long id = command.getHeader().getID();
         PendingProposal proposal = registry.take(id);
         if (proposal == null) {
@@ -206,14 +215,6 @@ public final class ApplyLoop implements Loop {
             settle(proposal, null, refusal);
         }
         payload.forget();
-    }
-
-    private static InternalRaftRequest read(CommandPayload payload) {
-        try {
-            return payload.request();
-        } catch (InvalidProtocolBufferException e) {
-            throw new InvariantError("a committed entry cannot be decoded: " + e.getMessage());
-        }
     }
 
     private void changeMembership(Entry entry, WriteTxn txn) {

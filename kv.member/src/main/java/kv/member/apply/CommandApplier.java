@@ -6,6 +6,9 @@ import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.spi.authentication.Identity;
 import kv.member.auth.token.Tokens;
 import kv.member.cluster.Cluster;
+import kv.member.command.V2Request;
+import kv.member.log.Log;
+import kv.member.version.ApplyRules;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 
@@ -13,10 +16,13 @@ import kv.store.rows.TableRows;
 /// [CommandKind] defines this for each command. Confined to `kvd-apply`.
 final class CommandApplier {
 
+    private static final Log LOG = Log.of(CommandApplier.class);
+
     private final Cluster cluster;
     private final Alarms alarms;
     private final Tokens tokens;
     private final CommandMeter meter;
+    private long skipped;
 
     CommandApplier(Cluster cluster, Alarms alarms, Tokens tokens, CommandMeter meter) {
         this.cluster = cluster;
@@ -41,9 +47,11 @@ final class CommandApplier {
         long startNs = meter.start();
         Object response;
         try {
-            kind.alarmPolicy().check(alarms, command);
+            ApplyRules rules = cluster.rules();
+            kind.alarmPolicy().check(alarms, command, rules);
             if (txn.users().enabled()) {
-                kind.permission().check(txn.access(caller(command.getHeader())), command);
+                kind.permission().check(
+                        rules.adapt(txn.access(caller(command.getHeader()))), command);
             }
             response = kind.effect().apply(
                     new ReplicatedState(txn, cluster, alarms, tokens), command);
@@ -56,7 +64,16 @@ final class CommandApplier {
         return response;
     }
 
-    private static Identity caller(RequestHeader header) {
+    /// Skips a change of a v2 key, which only etcd members store. Logs the 1st, 2nd, 4th and so on.
+    void skip(V2Request.KeyChange change) {
+        if (Long.bitCount(++skipped) == 1) {
+            LOG.warn("skipped a write to etcd's v2 API; such keys are lost when the last etcd"
+                    + " member is replaced, so copy them first", "error", change.getMessage(),
+                    "skipped", skipped);
+        }
+    }
+
+    static Identity caller(RequestHeader header) {
         return new Identity(header.getUsername(), header.getAuthRevision());
     }
 }

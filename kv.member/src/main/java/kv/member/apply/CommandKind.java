@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseCheckpointResponse;
+import kv.member.cluster.ClusterVersions;
+import kv.member.command.V2Request;
 import kv.member.log.RequestText;
+import kv.member.version.ApplyRules;
 import kv.raft.model.InvariantError;
 import kv.store.schema.ClusterRows;
 
@@ -51,11 +54,14 @@ enum CommandKind {
             (state, command) -> {
                 state.txn().leaseCheckpoint(
                         command.getLeaseCheckpoint().getCheckpointsList(), true);
+                ApplyRules.setBy(command)
+                        .ifPresent(rules -> state.cluster().applyRules(rules, state.txn()));
                 return LeaseCheckpointResponse.getDefaultInstance();
             }),
 
     ALARM(InternalRaftRequest::hasAlarm, AlarmPolicy.HARMLESS, Permission.ANYONE,
-            (state, command) -> state.alarms().apply(command.getAlarm(), state.txn())),
+            (state, command) -> state.alarms().apply(
+                    command.getAlarm(), state.cluster().rules(), state.txn())),
 
     CLUSTER_VERSION_SET(InternalRaftRequest::hasClusterVersionSet, AlarmPolicy.HARMLESS,
             Permission.ANYONE,
@@ -67,6 +73,7 @@ enum CommandKind {
             Permission.ANYONE,
             (state, command) -> {
                 state.cluster().apply(command.getClusterMemberAttrSet(), state.txn());
+                keepRulesOfLevel0(state, command);
                 return command;
             }),
     DOWNGRADE_INFO_SET(InternalRaftRequest::hasDowngradeInfoSet, AlarmPolicy.HARMLESS,
@@ -171,6 +178,15 @@ enum CommandKind {
         this.permission = permission;
         this.effect = effect;
         this.details = details;
+    }
+
+    /// kvd at level 0 follows no deviations. The entries after its publication must have the same
+    /// results when a later release replays them.
+    private static void keepRulesOfLevel0(ReplicatedState state, InternalRaftRequest publication) {
+        if (!V2Request.accompanies(publication)
+                && ClusterVersions.before35(state.cluster().membership().version())) {
+            state.cluster().applyRules(ApplyRules.CURRENT, state.txn());
+        }
     }
 
     /// The effect of an unknown command: stops the member, because skipping the command would make

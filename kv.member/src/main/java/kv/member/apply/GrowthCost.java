@@ -27,6 +27,12 @@ public final class GrowthCost {
         return Math.max(sum(txn.getSuccessList()), sum(txn.getFailureList()));
     }
 
+    /// Whether a transaction has a put outside of its nested transactions.
+    static boolean putsDirectly(TxnRequest txn) {
+        return txn.getSuccessList().stream().anyMatch(RequestOp::hasRequestPut)
+                || txn.getFailureList().stream().anyMatch(RequestOp::hasRequestPut);
+    }
+
     private static long sum(List<RequestOp> operations) {
         long sum = 0;
         for (RequestOp operation : operations) {

@@ -15,6 +15,7 @@ import kv.api.spi.authentication.Identity;
 import kv.member.auth.token.Login;
 import kv.member.cluster.ClusterVersions;
 import kv.member.log.Log;
+import kv.member.version.Deviation;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
 
@@ -40,7 +41,7 @@ final class UserCommands {
         long index = state.txn().index();
         state.tokens().issue(request.getSimpleToken(), index, request.getName());
         // etcd members accept a token only with the number that their own version gives it.
-        boolean before35 = ClusterVersions.speaksV2(state.cluster().membership().version());
+        boolean before35 = ClusterVersions.before35(state.cluster().membership().version());
         return new Login(request.getSimpleToken(), before35 ? index : index - 1,
                 new Identity(request.getName(), users.revision()));
     }
@@ -57,7 +58,9 @@ final class UserCommands {
     }
 
     static void add(ReplicatedState state, AuthUserAddRequest request) {
-        state.txn().userEdits().addUser(request);
+        state.txn().userEdits().addUser(request.toBuilder().setHashedPassword(hash(
+                state, request.getName(), request.getPassword(), request.getHashedPassword()))
+                .build());
         LOG.info("added a user", "user-name", request.getName());
     }
 
@@ -69,10 +72,18 @@ final class UserCommands {
     }
 
     static void changePassword(ReplicatedState state, AuthUserChangePasswordRequest request) {
-        state.txn().userEdits().changePassword(request);
+        state.txn().userEdits().changePassword(request.toBuilder().setHashedPassword(hash(
+                state, request.getName(), request.getPassword(), request.getHashedPassword()))
+                .build());
         state.tokens().forget(request.getName(), state.txn().users().revision());
         LOG.info("changed a password of a user", "user-name", request.getName(),
                 "user-roles", roles(state, request.getName()));
+    }
+
+    private static String hash(ReplicatedState state, String name, String password, String hash) {
+        boolean empty = password.isEmpty() && hash.isEmpty();
+        return empty && state.cluster().rules().has(Deviation.EMPTY_PASSWORD_VALID)
+                ? state.txn().userEdits().emptyPasswordHash(name) : hash;
     }
 
     static void grantRole(ReplicatedState state, AuthUserGrantRoleRequest request) {
@@ -105,7 +116,11 @@ final class UserCommands {
     }
 
     static void grantPermission(ReplicatedState state, AuthRoleGrantPermissionRequest request) {
-        state.txn().userEdits().grantPermission(request);
+        if (request.hasPerm() && state.cluster().rules().has(Deviation.EMPTY_RANGE_GRANTED)) {
+            state.txn().userEdits().grantAnyPermission(request);
+        } else {
+            state.txn().userEdits().grantPermission(request);
+        }
         LOG.info("granted/updated a permission to a user", "user-name", request.getName(),
                 "permission-name", Objects.toString(request.getPerm().getPermType()),
                 "key", request.getPerm().getKey().toStringUtf8(),

@@ -3,6 +3,7 @@ package kv.member.auth;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kv.api.ErrorCode;
@@ -49,7 +50,9 @@ import kv.api.service.AuthService;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.member.command.PendingProposal;
+import kv.member.peer.MemberSurvey;
 import kv.member.service.ServiceContext;
+import kv.member.version.EntryFields;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
@@ -59,7 +62,7 @@ import kv.store.mvcc.ReadView;
 /// permission when it applies them. Queries are linearizable reads. Any thread.
 ///
 /// The log contains only the hash of a password, which is computed before the proposal on another
-/// thread.
+/// thread. At cluster version 3.4 it also contains the password, because etcd 3.4 reads no hash.
 public final class ReplicatedAuth implements AuthService {
 
     private static final Permission EVERYTHING = Permission.newBuilder()
@@ -69,12 +72,16 @@ public final class ReplicatedAuth implements AuthService {
     private final ServiceContext context;
     private final Passwords passwords;
     private final Logins logins;
+    private final MemberSurvey survey;
 
     /// @param logins handles `Authenticate`
-    public ReplicatedAuth(ServiceContext context, Passwords passwords, Logins logins) {
+    /// @param survey knows the version that all members understand
+    public ReplicatedAuth(
+            ServiceContext context, Passwords passwords, Logins logins, MemberSurvey survey) {
         this.context = context;
         this.passwords = passwords;
         this.logins = logins;
+        this.survey = survey;
     }
 
     private <M extends MessageLite> void change(CallContext call,
@@ -116,11 +123,13 @@ public final class ReplicatedAuth implements AuthService {
         M of(AuthState users, ResponseHeader header);
     }
 
+    /// Asks the members for their releases first, because some must not run with authentication.
     @Override
     public void authEnable(
             CallContext call, AuthEnableRequest request, Reply<AuthEnableResponse> reply) {
-        change(call, InternalRaftRequest.newBuilder().setAuthEnable(request), reply,
-                header -> AuthEnableResponse.newBuilder().setHeader(header).build());
+        after(survey.ask(), call, reply, () -> change(call,
+                InternalRaftRequest.newBuilder().setAuthEnable(request), reply,
+                header -> AuthEnableResponse.newBuilder().setHeader(header).build()));
     }
 
     @Override
@@ -155,7 +164,7 @@ public final class ReplicatedAuth implements AuthService {
             add.run();
         } else {
             hash(call, request.getPassword(), reply, hash -> {
-                added.setHashedPassword(hash);
+                added.setHashedPassword(hash).setPassword(forEtcd34(request.getPassword()));
                 add.run();
             });
         }
@@ -174,17 +183,30 @@ public final class ReplicatedAuth implements AuthService {
             change.run();
         } else {
             hash(call, request.getPassword(), reply, hash -> {
-                changed.setHashedPassword(hash);
+                changed.setHashedPassword(hash).setPassword(forEtcd34(request.getPassword()));
                 change.run();
             });
         }
     }
 
+    private String forEtcd34(String password) {
+        return survey.oldest().filter(EntryFields.ETCD_34::equals).isPresent() ? password : "";
+    }
+
+    /// Hashes a password. If the cluster is too new to have a version, asks its members as well,
+    /// because the form of the entry depends on them.
     private void hash(
             CallContext call, String password, Reply<?> reply, Consumer<String> hashed) {
-        passwords.hash(password, hash -> call.loop().execute(() -> {
+        CompletableFuture<?> asked =
+                survey.oldest().isEmpty() ? survey.ask() : CompletableFuture.completedFuture(null);
+        passwords.hash(password, hash -> after(asked, call, reply, () -> hashed.accept(hash)));
+    }
+
+    private static void after(
+            CompletableFuture<?> asked, CallContext call, Reply<?> reply, Runnable next) {
+        asked.thenRun(() -> call.loop().execute(() -> {
             try {
-                hashed.accept(hash);
+                next.run();
             } catch (KvException refusal) {
                 reply.fail(refusal);
             }

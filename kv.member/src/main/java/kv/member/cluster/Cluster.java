@@ -1,5 +1,6 @@
 package kv.member.cluster;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,6 +10,7 @@ import kv.api.KvException;
 import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.spi.storage.Table;
 import kv.member.log.Log;
+import kv.member.version.ApplyRules;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 import kv.store.schema.ClusterRows;
@@ -33,6 +35,8 @@ public final class Cluster {
     private volatile String storageVersion;
     /// The list in the tables while it differs from the membership; otherwise null.
     private Membership misstored;
+    private volatile ApplyRules rules;
+    private boolean rulesSet;
     private Consumer<Membership> listener = changed -> { };
     private LongConsumer lateLearners = id -> { };
 
@@ -46,6 +50,15 @@ public final class Cluster {
         this.membership = read(stored);
         this.downgrade = downgrade(stored);
         this.storageVersion = storageVersion(stored);
+        readRules(stored);
+    }
+
+    private void readRules(TableRows stored) {
+        Optional<ApplyRules> set = stored
+                .get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES))
+                .map(row -> ApplyRules.decode(new String(row, StandardCharsets.US_ASCII)));
+        rulesSet = set.isPresent();
+        rules = set.orElseGet(() -> ApplyRules.at(membership.version()));
     }
 
     /// Earlier releases of kvd stored etcd's member list as it came in a snapshot. Such a list is
@@ -80,6 +93,7 @@ public final class Cluster {
         membership = read(stored);
         downgrade = downgrade(stored);
         storageVersion = storageVersion(stored);
+        readRules(stored);
         listener.accept(membership);
     }
 
@@ -98,6 +112,11 @@ public final class Cluster {
     /// The downgrade in progress, or [ClusterRows.Downgrade#NONE]. Any thread.
     public ClusterRows.Downgrade downgrade() {
         return downgrade;
+    }
+
+    /// The rules by which the next entry is applied. Any thread.
+    public ApplyRules rules() {
+        return rules;
     }
 
     /// The storage version, such as `3.7.0`. Any thread.
@@ -185,6 +204,17 @@ public final class Cluster {
         txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION),
                 ClusterRows.version(version));
         PeerVersion.parse(version).ifPresent(spoken -> storeInFormOf(spoken, txn));
+        if (!rulesSet) {
+            rules = ApplyRules.at(version);
+        }
+    }
+
+    /// Applies new rules. From then on, they no longer depend on the cluster version.
+    public void applyRules(ApplyRules agreed, WriteTxn txn) {
+        rules = agreed;
+        rulesSet = true;
+        txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES),
+                agreed.encode().getBytes(StandardCharsets.US_ASCII));
     }
 
     /// Stores the storage version that etcd uses at this cluster version, so that an etcd of that

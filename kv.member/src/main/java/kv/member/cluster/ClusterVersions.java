@@ -2,13 +2,14 @@ package kv.member.cluster;
 
 import java.util.List;
 import java.util.Optional;
+import kv.member.version.EntryFields;
 import kv.store.schema.ClusterRows;
 import kv.transport.peer.PeerVersion;
 
 /// Decides which version a cluster uses. Stateless.
 public final class ClusterVersions {
 
-    private static final int LAST_WITHOUT_V3_FORM = 4;
+    private static final PeerVersion UNDECIDED = new PeerVersion(3, 0);
 
     private ClusterVersions() {
     }
@@ -32,7 +33,7 @@ public final class ClusterVersions {
                 : Optional.empty();
         Optional<PeerVersion> now = PeerVersion.parse(standing);
         if (now.isEmpty()) {
-            return Optional.of(text(lowest.orElse(new PeerVersion(3, 0))));
+            return Optional.of(text(lowest.orElse(UNDECIDED)));
         }
         if (downgrade.enabled()) {
             return PeerVersion.parse(downgrade.target())
@@ -49,14 +50,20 @@ public final class ClusterVersions {
         return to.major() == from.major() && to.minor() == from.minor() - 1;
     }
 
-    /// Whether members publish their attributes and the cluster version as v2 requests, because
-    /// some members may not understand the v3 form. At 3.0 the result is false, because the members
-    /// have not determined the cluster version yet.
+    /// The cluster version, unless there is none, or it is 3.0, which only says that a member has
+    /// not responded yet.
     ///
     /// @param standing the current cluster version; empty if there is none
-    public static boolean speaksV2(String standing) {
-        return PeerVersion.parse(standing).filter(version -> version.major() == 3
-                && version.minor() >= 1 && version.minor() <= LAST_WITHOUT_V3_FORM).isPresent();
+    public static Optional<PeerVersion> decided(String standing) {
+        return PeerVersion.parse(standing).filter(version -> version.compareTo(UNDECIDED) > 0);
+    }
+
+    /// Whether the cluster has a version before 3.5.
+    ///
+    /// @param standing the current cluster version; empty if there is none
+    public static boolean before35(String standing) {
+        return decided(standing).filter(version -> version.compareTo(EntryFields.ETCD_34) <= 0)
+                .isPresent();
     }
 
     /// Formats a version as it is stored, such as `3.7.0`.

@@ -1,7 +1,6 @@
 package kv.member.command;
 
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -36,10 +35,9 @@ public final class Proposer {
     /// @param maxRequestBytes maximum size of a client's command. Commands of the member itself
     ///     have no limit, because a checkpoint of many leases may be larger
     /// @param timeoutNs time from the request until `etcdserver: request timed out`
-    /// @param speaksV2 returns whether the cluster may have members that run etcd 3.4, according to
-    ///     its version
+    /// @param check keeps entries out of the log that another member would misread
     public record Limits(LongSupplier backlog, int maxRequestBytes, long timeoutNs,
-            BooleanSupplier speaksV2) {
+            ProposalCheck check) {
     }
 
     /// @param callers identifies the user, whose name is stored in the command's header
@@ -63,7 +61,8 @@ public final class Proposer {
     /// Proposes a client's command.
     ///
     /// @param call the client's call; its loop runs the callback
-    /// @throws KvException if the command is too large or the member is overloaded
+    /// @throws KvException if the command is too large, another member would misread it, or this
+    ///     member is overloaded
     public void propose(CallContext call, InternalRaftRequest.Builder command,
             PendingProposal.Waiter waiter) {
         if (limits.backlog().getAsLong() > MAX_BACKLOG) {
@@ -118,6 +117,11 @@ public final class Proposer {
         return enter(id, payload, 0, loop, waiter);
     }
 
+    /// The check that all commands pass, for callers of [#register].
+    public ProposalCheck check() {
+        return limits.check();
+    }
+
     /// Generates an id for a lease whose client leaves the choice to the server.
     public long nextLeaseId() {
         return ids.nextLease();
@@ -127,10 +131,8 @@ public final class Proposer {
             long id, Identity caller, InternalRaftRequest.Builder command) {
         command.setHeader(RequestHeader.newBuilder().setID(id)
                 .setUsername(caller.user()).setAuthRevision(caller.authRevision()));
-        return V2Request.exists(command) && limits.speaksV2().getAsBoolean()
-                ? V2Request.instead(id, command).map(CommandPayload::ofBytes)
-                        .orElseGet(() -> CommandPayload.of(command.build()))
-                : CommandPayload.of(command.build());
+        limits.check().admit(command);
+        return CommandPayload.of(command.build());
     }
 
     private void submit(long id, CommandPayload payload, long term, Executor loop,

@@ -3,12 +3,15 @@ package kv.member.command;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import kv.api.pb.etcdserverpb.DowngradeVersionTestRequest;
@@ -17,12 +20,11 @@ import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.pb.membershippb.Attributes;
 import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.pb.membershippb.ClusterVersionSetRequest;
-import kv.transport.peer.PeerVersion;
 
 /// A request in the format of etcd's v2 API. Members up to etcd 3.5 use it in the log to set the
 /// cluster version and the attributes of members: as an entry of its own or inside an
 /// `InternalRaftRequest`. It is converted to the command that later versions use. Keys of the v2
-/// API are not supported.
+/// API are not stored.
 ///
 /// @param id the request's id
 /// @param method such as `PUT`
@@ -34,7 +36,6 @@ public record V2Request(long id, String method, String path, String value) {
     private static final String VERSION = "/0/version";
     private static final String MEMBERS = "/0/members/";
     private static final String ATTRIBUTES = "/attributes";
-    private static final PeerVersion KNOWS_BOTH = new PeerVersion(3, 5);
 
     /// Maximum nesting depth of a command, as in etcd 3.7. Each nested transaction adds two
     /// messages, and `--max-txn-ops` limits how many there are.
@@ -45,10 +46,24 @@ public record V2Request(long id, String method, String path, String value) {
     private static final int PATH = 3;
     private static final int VALUE = 4;
 
+    /// The field of `InternalRaftRequest` for such a request. It is reserved since etcd 3.7.
+    private static final int INSIDE = 2;
+
     /// First byte of an entry that may contain such a request, as an entry of its own or inside
     /// another message.
     private static final byte ID_TAG = ID << 3;
-    private static final byte INSIDE_TAG = METHOD << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    private static final byte INSIDE_TAG = INSIDE << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+
+    /// An entry changes a key of the v2 API.
+    public static final class KeyChange extends InvalidProtocolBufferException {
+
+        private static final long serialVersionUID = 1L;
+
+        KeyChange(String request) {
+            super("the entry changes a key of etcd's v2 API, which kvd does not support: "
+                    + request);
+        }
+    }
 
     /// Decodes the command of an entry.
     ///
@@ -61,7 +76,7 @@ public record V2Request(long id, String method, String path, String value) {
             return parse(entry, maxDepth);
         }
         Optional<V2Request> old = find(entry);
-        return old.isPresent() ? old.get().translated() : parse(entry, maxDepth);
+        return old.isPresent() ? old.get().translated(entry) : parse(entry, maxDepth);
     }
 
     private static InternalRaftRequest parse(byte[] entry, int maxDepth)
@@ -79,31 +94,36 @@ public record V2Request(long id, String method, String path, String value) {
         }
     }
 
-    /// Whether a command can also be encoded in this format.
-    static boolean exists(InternalRaftRequest.Builder command) {
-        return command.hasClusterVersionSet() || command.hasClusterMemberAttrSet();
+    /// Adds this format to a command that sets the cluster version or the attributes of a member.
+    ///
+    /// @param command has its header
+    public static void addTo(InternalRaftRequest.Builder command) {
+        long id = command.getHeader().getID();
+        if (command.hasClusterVersionSet()) {
+            new V2Request(id, "PUT", VERSION, command.getClusterVersionSet().getVer())
+                    .accompany(command);
+            return;
+        }
+        ClusterMemberAttrSetRequest member = command.getClusterMemberAttrSet();
+        JsonObject said = new JsonObject();
+        said.addProperty("name", member.getMemberAttributes().getName());
+        said.add("clientURLs",
+                GSON.toJsonTree(List.copyOf(member.getMemberAttributes().getClientUrlsList())));
+        new V2Request(id, "PUT", MEMBERS + Long.toHexString(member.getMemberID()) + ATTRIBUTES,
+                GSON.toJson(said)).accompany(command);
     }
 
-    /// Encodes a command in this format if etcd 3.4 does not support the newer one.
-    ///
-    /// @return empty if etcd 3.4 supports the command itself
-    public static Optional<byte[]> instead(long id, InternalRaftRequest.Builder command) {
-        if (command.hasClusterVersionSet()) {
-            String version = command.getClusterVersionSet().getVer();
-            return PeerVersion.parse(version).filter(lowest -> lowest.compareTo(KNOWS_BOTH) < 0)
-                    .map(lowest -> new V2Request(id, "PUT", VERSION, version).encode());
-        }
-        if (command.hasClusterMemberAttrSet()) {
-            ClusterMemberAttrSetRequest member = command.getClusterMemberAttrSet();
-            JsonObject said = new JsonObject();
-            said.addProperty("name", member.getMemberAttributes().getName());
-            said.add("clientURLs",
-                    GSON.toJsonTree(List.copyOf(member.getMemberAttributes().getClientUrlsList())));
-            return Optional.of(new V2Request(id, "PUT",
-                    MEMBERS + Long.toHexString(member.getMemberID()) + ATTRIBUTES,
-                    GSON.toJson(said)).encode());
-        }
-        return Optional.empty();
+    private InternalRaftRequest.Builder accompany(InternalRaftRequest.Builder command) {
+        return command.setUnknownFields(UnknownFieldSet.newBuilder().addField(INSIDE,
+                UnknownFieldSet.Field.newBuilder()
+                        .addLengthDelimited(ByteString.copyFrom(encode())).build()).build());
+    }
+
+    /// Whether a command has this format besides the newer one, or is a publication that etcd has
+    /// written in this format. etcd encodes all fields of a request, even empty ones. kvd at level
+    /// 0 encodes four, so the result is false for its publications.
+    public static boolean accompanies(InternalRaftRequest command) {
+        return command.getUnknownFields().hasField(INSIDE);
     }
 
     private static Optional<V2Request> find(byte[] entry) throws InvalidProtocolBufferException {
@@ -162,7 +182,7 @@ public record V2Request(long id, String method, String path, String value) {
         return encoded;
     }
 
-    private InternalRaftRequest translated() throws InvalidProtocolBufferException {
+    private InternalRaftRequest translated(byte[] entry) throws InvalidProtocolBufferException {
         InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setID(id));
         if (method.equals("SYNC") || method.equals("QGET")) {
@@ -174,10 +194,10 @@ public record V2Request(long id, String method, String path, String value) {
                     ClusterVersionSetRequest.newBuilder().setVer(value)).build();
         }
         if (method.equals("PUT") && path.startsWith(MEMBERS) && path.endsWith(ATTRIBUTES)) {
-            return command.setClusterMemberAttrSet(attributes()).build();
+            command.setClusterMemberAttrSet(attributes());
+            return (Arrays.equals(entry, encode()) ? command : accompany(command)).build();
         }
-        throw new InvalidProtocolBufferException("the entry changes a key of etcd's v2 API, which"
-                + " kvd does not support: " + method + " " + path);
+        throw new KeyChange(method + " " + path);
     }
 
     private ClusterMemberAttrSetRequest attributes() throws InvalidProtocolBufferException {

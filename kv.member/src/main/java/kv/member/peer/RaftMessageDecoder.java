@@ -8,6 +8,7 @@ import kv.api.pb.raftpb.EntryType;
 import kv.api.pb.raftpb.MessageType;
 import kv.member.cluster.ConfChanges;
 import kv.member.command.CommandPayload;
+import kv.member.command.V2Request;
 import kv.raft.model.Context;
 import kv.raft.model.Entry;
 import kv.raft.model.EntryId;
@@ -142,10 +143,19 @@ public final class RaftMessageDecoder {
             throws InvalidProtocolBufferException {
         if (kind == EntryKind.NORMAL) {
             return Proposal.normal(content.isEmpty()
-                    ? Payload.EMPTY : CommandPayload.parse(content.toByteArray()));
+                    ? Payload.EMPTY : command(content.toByteArray()));
         }
         byte[] bytes = content.toByteArray();
         return Proposal.confChange(kind, CommandPayload.ofBytes(bytes),
                 ConfChanges.proposed(kind, bytes).change());
+    }
+
+    /// A change of a v2 key is valid, because the etcd members apply it.
+    private static CommandPayload command(byte[] bytes) throws InvalidProtocolBufferException {
+        try {
+            return CommandPayload.parse(bytes);
+        } catch (V2Request.KeyChange forEtcd) {
+            return CommandPayload.ofBytes(bytes);
+        }
     }
 }

@@ -11,8 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import kv.member.version.Program;
+import kv.member.version.Release;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerVersion;
@@ -26,6 +29,8 @@ public final class RemoteCluster {
     private static final Gson GSON = new Gson();
     /// A field in the response of `/version` on the peer port that only kvd members add.
     public static final String KVD = "kvd";
+    /// The field of that response in which they announce [Program#LEVEL].
+    public static final String KVD_LEVEL = "kvdLevel";
 
     private static final int OK = 200;
 
@@ -50,17 +55,27 @@ public final class RemoteCluster {
         return first(urls, "/members", RemoteCluster::described);
     }
 
-    /// The program that a member runs.
-    ///
-    /// @param version the etcd version with which it is compatible
-    /// @param kvd whether it is kvd
-    public record Program(PeerVersion version, boolean kvd) {
-    }
-
     /// Requests the program of the member at these URLs.
     public CompletableFuture<Optional<Program>> program(List<URI> urls) {
-        return first(urls, "/version", answer -> document(answer, "etcdserver")
-                .map(version -> new Program(version, has(answer, KVD))));
+        return first(urls, "/version", answer -> program(answer.text()));
+    }
+
+    /// Reads the response of `/version`.
+    static Optional<Program> program(String response) {
+        try {
+            JsonObject json = GSON.fromJson(response, JsonObject.class);
+            if (json == null || !json.has("etcdserver")) {
+                return Optional.empty();
+            }
+            OptionalInt level = json.has(KVD)
+                    ? OptionalInt.of(json.has(KVD_LEVEL) ? json.get(KVD_LEVEL).getAsInt() : 0)
+                    : OptionalInt.empty();
+            return Release.parse(json.get("etcdserver").getAsString())
+                    .map(release -> new Program(release, level));
+        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
+                | NumberFormatException e) {
+            return Optional.empty();
+        }
     }
 
     /// Requests the cluster version from the member at these URLs.
@@ -127,11 +142,6 @@ public final class RemoteCluster {
         } catch (JsonParseException | IllegalStateException e) {
             return Optional.empty();
         }
-    }
-
-    /// Whether a response, which is known to be a JSON object, has a field.
-    private static boolean has(PeerAnswer answer, String name) {
-        return GSON.fromJson(answer.text(), JsonObject.class).has(name);
     }
 
     private static Optional<Described> described(PeerAnswer answer) {

@@ -1,31 +1,25 @@
 package kv.member.peer;
 
-import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.membershippb.ClusterVersionSetRequest;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterVersions;
-import kv.member.cluster.MemberPrograms;
 import kv.member.command.PendingProposal;
 import kv.member.command.Proposer;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
-import kv.store.schema.MemberRow;
+import kv.member.version.Program;
+import kv.member.version.Programs;
 import kv.transport.peer.PeerVersion;
 
-/// Determines the cluster version while this member leads: every four seconds it requests the
-/// versions of all members, and proposes the one that [ClusterVersions] selects. It also determines
-/// which members run kvd. Runs on one thread; responses arrive on others.
+/// Asks the members for their programs every four seconds, and when this member becomes the leader.
+/// The leader then proposes the cluster version that [ClusterVersions] selects, and every member
+/// updates the [RuleAgreement]. Runs on one thread; responses arrive on others.
 public final class VersionMonitor implements Loop {
 
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(4);
@@ -33,28 +27,23 @@ public final class VersionMonitor implements Loop {
 
     private static final Log LOG = Log.of(VersionMonitor.class);
 
-    private final long selfId;
-    private final Supplier<PeerVersion> own;
+    private final MemberSurvey survey;
+    private final RuleAgreement agreement;
     private final LongSupplier leadingTerm;
     private final Cluster cluster;
-    private final RemoteCluster remote;
     private final Proposer proposer;
-    private final Map<Long, Boolean> kvd = new ConcurrentHashMap<>();
     private long term;
+    private long askedNs;
     private long nextNs;
 
-    /// @param selfId id of this member
-    /// @param own returns the version that this member reports
     /// @param leadingTerm returns the term in which this member leads and has applied an entry; 0
     ///     if there is none
-    /// @param remote sends requests to the other members
-    public VersionMonitor(long selfId, Supplier<PeerVersion> own, LongSupplier leadingTerm,
-            Cluster cluster, RemoteCluster remote, Proposer proposer) {
-        this.selfId = selfId;
-        this.own = own;
+    public VersionMonitor(MemberSurvey survey, RuleAgreement agreement, LongSupplier leadingTerm,
+            Cluster cluster, Proposer proposer) {
+        this.survey = survey;
+        this.agreement = agreement;
         this.leadingTerm = leadingTerm;
         this.cluster = cluster;
-        this.remote = remote;
         this.proposer = proposer;
     }
 
@@ -66,68 +55,47 @@ public final class VersionMonitor implements Loop {
     @Override
     public int doWork(long nowNs) {
         long leading = leadingTerm.getAsLong();
-        if (leading == 0) {
-            term = 0;
-            nextNs = nowNs + LOOK_NS;
-        } else if (leading != term || nextNs - nowNs <= 0) {
-            term = leading;
-            nextNs = nowNs + INTERVAL_NS;
-            check();
+        if (leading != 0 && leading != term || nowNs - askedNs >= INTERVAL_NS) {
+            askedNs = nowNs;
+            survey.ask().thenAccept(programs -> decide(leading, programs));
         }
+        term = leading;
+        nextNs = leading == 0 ? nowNs + LOOK_NS : askedNs + INTERVAL_NS;
         return 0;
     }
 
-    /// The time of the next turn. The loop also runs periodically while others lead, because it is
-    /// not notified when this member becomes the leader.
+    /// The time of the next turn. The loop runs more often while others lead, because it is not
+    /// notified when this member becomes the leader.
     @Override
     public long nextDeadlineNs() {
         return nextNs;
     }
 
-    private void check() {
-        List<CompletableFuture<Optional<PeerVersion>>> asked = new ArrayList<>();
-        for (MemberRow member : cluster.membership().members()) {
-            asked.add(member.id() == selfId
-                    ? CompletableFuture.completedFuture(Optional.of(own.get()))
-                    : remote.program(urls(member)).thenApply(program -> {
-                        program.ifPresent(known -> kvd.put(member.id(), known.kvd()));
-                        return program.map(RemoteCluster.Program::version);
-                    }));
-        }
-        CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRun(() -> {
-            List<Optional<PeerVersion>> versions =
-                    asked.stream().map(CompletableFuture::join).toList();
-            ClusterVersions.next(cluster.membership().version(),
-                    cluster.downgrade(), versions).ifPresent(this::propose);
-        });
+    /// What this member knows about the programs of the others.
+    public MemberSurvey survey() {
+        return survey;
     }
 
-    /// The version that this member reports, from which the cluster version is determined. Any
-    /// thread.
-    public PeerVersion own() {
-        return own.get();
+    /// The agreement on the rules of apply.
+    public RuleAgreement agreement() {
+        return agreement;
     }
 
-    /// Whether the members run kvd or etcd. Only known on a member that is or was the leader.
-    public MemberPrograms programs() {
-        boolean all = true;
-        for (MemberRow member : cluster.membership().members()) {
-            Boolean known = member.id() == selfId ? Boolean.TRUE : kvd.get(member.id());
-            if (Boolean.FALSE.equals(known)) {
-                return MemberPrograms.MIXED;
-            }
-            all &= known != null;
+    private void decide(long leading, Programs programs) {
+        agreement.update(programs);
+        if (leading != 0) {
+            List<Optional<PeerVersion>> versions = cluster.membership().members().stream()
+                    .map(member -> Optional.ofNullable(programs.known().get(member.id()))
+                            .map(Program::version))
+                    .toList();
+            ClusterVersions.next(cluster.membership().version(), cluster.downgrade(), versions)
+                    .ifPresent(version -> propose(leading, version));
         }
-        return all ? MemberPrograms.KVD_ALONE : MemberPrograms.UNKNOWN;
     }
 
-    /// Proposes a cluster version. The proposal is valid only in the current term, because a later
-    /// leader has newer information.
-    private void propose(String version) {
-        long leading = leadingTerm.getAsLong();
-        if (leading == 0) {
-            return;
-        }
+    /// Proposes a cluster version. The proposal is valid only in this term, because a later leader
+    /// has newer information.
+    private void propose(long leading, String version) {
         LOG.info("updating cluster version", "from", cluster.membership().version(), "to", version);
         try {
             proposer.proposeAsLeader(leading, Runnable::run, InternalRaftRequest.newBuilder()
@@ -136,9 +104,5 @@ public final class VersionMonitor implements Loop {
         } catch (KvException busy) {
             LOG.warn("could not propose a cluster version", "reason", busy.getMessage());
         }
-    }
-
-    private static List<URI> urls(MemberRow member) {
-        return member.peerUrls().stream().map(URI::create).toList();
     }
 }

@@ -8,34 +8,37 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.membershippb.Attributes;
 import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.pb.membershippb.ClusterVersionSetRequest;
+import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
 import kv.member.command.PendingProposal;
 import kv.member.loop.Clock;
+import kv.member.peer.VersionMonitor;
 
 /// Announces a started member to the cluster:
 ///
 /// 1. Proposes the member's name and client URLs.
 /// 2. If this is the only member and the cluster has no version yet, proposes the cluster version.
 ///    In a larger cluster, the leader does that.
+/// 3. Proposes the rules of apply, if the other members need different ones.
 ///
-/// Both go through consensus, as in etcd. So once they are applied, the member has a leader and has
+/// All go through consensus, as in etcd. So once they are applied, the member has a leader and has
 /// replayed its log.
 public final class Publication {
-
-    private static final String CLUSTER_VERSION = "3.7.0";
 
     private static final long RETRY_MS = 100;
 
     private final ServiceContext context;
+    private final VersionMonitor versions;
     private final Clock clock;
     private final String name;
     private final List<String> clientUrls;
 
     /// @param clock schedules another attempt if the member is overloaded
     /// @param clientUrls the URLs at which clients reach this member
-    public Publication(
-            ServiceContext context, Clock clock, String name, List<String> clientUrls) {
+    public Publication(ServiceContext context, VersionMonitor versions, Clock clock, String name,
+            List<String> clientUrls) {
         this.context = context;
+        this.versions = versions;
         this.clock = clock;
         this.name = name;
         this.clientUrls = List.copyOf(clientUrls);
@@ -44,7 +47,7 @@ public final class Publication {
     /// Proposes the commands, and repeats this until they are applied.
     ///
     /// @param done completes when the commands are applied, or with an error if the member stops
-    ///     before that
+    ///     before that or must not run beside the others
     public void begin(CompletableFuture<Void> done) {
         ClusterMemberAttrSetRequest attributes = ClusterMemberAttrSetRequest.newBuilder()
                 .setMemberID(context.headers().memberId())
@@ -59,12 +62,25 @@ public final class Publication {
         Membership membership = context.cluster().membership();
         boolean alone = membership.members().size() == 1;
         if (!membership.version().isEmpty() || !alone) {
-            done.complete(null);
+            agreeOnRules(done);
             return;
         }
+        String version = ClusterVersions.text(versions.survey().own());
         propose(InternalRaftRequest.newBuilder().setClusterVersionSet(
-                ClusterVersionSetRequest.newBuilder().setVer(CLUSTER_VERSION)), done,
-                () -> done.complete(null));
+                ClusterVersionSetRequest.newBuilder().setVer(version)), done,
+                () -> agreeOnRules(done));
+    }
+
+    private void agreeOnRules(CompletableFuture<Void> done) {
+        versions.agreement().begin().whenComplete((change, refusal) -> {
+            if (refusal != null) {
+                done.completeExceptionally(refusal.getCause());
+            } else if (change.isPresent()) {
+                propose(change.get(), done, () -> done.complete(null));
+            } else {
+                done.complete(null);
+            }
+        });
     }
 
     /// Proposes a command, and repeats this until it is applied. Repetitions run on kvd-raft, where

@@ -23,7 +23,8 @@ class ProposerTest {
     private final List<PendingProposal> proposed = new ArrayList<>();
     private final Proposer proposer = new Proposer(new RequestIds(1, 1),
             new ProposalRegistry(new ProposalBudget(1 << 20)), proposed::add, Clock.SYSTEM,
-            Callers.UNKNOWN, new Proposer.Limits(() -> 0, MAX_REQUEST_BYTES, 1, () -> false));
+            Callers.UNKNOWN,
+            new Proposer.Limits(() -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE));
 
     @Test
     void refusesALargeCommandOfAClient() {

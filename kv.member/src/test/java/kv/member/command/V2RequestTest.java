@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.membershippb.Attributes;
@@ -108,19 +109,32 @@ class V2RequestTest {
                 ClusterMemberAttrSetRequest.newBuilder().setMemberID(0xabcL).setMemberAttributes(
                         Attributes.newBuilder().setName("k").addClientUrls("http://h:1")));
 
-        byte[] entry = V2Request.instead(5, member).orElseThrow();
+        V2Request.addTo(member.setHeader(RequestHeader.newBuilder().setID(5)));
 
-        String text = new String(entry, StandardCharsets.UTF_8);
+        byte[] old = insideOf(member);
+        String text = new String(old, StandardCharsets.UTF_8);
         assertTrue(text.contains("PUT") && text.contains("/0/members/abc/attributes")
                 && text.endsWith("{\"name\":\"k\",\"clientURLs\":[\"http://h:1\"]}"), text);
-        assertEquals(member.getClusterMemberAttrSet(),
-                CommandPayload.ofBytes(entry).request().getClusterMemberAttrSet());
+        for (byte[] entry : List.of(old, member.build().toByteArray())) {
+            InternalRaftRequest read = CommandPayload.ofBytes(entry).request();
+            assertEquals(member.getClusterMemberAttrSet(), read.getClusterMemberAttrSet());
+            assertEquals(5, read.getHeader().getID());
+        }
     }
 
     @Test
-    void encodesANewerClusterVersionInTheNewFormat() {
-        assertTrue(V2Request.instead(5, version("3.4.0")).isPresent());
-        assertTrue(V2Request.instead(5, version("3.5.0")).isEmpty());
+    void encodesAClusterVersionInBothFormats() throws Exception {
+        InternalRaftRequest.Builder command = version("3.0.0");
+        V2Request.addTo(command);
+        assertEquals("3.0.0", command.getClusterVersionSet().getVer());
+        assertEquals("3.0.0", CommandPayload.ofBytes(insideOf(command)).request()
+                .getClusterVersionSet().getVer());
+    }
+
+    /// The request that etcd up to 3.6 reads instead of the rest of the command.
+    private static byte[] insideOf(InternalRaftRequest.Builder command) {
+        return command.getUnknownFields().getField(2).getLengthDelimitedList().getFirst()
+                .toByteArray();
     }
 
     private static InternalRaftRequest.Builder version(String version) {
@@ -134,7 +148,6 @@ class V2RequestTest {
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")));
         byte[] withId = put.clone().setID(9).build().toByteArray();
 
-        assertTrue(V2Request.instead(5, put).isEmpty());
         assertEquals(9, CommandPayload.ofBytes(withId).request().getID());
         assertArrayEquals(withId, CommandPayload.ofBytes(withId).bytes());
     }

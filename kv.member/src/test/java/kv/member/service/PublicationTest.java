@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import kv.member.command.Callers;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalCheck;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
@@ -47,11 +48,11 @@ class PublicationTest {
         List<PendingProposal> proposed = new ArrayList<>();
         Proposer proposer = new Proposer(new RequestIds(1, 1), new ProposalRegistry(budget),
                 proposed::add, clock, Callers.UNKNOWN,
-                new Proposer.Limits(() -> 0, LIMIT_BYTES, 1, () -> false));
+                new Proposer.Limits(() -> 0, LIMIT_BYTES, 1, ProposalCheck.NONE));
         ServiceContext context = new ServiceContext(
                 proposer, Callers.UNKNOWN, null, null, null, null, new Headers(1, 1, null));
         budget.admitInternal(LIMIT_BYTES);
-        new Publication(context, clock, "a", List.of()).begin(new CompletableFuture<>());
+        new Publication(context, null, clock, "a", List.of()).begin(new CompletableFuture<>());
         assertEquals(0, proposed.size());
         budget.release(LIMIT_BYTES);
         clock.tasks.removeFirst().run();

@@ -18,6 +18,7 @@ import kv.api.service.Reply;
 import kv.member.command.Callers;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalCheck;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
@@ -33,7 +34,7 @@ class ReplicatedKvTest {
     private final ServiceContext context =
             new StoredKeys(KEYS, 1_000).context(new Proposer(new RequestIds(1, 1),
                     new ProposalRegistry(new ProposalBudget(1 << 20)), proposed::add, Clock.SYSTEM,
-                    Callers.UNKNOWN, new Proposer.Limits(() -> 0, 1_000, 1, () -> false)),
+                    Callers.UNKNOWN, new Proposer.Limits(() -> 0, 1_000, 1, ProposalCheck.NONE)),
                     Runnable::run);
 
     private final Reply<DeleteRangeResponse> reply = new Reply<>() {

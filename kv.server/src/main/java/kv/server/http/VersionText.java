@@ -3,6 +3,7 @@ package kv.server.http;
 import kv.member.RunningMember;
 import kv.member.config.Version;
 import kv.member.peer.RemoteCluster;
+import kv.member.version.Program;
 
 /// The response of `/version`, as JSON.
 public final class VersionText {
@@ -15,11 +16,12 @@ public final class VersionText {
         return fields(Version.ETCD, member) + "}";
     }
 
-    /// The response on the peer port, with an additional field for kvd's own version. It lets kvd
-    /// members recognise each other; etcd ignores it.
+    /// The response on the peer port, with additional fields for kvd's own version and level. They
+    /// let kvd members recognise each other; etcd ignores them.
     public static String forPeers(RunningMember member) {
         return fields(member.reportedVersion(), member)
-                + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own() + "\"}";
+                + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
+                + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}";
     }
 
     private static String fields(String version, RunningMember member) {

@@ -26,13 +26,34 @@ public final class AccessCheck {
     private final AuthState state;
     private final Lessor lessor;
     private final Identity caller;
+    private final Scope scope;
+
+    /// The checks in which releases of etcd differ.
+    ///
+    /// @param nestedTxns whether nested transactions are checked
+    /// @param wholeTxnPuts whether a put in a transaction is checked like any put, or only its key
+    /// @param rootLeases whether the keys of a lease are checked for root too
+    public record Scope(boolean nestedTxns, boolean wholeTxnPuts, boolean rootLeases) {
+
+        private static final Scope CURRENT = new Scope(true, true, false);
+    }
 
     /// @param lessor finds the keys that are attached to a lease
     /// @param caller the authenticated user; [Identity#NONE] if there is none
     public AccessCheck(AuthState state, Lessor lessor, Identity caller) {
+        this(state, lessor, caller, Scope.CURRENT);
+    }
+
+    private AccessCheck(AuthState state, Lessor lessor, Identity caller, Scope scope) {
         this.state = state;
         this.lessor = lessor;
         this.caller = caller;
+        this.scope = scope;
+    }
+
+    /// Returns this check as an older release of etcd makes it.
+    public AccessCheck with(Scope older) {
+        return new AccessCheck(state, lessor, caller, older);
     }
 
     /// Requires that the caller has logged in as any user.
@@ -139,17 +160,31 @@ public final class AccessCheck {
             switch (operation.getRequestCase()) {
                 case REQUEST_RANGE -> read(operation.getRequestRange().getKey(),
                         operation.getRequestRange().getRangeEnd());
-                case REQUEST_PUT -> put(operation.getRequestPut());
+                case REQUEST_PUT -> putInTxn(operation.getRequestPut());
                 case REQUEST_DELETE_RANGE -> delete(operation.getRequestDeleteRange());
-                case REQUEST_TXN -> txn(operation.getRequestTxn());
+                case REQUEST_TXN -> nested(operation.getRequestTxn());
                 case REQUEST_NOT_SET -> { }
             }
         }
     }
 
+    private void putInTxn(PutRequest request) {
+        if (scope.wholeTxnPuts()) {
+            put(request);
+        } else {
+            write(request.getKey(), ByteString.EMPTY);
+        }
+    }
+
+    private void nested(TxnRequest request) {
+        if (scope.nestedTxns()) {
+            txn(request);
+        }
+    }
+
     /// Checks revoking or renewing a lease: the caller must be allowed to write all attached keys.
     public void leaseKeysWritable(long id) {
-        if (unlimited()) {
+        if (unlimited() && !(scope.rootLeases() && state.enabled())) {
             return;
         }
         lessor.find(id).ifPresent(lease -> {

@@ -146,6 +146,12 @@ public final class AuthEdits {
         }
     }
 
+    /// The hash of the empty password for a user, in the form that log entries contain.
+    public String emptyPasswordHash(String name) {
+        return Base64.getEncoder().encodeToString(
+                Bcrypt.hash(new byte[0], Bcrypt.DEFAULT_COST, salt(name)));
+    }
+
     private byte[] salt(String name) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(ByteString.copyFromUtf8(
@@ -240,12 +246,26 @@ public final class AuthEdits {
     /// @throws KvException if the permission is missing, its range is empty, or the role does not
     ///         exist
     public void grantPermission(AuthRoleGrantPermissionRequest request) {
+        requireValid(request);
+        grantAnyPermission(request);
+    }
+
+    /// Checks the part of a grant that does not depend on the state.
+    ///
+    /// @throws KvException if the permission is missing or its range is empty
+    public static void requireValid(AuthRoleGrantPermissionRequest request) {
         if (!request.hasPerm()) {
             throw new KvException(ErrorCode.PERMISSION_NOT_GIVEN);
         }
         if (!PermissionList.valid(request.getPerm())) {
             throw new KvException(ErrorCode.INVALID_AUTH_MGMT);
         }
+    }
+
+    /// Adds a permission even if its range is empty, as older releases of etcd do.
+    ///
+    /// @throws KvException if the role does not exist
+    public void grantAnyPermission(AuthRoleGrantPermissionRequest request) {
         Role role = requireRole(request.getName());
         write(role.toBuilder().clearKeyPermission().addAllKeyPermission(
                 PermissionList.with(role.getKeyPermissionList(), request.getPerm())).build());

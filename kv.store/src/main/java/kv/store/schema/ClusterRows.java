@@ -2,13 +2,15 @@ package kv.store.schema;
 
 import java.nio.charset.StandardCharsets;
 
-/// Rows of table `cluster`: the cluster version, and a downgrade in progress.
+/// Rows of table `cluster`: the cluster version, a downgrade in progress, and the rules of apply.
 public final class ClusterRows {
 
     /// Key of the row with the cluster version.
     public static final String CLUSTER_VERSION = "clusterVersion";
     /// Key of the row with the current downgrade.
     public static final String DOWNGRADE = "downgrade";
+    /// Key of the row with the rules by which kvd members apply entries. etcd ignores it.
+    public static final String APPLY_RULES = "kvdApplyRules";
 
     private ClusterRows() {
     }

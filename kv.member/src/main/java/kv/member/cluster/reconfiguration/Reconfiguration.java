@@ -31,6 +31,9 @@ public final class Reconfiguration {
     /// @param loop the executor on which `outcome` is called
     public void propose(
             ConfChange.Kind kind, long id, byte[] context, Executor loop, Outcome outcome) {
+        if (kind == ConfChange.Kind.ADD_LEARNER) {
+            proposer.check().admitLearner();
+        }
         ConfChange.Step step = new ConfChange.Step(kind, id);
         PendingProposal proposal = proposer.register(loop,
                 request -> CommandPayload.ofBytes(ConfChanges.encode(request, step, context)),

@@ -11,6 +11,7 @@ import kv.api.spi.http.HttpHandler;
 import kv.member.Member;
 import kv.member.config.Version;
 import kv.member.peer.RemoteCluster;
+import kv.member.version.Program;
 import kv.server.http.LeaseHandler;
 import kv.server.http.MembersText;
 import kv.server.http.PromoteHandler;
@@ -39,7 +40,8 @@ final class PeerRequestHandler {
             case "/version" -> asked.respond(200, Map.of(), text("{\"etcdserver\":\""
                     + Version.ETCD + "\",\"etcdcluster\":\""
                     + member.state().cluster().membership().version()
-                    + "\",\"" + RemoteCluster.KVD + "\":\"simulated\"}"));
+                    + "\",\"" + RemoteCluster.KVD + "\":\"simulated\",\""
+                    + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}"));
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));
             default -> handlers.stream()

@@ -25,6 +25,7 @@ import kv.simulation.engine.CrashingHeap;
 /// A member in a simulated environment. The seed decides which of its loops runs next.
 final class SimulatedMember {
 
+    private static final int MAX_TURNS_TO_READY = 20_000;
     private static final long[] MAX_STEPS_MS = {20, 200};
 
     private final RandomGenerator random;
@@ -117,6 +118,16 @@ final class SimulatedMember {
     /// Whether the member has published its attributes.
     boolean isReady() {
         return ready.isDone();
+    }
+
+    /// Runs turns until the member would serve clients.
+    void awaitReady() {
+        for (int turn = 0; turn < MAX_TURNS_TO_READY && !isReady(); turn++) {
+            turn();
+        }
+        if (!isReady()) {
+            throw new AssertionError("the member does not become ready");
+        }
     }
 
     /// The current time of the member's clock, which continues after a restart.

@@ -27,6 +27,7 @@ class AlarmTest {
     @BeforeEach
     void start() throws Exception {
         world.start();
+        world.awaitReady();
     }
 
     private MaintenanceService maintenance() {

@@ -37,6 +37,7 @@ final class MemberUsers {
 
     /// Adds root, ann with access to keys under `k/`, and bob without permissions.
     void add() throws Exception {
+        world.awaitReady();
         for (String name : List.of("root", "ann", "bob")) {
             call("etcdserverpb.Auth/UserAdd", AuthUserAddRequest.newBuilder()
                     .setName(name).setPassword("pw").build(), "");
