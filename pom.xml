@@ -517,6 +517,7 @@
                   <kvd.lives>20</kvd.lives>
                   <kvd.rounds>26</kvd.rounds>
                   <kvd.moves>6</kvd.moves>
+                  <kvd.drill.seeds>3</kvd.drill.seeds>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

@@ -172,15 +172,18 @@ final class Cluster implements AutoCloseable {
         });
     }
 
-    /// Converts the directory of a stopped kvd member for an etcd.
-    void migrate(Node node, Program etcd) throws IOException {
-        journal.step("  migrate " + node + " to " + etcd);
+    /// Converts the directory of a stopped kvd member for an etcd, in place or by way of another.
+    void migrate(Node node, Program etcd, boolean inPlace) throws IOException {
+        journal.step("  migrate " + node + " to " + etcd + (inPlace ? " in place" : ""));
         Path data = node.process.directory();
         Path written = data.resolveSibling(node.name() + ".new");
-        ClusterMember.run(node.program.path().toString(), "migrate", "--data-dir", data.toString(),
-                "--to-etcd", written.toString(), "--target-version", etcd.minor());
-        node.process.loseData();
-        Files.move(written, data);
+        ClusterMember.run(node.program.path().toString(), "migrate", "--data-dir=" + data,
+                "--target-version=" + etcd.minor(),
+                inPlace ? "--in-place" : "--to-etcd=" + written);
+        if (!inPlace) {
+            node.process.loseData();
+            Files.move(written, data);
+        }
         node.become(etcd);
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 /// |---|---|---|
 /// | `kvd.drill.etcd` | paths of etcd programs, separated by commas | Debian's |
 /// | `kvd.drill.versions` | the versions to drill; the others serve only for upgrades | all |
-/// | `kvd.drill.seeds` | runs the seeds 1 to N for each version | 3 |
+/// | `kvd.drill.seeds` | runs the seeds 1 to N for each version | 1; 3 with `-Plong` |
 /// | `kvd.seed` | runs only these seeds, separated by commas | |
 /// | `kvd.drill.parallel` | how many seeds run at a time | 2 |
 class DrillIT {
@@ -140,7 +140,7 @@ class DrillIT {
 
     private static List<Long> seeds() {
         List<String> chosen = split(System.getProperty("kvd.seed", ""));
-        int count = Integer.getInteger("kvd.drill.seeds", 3);
+        int count = Integer.getInteger("kvd.drill.seeds", 1);
         return chosen.isEmpty() ? LongStream.rangeClosed(1, count).boxed().toList()
                 : chosen.stream().map(Long::valueOf).toList();
     }

@@ -133,7 +133,7 @@ enum Step {
         void take(Drill drill) throws IOException {
             Node node = drill.pick(Node::isKvd);
             drill.stop(node);
-            drill.cluster.migrate(node, drill.etcd());
+            drill.cluster.migrate(node, drill.etcd(), !drill.chance(3));
             drill.cluster.start(node);
         }
     },
