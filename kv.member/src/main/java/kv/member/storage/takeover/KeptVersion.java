@@ -2,6 +2,7 @@ package kv.member.storage.takeover;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import kv.member.log.Log;
 import kv.store.file.DataDirectory;
@@ -26,12 +27,14 @@ public final class KeptVersion implements Supplier<PeerVersion> {
         this.files = files;
         this.own = own;
         database = OriginalFiles.database(DataDirectory.etcdOriginal(dataDirectory));
-        kept = files.exists(database) ? read() : own;
+        kept = read(new OriginalFiles(files, dataDirectory));
     }
 
-    private PeerVersion read() {
+    /// A member is opened before its takeover is committed, so the database may not be moved yet.
+    private PeerVersion read(OriginalFiles original) {
         try {
-            return DatabaseMark.of(files, database).version();
+            Optional<Path> found = original.findDatabase();
+            return found.isEmpty() ? own : DatabaseMark.of(files, found.get()).version();
         } catch (IOException | StoreRefusal unreadable) {
             LOG.warn("ignoring the unreadable files of etcd", "path", database, "error",
                     unreadable.getMessage());

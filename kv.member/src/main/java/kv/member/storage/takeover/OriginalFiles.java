@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kv.store.file.DataDirectory;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
@@ -70,6 +71,14 @@ final class OriginalFiles {
     /// Whether a takeover has kept the log, but not yet the database.
     boolean incomplete() {
         return files.exists(kept) && !files.exists(database(original));
+    }
+
+    /// Where etcd's database is now, if it is kept or about to be.
+    Optional<Path> findDatabase() throws IOException {
+        if (incomplete() && EtcdGuard.databaseIn(files, root)) {
+            return Optional.of(EtcdGuard.path(root));
+        }
+        return Stream.of(database(original), part).filter(files::exists).findFirst();
     }
 
     /// Copies or links the segments of the log. Durable on return.

@@ -44,6 +44,7 @@ import kv.store.wal.OpenedWal;
 import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
+import kv.transport.peer.PeerVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,6 +181,20 @@ class EtcdTakeoverTest {
                     HEAP, () -> { }).close();
         }
         assertEquals(before, GoldenMember.tree(path));
+    }
+
+    @Test
+    void aMemberThatIsOpenedBeforeTheCommitReportsTheVersionOfEtcd() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.4.23-full-kill9", path);
+        FileAccess files = CrashingFiles.never();
+        try (DataDirectory directory = DataDirectory.open(files, path);
+                EtcdTakeover takeover = EtcdTakeover.prepare(files, directory,
+                        WalDirectory.of(files, directory.walDirectory()), HEAP, () -> { })) {
+            var version = new KeptVersion(files, path, new PeerVersion(3, 7));
+            takeover.commit();
+            assertEquals(new PeerVersion(3, 4), version.get());
+        }
     }
 
     @Test
