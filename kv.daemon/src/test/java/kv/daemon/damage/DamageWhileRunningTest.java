@@ -1,0 +1,192 @@
+package kv.daemon.damage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.HashKVRequest;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
+import kv.api.pb.etcdserverpb.MemberAddResponse;
+import kv.api.pb.etcdserverpb.MemberUpdateRequest;
+import kv.api.pb.etcdserverpb.MemberUpdateResponse;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.AwaitedReply;
+import kv.api.service.ClientCall;
+import kv.api.service.ClusterService;
+import kv.api.service.KvService;
+import kv.api.service.MaintenanceService;
+import kv.api.service.ReplyStream;
+import kv.api.service.WatchService;
+import kv.api.spi.storage.StorageException;
+import kv.daemon.damage.Past.Written;
+import kv.server.Kvd;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A table file gets damaged under a running member. Whoever meets the damage stops the member,
+/// which tells why.
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DamageWhileRunningTest {
+
+    private static final String ENGINE = "rocksdb";
+
+    /// Its log has no entries for the keys, so a new member needs a snapshot.
+    private static Written restored;
+
+    @TempDir
+    Path temp;
+    private LocalServer server;
+    private String peer;
+    private Path table;
+
+    @BeforeAll
+    static void restore(@TempDir Path place) throws IOException {
+        restored = Past.RESTORED.write(place, ENGINE);
+    }
+
+    private void startAndDamage() throws IOException {
+        Path directory = Directories.copy(restored.directory(), temp.resolve("data"));
+        peer = freeUrl();
+        server = new LocalServer(
+                LocalServer.flags(directory, ENGINE).flag("listen-peer-urls", peer));
+        table = RefusedStartTest.largest(directory, ".sst");
+        Directories.flip(table, Files.size(table) / 2, 0);
+    }
+
+    private static String freeUrl() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return "http://127.0.0.1:" + free.getLocalPort();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private void assertTold() {
+        LocalServer.Failure failure = server.failure();
+        assertInstanceOf(StorageException.class, failure.cause());
+        assertTrue(failure.cause().getMessage().contains(table.toString()), failure.toString());
+        assertFalse(failure.healthy());
+        assertTrue(failure.metrics().contains("\nkvd_storage_failed 1"), failure.metrics());
+    }
+
+    @Test
+    void aRange() throws IOException {
+        startAndDamage();
+        assertThrows(KvException.class, server::keys);
+        assertTold();
+    }
+
+    @Test
+    void aBackup() throws IOException {
+        startAndDamage();
+        assertEquals(StatusCode.DATA_LOSS, assertThrows(
+                KvException.class, () -> server.backUp(temp.resolve("backup"))).status());
+        assertTold();
+    }
+
+    @Test
+    void aWatchThatCatchesUp() throws IOException {
+        startAndDamage();
+        server.service(WatchService.class)
+                .watch(ClientCall.unlimited(), new Ignored())
+                .next(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .setRangeEnd(ByteString.copyFromUtf8("c")).setStartRevision(2)).build());
+        assertTold();
+    }
+
+    @Test
+    void aHash() throws IOException {
+        startAndDamage();
+        server.service(MaintenanceService.class).hashKv(
+                ClientCall.unlimited(), HashKVRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertTold();
+    }
+
+    @Test
+    void aCompaction() throws IOException {
+        startAndDamage();
+        server.service(KvService.class).compact(ClientCall.unlimited(),
+                CompactionRequest.newBuilder().setRevision(restored.keys().size()).build(),
+                new AwaitedReply<>());
+        assertTold();
+    }
+
+    /// RocksDB only rewrites files that overlap, so this uses MapDB. It checks a page when it first
+    /// reads it, which a start with a saved key index has not done.
+    @Test
+    void aDefragmentation() throws IOException {
+        Path directory = Past.STOPPED.write(temp, "mapdb").directory();
+        new LocalServer(directory, "mapdb").close(); // empties the journal
+        table = RefusedStartTest.largest(directory, "pages-");
+        Directories.flip(table, Directories.usedBytes(table) / 2, 0);
+        server = new LocalServer(directory, "mapdb");
+        server.service(MaintenanceService.class).defragment(ClientCall.unlimited(),
+                DefragmentRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertTold();
+    }
+
+    @Test
+    void aSnapshotForANewMember() throws IOException {
+        startAndDamage();
+        String joining = freeUrl();
+        ClusterService cluster = server.service(ClusterService.class);
+        MemberAddResponse added = LocalServer.await(reply -> cluster.memberAdd(
+                ClientCall.unlimited(),
+                MemberAddRequest.newBuilder().addPeerURLs(joining).setIsLearner(true).build(),
+                reply));
+        LocalServer.<MemberUpdateResponse>await(reply -> cluster.memberUpdate(
+                ClientCall.unlimited(), MemberUpdateRequest.newBuilder()
+                        .setID(added.getHeader().getMemberId()).addPeerURLs(peer).build(), reply));
+        try (Kvd _ = LocalServer.flags(temp.resolve("new"), "heap").flag("name", "new")
+                .flag("listen-peer-urls", joining).flag("initial-advertise-peer-urls", joining)
+                .flag("initial-cluster", "default=" + peer + ",new=" + joining)
+                .flag("initial-cluster-state", "existing").start()) {
+            assertTold();
+        }
+    }
+
+    private static final class Ignored implements ReplyStream<WatchResponse> {
+
+        @Override
+        public boolean ready() {
+            return true;
+        }
+
+        @Override
+        public void onReady(Runnable action) {
+        }
+
+        @Override
+        public void next(WatchResponse message) {
+        }
+
+        @Override
+        public void complete() {
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package kv.daemon.damage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import kv.api.pb.etcdserverpb.HashKVRequest;
+import kv.api.pb.etcdserverpb.HashKVResponse;
+import kv.api.service.ClientCall;
+import kv.api.service.MaintenanceService;
+import kv.daemon.damage.Past.Written;
+import kv.server.Kvd;
+import kv.server.StartException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A start changes nothing before it has checked everything, and deletes only files of its own.
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class RefusedStartTest {
+
+    private static final String ENGINE = "rocksdb";
+
+    @TempDir
+    Path temp;
+
+    /// The file with the most data among those whose path contains `part`.
+    static Path largest(Path directory, String part) throws IOException {
+        return Directories.files(directory).stream().filter(file -> file.toString().contains(part))
+                .map(directory::resolve)
+                .max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
+    }
+
+    private static StartException refusedWithoutChange(Path directory, Kvd.Builder flags)
+            throws IOException {
+        Map<Path, String> before = Directories.state(directory);
+        StartException refusal = assertThrows(StartException.class, () -> flags.start().close());
+        assertEquals(before, Directories.state(directory));
+        return refusal;
+    }
+
+    private static String nextStep(Path directory) throws IOException {
+        return refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE))
+                .nextStep().orElseThrow();
+    }
+
+    @Test
+    void keepsTheTableFilesThatACutManifestNoLongerLists() throws IOException {
+        Path directory = Past.RESTORED.write(temp, ENGINE).directory();
+        Path manifest = largest(directory, "MANIFEST");
+        Directories.cut(manifest, Files.size(manifest) - 20);
+        assertTrue(nextStep(directory).contains("kvd snapshot save FILE --data-dir DIR"));
+    }
+
+    @Test
+    void doesNotRepairTheLogOfADamagedEngineWhichTheLogCanReplace() throws IOException {
+        Written written = Past.KILLED.write(temp, ENGINE);
+        Path directory = written.directory();
+        Path log = largest(directory, ".wal");
+        Directories.cut(log, Directories.usedBytes(log) - 20);
+        Path table = largest(directory, ".sst");
+        Directories.flip(table, Files.size(table) / 2, 0);
+
+        assertTrue(nextStep(directory).contains("move the engine's directory"));
+        refusedWithoutChange(
+                directory, LocalServer.flags(directory, ENGINE).flag("force-new-cluster", true));
+
+        Files.move(table.getParent(), temp.resolve("aside"));
+        try (LocalServer server = new LocalServer(directory, ENGINE)) {
+            int untorn = written.keys().size() - 1;
+            assertEquals(written.keys().subList(0, untorn), server.keys().subList(0, untorn));
+        }
+    }
+
+    @Test
+    void changesNothingIfThePortForMetricsIsInUse() throws IOException {
+        Path directory = Past.KILLED.write(temp, ENGINE).directory();
+        try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE)
+                    .flag("listen-metrics-urls", "http://127.0.0.1:" + used.getLocalPort()));
+        }
+    }
+
+    @Test
+    void doesNotTakeAYoungMemberWithoutItsLogForANewOne() throws IOException {
+        Path killed = temp.resolve("killed");
+        try (LocalServer server = new LocalServer(temp.resolve("data"), ENGINE)) {
+            for (int commit = 0; commit < 2; commit++) { // the first one is then synced
+                server.put("key", new byte[1]);
+                LocalServer.<HashKVResponse>await(reply -> server.service(MaintenanceService.class)
+                        .hashKv(ClientCall.unlimited(), HashKVRequest.getDefaultInstance(), reply));
+            }
+            Directories.copyAsKilled(temp.resolve("data"), killed);
+        }
+        Files.delete(largest(killed, ".wal"));
+        assertTrue(nextStep(killed).contains("--wal-dir"));
+    }
+
+    @Test
+    void deletesOnlyItsOwnLeftovers() throws IOException {
+        new LocalServer(temp, ENGINE).close();
+        String snapshot = "member/snap/0000000000000009-0000000000000002.snap.db";
+        List<String> own = List.of(snapshot, snapshot + ".tmp", "member/wal/1.tmp");
+        List<String> foreign =
+                List.of("member/snap/backup.db", snapshot + ".saved", "member/wal/notes.tmp");
+        for (String name : own) {
+            Files.createFile(temp.resolve(name));
+        }
+        for (String name : foreign) {
+            Files.createFile(temp.resolve(name));
+        }
+        new LocalServer(temp, ENGINE).close();
+        own.forEach(name -> assertFalse(Files.exists(temp.resolve(name)), name));
+        foreign.forEach(name -> assertTrue(Files.exists(temp.resolve(name)), name));
+    }
+}
