@@ -85,5 +85,20 @@
       <artifactId>kv.plugin.metrics.prometheus</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.storage.mapdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.protocol.grpc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.protocol.http2</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
