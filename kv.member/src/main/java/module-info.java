@@ -16,6 +16,7 @@ module kv.member {
     // None of this is public API. The server starts a member, and the program's tools work on the
     // files of a stopped one.
     exports kv.member to kv.server, kv.daemon;
+    exports kv.member.auth.token to kv.server;
     exports kv.member.cluster to kv.server, kv.daemon;
     exports kv.member.cluster.bootstrap to kv.server;
     exports kv.member.cluster.dns to kv.server, kv.daemon;

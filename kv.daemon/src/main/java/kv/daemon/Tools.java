@@ -40,6 +40,9 @@ final class Tools {
         if (name.equals("snapshot")) {
             return OptionalInt.of(snapshot(arguments.subList(1, arguments.size())));
         }
+        if (name.equals(CheckCommand.NAME)) {
+            return OptionalInt.of(check(arguments.subList(1, arguments.size())));
+        }
         if (OfflineProgram.COMMANDS.contains(name)) {
             return OptionalInt.of(offline(arguments));
         }
@@ -55,6 +58,12 @@ final class Tools {
         return new SnapshotProgram(new ToolPlugins(), System.out, System.err).run(arguments);
     }
 
+    /// Runs `kvd check`. It logs the warnings that a start would log.
+    private static int check(List<String> arguments) {
+        Logging.install(QUIET_LOG, Terminal.onStandardError());
+        return CheckCommand.run(arguments, System.getenv(), System.out, System.err).number();
+    }
+
     /// Runs a command for the data directory of a stopped member.
     private static int offline(List<String> arguments) {
         Logging.install(QUIET_LOG, Terminal.onStandardError());
@@ -68,6 +77,7 @@ final class Tools {
         var plugins = new ToolPlugins();
         commands.put("snapshot",
                 new SnapshotProgram(plugins, System.out, System.err).commands());
+        commands.put(CheckCommand.NAME, CheckCommand.model());
         commands.putAll(new OfflineProgram(plugins, System.out, System.err).commands());
         List<ProgramProvider> programs = PluginCatalog.open(PluginCatalog.installed()).programs()
                 .stream().map(PluginCatalog.Plugin::provider).toList();

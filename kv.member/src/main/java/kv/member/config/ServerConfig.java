@@ -34,6 +34,12 @@ public record ServerConfig(
                 storage, corruption, security, log, process);
     }
 
+    /// Returns the same configuration with another name or other files.
+    public ServerConfig with(MemberConfig member) {
+        return new ServerConfig(member, timing, listen, cluster, limits, compaction, auth,
+                storage, corruption, security, log, process);
+    }
+
     /// Returns the same configuration with other listening addresses.
     public ServerConfig with(ListenConfig listen) {
         return new ServerConfig(member, timing, listen, cluster, limits, compaction, auth,

@@ -139,7 +139,7 @@ final class ServerAssembler {
     ///
     /// @param working called from time to time while this takes minutes
     RunningMember openMember(Runnable working) {
-        Plugin<StorageProvider> engine = engine();
+        Plugin<StorageProvider> engine = engine(config, plugins);
         plan.engine(engine.toString());
         plugins.storage().stream().filter(other -> !other.name().equals(engine.name()))
                 .forEach(other -> plan.leavesOut(
@@ -200,7 +200,7 @@ final class ServerAssembler {
         }
     }
 
-    private Plugin<StorageProvider> engine() {
+    static Plugin<StorageProvider> engine(ServerConfig config, PluginCatalog plugins) {
         return PluginCatalog.named(config.storage().engine(), "storage engine", plugins::storage);
     }
 
@@ -217,7 +217,7 @@ final class ServerAssembler {
                     + "found", "wal-dir", config.member().walDirectory());
             return true;
         }
-        engine(); // a member with an unknown engine must not register
+        engine(config, plugins); // a member with an unknown engine must not register
         try {
             config = new ClusterDiscovery(() -> plugins.clients().getFirst().provider(),
                     Clock.SYSTEM::delay).find(config);
@@ -230,12 +230,15 @@ final class ServerAssembler {
         }
     }
 
-    private DirectoryEngines open(StorageProvider provider, DataDirectory directory) {
+    static StorageOptions options(ServerConfig config) {
         StorageOptions standard = StorageOptions.small();
-        var options = new StorageOptions(
+        return new StorageOptions(
                 standard.cacheBytes(), standard.writeBufferBytes(), config.storage().options());
+    }
+
+    private DirectoryEngines open(StorageProvider provider, DataDirectory directory) {
         try {
-            return DirectoryEngines.check(files, directory, provider, options,
+            return DirectoryEngines.check(files, directory, provider, options(config),
                     WalDirectory.of(files, config.member().walDirectory()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the storage engine", e);

@@ -104,7 +104,7 @@ public final class Startup implements AutoCloseable {
         return found == DataDirectoryKind.EMPTY && proxy ? DataDirectoryKind.PROXY : found;
     }
 
-    private static PluginCatalog plugins(ServerConfig config) {
+    static PluginCatalog plugins(ServerConfig config) {
         return PluginCatalog.open(config.storage().pluginDirectory().or(PluginCatalog::installed));
     }
 

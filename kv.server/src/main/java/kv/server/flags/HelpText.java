@@ -20,6 +20,10 @@ final class HelpText {
               kvd -h | --help
                 Show all flags.
 
+              kvd check [flags]
+                Tell whether kvd can take over the member of etcd that has these flags. Changes
+                nothing, and works while etcd runs.
+
               kvd snapshot save | status | restore
                 Save the data of a running member, inspect a saved file, or create a new
                 cluster from it.

@@ -2,11 +2,14 @@ package kv.server.port;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +64,26 @@ public final class TlsPorts {
                     "other members will refuse this member's certificate", "error", refusal));
             toPeers();
         });
+    }
+
+    /// When the certificates of the `client` and `peer` ports expire, for those that have one.
+    public SortedMap<String, Instant> expiries() {
+        SortedMap<String, Instant> expiries = new TreeMap<>();
+        client.flatMap(TlsContext::expiry).ifPresent(at -> expiries.put("client", at));
+        peer.flatMap(TlsContext::expiry).ifPresent(at -> expiries.put("peer", at));
+        return expiries;
+    }
+
+    /// Whether loading the certificates may create a self-signed one in the data directory.
+    public static boolean createsFiles(ServerConfig config) {
+        return config.security().client().ownCertificate()
+                        && !OwnCertificate.exists(fixtures(config, "client"))
+                || config.security().peer().ownCertificate()
+                        && !OwnCertificate.exists(fixtures(config, "peer"));
+    }
+
+    private static Path fixtures(ServerConfig config, String kind) {
+        return config.member().dataDirectory().resolve("fixtures").resolve(kind);
     }
 
     /// Registers when the certificates of the ports expire.
@@ -208,7 +231,7 @@ public final class TlsPorts {
         }
         try {
             TlsSettings own = TlsSettings.selfSigned(OwnCertificate.files(option,
-                    config.member().dataDirectory().resolve("fixtures").resolve(kind),
+                    fixtures(config, kind),
                     urls.stream().map(TlsPorts::host).distinct().toList(),
                     config.security().ownCertificateYears()), asked.server().protocols());
             if (asked.asksCallers()) {

@@ -157,6 +157,11 @@ public final class DataDirectory implements AutoCloseable {
         return directory.resolve("etcd-original");
     }
 
+    /// The file that names the storage engine. Only a directory of kvd has it.
+    public static Path engineRecord(Path directory) {
+        return directory.resolve("member").resolve(ENGINE_RECORD);
+    }
+
     /// The file in which a member saves its key index when it stops.
     public static Path savedIndex(Path directory) {
         return directory.resolve("member").resolve("keys.index");

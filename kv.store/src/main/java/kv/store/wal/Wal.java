@@ -294,6 +294,24 @@ public final class Wal implements AutoCloseable {
         }
     }
 
+    /// Like [#inspect], for a log to which another process appends. Its end is not checked, because
+    /// a write in progress looks like damage.
+    ///
+    /// @throws StoreRefusal if the log is damaged or incomplete up to the entry `floor`
+    public static WalContents inspectInUse(
+            WalDirectory directory, long floor, Predicate<EncodedEntry> wanted) {
+        List<SegmentName> segments = directory.allSegments();
+        LogScan scan = new LogScan(directory, new WalPosition(Long.MAX_VALUE, 0), wanted);
+        scan.read(segments);
+        if (scan.last().index() < floor) {
+            try (StoreFile tail = directory.open(segments.getLast(), OpenMode.READ)) {
+                LogRepair.judge(scan, tail, floor);
+            }
+        }
+        return new WalContents(scan.metadata(), scan.state(), scan.wanted(), scan.snapshots(),
+                scan.earlier(), scan.last(), Optional.empty());
+    }
+
     private static void requireUnused(StoreFile tail) {
         if (!tail.tryLock()) {
             throw new StoreRefusal(tail.path(), "is used by another process",

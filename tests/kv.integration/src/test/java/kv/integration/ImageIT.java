@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,21 @@ class ImageIT {
         Path link = Files.createSymbolicLink(directory.resolve("shell"),
                 RunningServer.image().resolve("bin/kvsh"));
         assertEquals(VERSIONS.get("kvsh"), lines(Map.of(), link.toString(), "version"));
+    }
+
+    /// Relative paths depend on it. root may list every folder, unless it gives that right up.
+    @ParameterizedTest
+    @CsvSource({"kvd, --version", "kvsh, version"})
+    void staysInAWorkingFolderThatItMayNotList(String program, String argument) throws Exception {
+        Path folder = Files.createDirectory(directory.resolve("folder"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("--x------")));
+        String limited = Files.isReadable(folder)
+                ? "setpriv --bounding-set=-dac_override,-dac_read_search" : "";
+        List<String> output = lines(Map.of("JDK_JAVA_OPTIONS", "-XshowSettings:properties"),
+                "sh", "-c", "cd \"$0\" && " + limited + " \"$1\" $2 2>&1", folder.toString(),
+                RunningServer.image().resolve("bin/" + program).toString(), argument);
+        assertEquals(List.of("user.dir = " + folder.toRealPath()), output.stream()
+                .map(String::strip).filter(line -> line.startsWith("user.dir")).toList());
     }
 
     /// Many clients of SSH pass on a locale that the machine does not have.

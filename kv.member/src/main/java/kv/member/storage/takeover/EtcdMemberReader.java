@@ -38,10 +38,12 @@ final class EtcdMemberReader {
 
     /// Reads and checks the log and the small tables of the database.
     ///
+    /// @param running whether etcd may be running, so that the result is only good for a preview
     /// @throws StoreRefusal if the files are damaged or do not fit together
-    EtcdMember read() throws IOException {
+    EtcdMember read(boolean running) throws IOException {
         DatabaseMark mark = DatabaseMark.of(files, snapDirectory.resolve("db"));
-        WalContents found = Wal.inspect(log, mark.index(), ReplayedMembers::concerns);
+        WalContents found = running ? Wal.inspectInUse(log, mark.index(), ReplayedMembers::concerns)
+                : Wal.inspect(log, mark.index(), ReplayedMembers::concerns);
         // The state record may be older than the database, because etcd does not always sync it.
         long committed = Math.max(found.state().commit(), mark.index());
         long index = Math.max(mark.index(),
@@ -51,9 +53,8 @@ final class EtcdMemberReader {
                 ? ListedMembers.at(newest, found, index) : Optional.empty();
         var replayed = new ReplayedMembers(files, snapDirectory, log.path(), newest.members());
         Membership members = listed.isPresent() ? listed.get() : replayed.at(found, index);
-        replayed.refuseV2KeysAfter(found, index);
-        return new EtcdMember(
-                newest.database(), new WalPosition(index, term(found, index)), members);
+        return new EtcdMember(newest.database(), new WalPosition(index, term(found, index)),
+                members, replayed.after(members, found, index), found.metadata());
     }
 
     private DatabaseMark received(DatabaseMark old, long index) throws IOException {

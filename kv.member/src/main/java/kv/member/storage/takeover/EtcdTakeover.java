@@ -105,7 +105,7 @@ public final class EtcdTakeover implements AutoCloseable {
     }
 
     private void load(WalDirectory log) throws IOException {
-        TakeoverPlan plan = TakeoverPlan.read(files, directory.root(), log, provider);
+        TakeoverPlan plan = TakeoverPlan.read(files, directory.root(), log, provider, false);
         loading = true;
         deleteLoaded();
         plan.requireSpace(files, directory.root());

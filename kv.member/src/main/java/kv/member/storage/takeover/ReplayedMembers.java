@@ -85,14 +85,13 @@ final class ReplayedMembers {
         return replay(Membership.EMPTY, found, 0, index);
     }
 
-    /// Checks the entries that the database has not applied. Writes of the v2 API do not advance
-    /// its index, so the newest of them come after it.
+    /// Applies the entries that the database has not applied. Writes of the v2 API do not advance
+    /// its index, so the newest of them are among these.
     ///
-    /// @throws StoreRefusal if one changes a key of the v2 API
-    void refuseV2KeysAfter(WalContents found, long index) {
-        found.entries().stream().filter(entry -> entry.index() > index)
-                .filter(entry -> entry.type() == EntryKind.NORMAL.ordinal())
-                .forEach(entry -> apply(Membership.EMPTY, entry));
+    /// @param before the members after the entry with this index
+    /// @throws StoreRefusal if an entry changes a key of the v2 API
+    Membership after(Membership before, WalContents found, long index) {
+        return replay(before, found, index, Long.MAX_VALUE);
     }
 
     /// Whether the log has a record for a snapshot file. A file without one was written just before

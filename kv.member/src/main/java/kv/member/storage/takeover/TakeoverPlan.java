@@ -21,9 +21,10 @@ record TakeoverPlan(EtcdMember member, long databaseBytes) {
 
     /// Reads and checks the log and the small tables of the database. Changes nothing.
     ///
+    /// @param running whether etcd may be running, so that the result is only good for a preview
     /// @throws StoreRefusal if kvd cannot take the directory over
     static TakeoverPlan read(FileAccess files, Path root, WalDirectory log,
-            StorageProvider provider) throws IOException {
+            StorageProvider provider, boolean running) throws IOException {
         if (!provider.capabilities().contains(Capability.DURABLE)) {
             throw new StoreRefusal(root, "is the directory of an etcd member, but"
                     + " storage engine " + provider.name() + " does not store its data on disk",
@@ -31,7 +32,7 @@ record TakeoverPlan(EtcdMember member, long databaseBytes) {
         }
         new OriginalFiles(files, root).requireRoom();
         EtcdMember member =
-                new EtcdMemberReader(files, EtcdGuard.path(root).getParent(), log).read();
+                new EtcdMemberReader(files, EtcdGuard.path(root).getParent(), log).read(running);
         try (BoltFile file = BoltFile.open(files, member.database())) {
             return new TakeoverPlan(member, file.databaseBytes());
         } catch (BoltDamage damaged) {

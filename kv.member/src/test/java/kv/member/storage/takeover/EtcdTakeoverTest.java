@@ -107,7 +107,7 @@ class EtcdTakeoverTest {
         GoldenMember golden = GoldenMember.unpack("v3.4.23-full-kill9", temp.resolve("data"));
         Path member = golden.directory().resolve("member");
         EtcdMember read = new EtcdMemberReader(DiskFiles.INSTANCE, member.resolve("snap"),
-                WalDirectory.of(DiskFiles.INSTANCE, member.resolve("wal"))).read();
+                WalDirectory.of(DiskFiles.INSTANCE, member.resolve("wal"))).read(false);
         assertEquals(NodeIds.of(golden.id()), NodeIds.of(read.members().members()
                 .stream().mapToLong(each -> each.id()).toArray()));
         assertEquals("3.4.0", read.members().version());

@@ -38,12 +38,18 @@ public final class OwnCertificate {
             throws IOException {
         Path certificate = directory.resolve("cert.pem").toAbsolutePath();
         Path key = directory.resolve("key.pem").toAbsolutePath();
-        if (!Files.exists(certificate) || !Files.exists(key)) {
+        if (!exists(directory)) {
             Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString("rwx------")));
             write(certificate, key, hosts, years);
         }
         return List.of(new TlsFile(option, certificate), new TlsFile(option, key));
+    }
+
+    /// Whether a directory has both files.
+    public static boolean exists(Path directory) {
+        return Files.exists(directory.resolve("cert.pem"))
+                && Files.exists(directory.resolve("key.pem"));
     }
 
     private static void write(Path certificate, Path key, List<String> hosts, int years)

@@ -1,0 +1,58 @@
+package kv.daemon;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import kv.server.assembly.DryRun;
+import kv.server.assembly.Findings;
+import kv.server.flags.NothingToRun;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// The command `kvd check`, which takes the flags of the server and tells whether it could take
+/// over their directory of etcd. Stateless.
+final class CheckCommand {
+
+    static final String NAME = "check";
+
+    private static final String DESCRIPTION = """
+            Tells whether kvd can take over a member of etcd, which may be running. Changes nothing.
+            Run it as the user of that etcd, with its flags, ETCD_* variables or --config-file.
+            The exit code is 0 if it can, and 1 if a start would be refused.""";
+
+    private CheckCommand() {
+    }
+
+    /// Describes the command for man pages and completions.
+    static CommandLine model() {
+        CommandSpec spec = CommandSpec.create().name(NAME);
+        spec.usageMessage().description(DESCRIPTION.replace('\n', ' '));
+        return new CommandLine(spec);
+    }
+
+    /// Runs the command.
+    ///
+    /// @param arguments the arguments after its name
+    static ExitCode run(List<String> arguments, Map<String, String> environment, PrintStream out,
+            PrintStream err) {
+        if (arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"))) {
+            out.println("Usage: kvd check [flags]\n\n" + DESCRIPTION);
+            return ExitCode.STOPPED;
+        }
+        var findings = new Findings(out::println);
+        try {
+            DryRun.run(arguments, environment, findings);
+        } catch (NothingToRun e) {
+            out.print(e.text().out());
+            err.print(e.text().err());
+            return e.text().exitCode() == 0 ? ExitCode.STOPPED : ExitCode.BAD_COMMAND_LINE;
+        } catch (IOException e) {
+            err.println("Error: cannot use the temporary directory (" + e + "); name another with"
+                    + " KVD_JVM_OPTS=-Djava.io.tmpdir=DIR");
+            return ExitCode.REFUSED;
+        }
+        out.println(findings.verdict());
+        return findings.refused() ? ExitCode.REFUSED : ExitCode.STOPPED;
+    }
+}

@@ -1,0 +1,254 @@
+package kv.server.assembly;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageProvider;
+import kv.member.auth.token.TokenOptions;
+import kv.member.config.MemberConfig;
+import kv.member.config.ServerConfig;
+import kv.member.loop.Clock;
+import kv.member.peer.RemoteCluster;
+import kv.member.storage.takeover.TakeoverPreview;
+import kv.member.version.Program;
+import kv.server.flags.Flags;
+import kv.server.flags.NothingToRun;
+import kv.server.plugin.PluginCatalog;
+import kv.server.port.NettyNetwork;
+import kv.server.port.TlsPorts;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
+import kv.store.file.FileAccess;
+import kv.store.file.StoreRefusal;
+import kv.store.schema.MemberRow;
+import kv.store.wal.ReadableLog;
+import kv.store.wal.WalDirectory;
+import kv.transport.netty.EventLoops;
+
+/// Makes the checks of a first start on a directory of etcd, with the parts that the start uses,
+/// and changes nothing. etcd may be running. A refusal only skips the checks that depend on the
+/// refused one. Confined to one thread.
+public final class DryRun {
+
+    private static final FileAccess FILES = DiskFiles.INSTANCE;
+
+    private final ServerConfig config;
+    private final Findings findings;
+    private final Path root;
+    private final WalDirectory log;
+    private final Path scratch;
+    private final EventLoops loops;
+    private boolean running;
+
+    private DryRun(ServerConfig config, Findings findings, Path scratch, EventLoops loops) {
+        this.config = config;
+        this.findings = findings;
+        this.scratch = scratch;
+        this.loops = loops;
+        root = config.member().dataDirectory().toAbsolutePath().normalize();
+        log = WalDirectory.of(FILES, config.member().walDirectory());
+    }
+
+    /// Checks a start with these flags and variables.
+    ///
+    /// @throws NothingToRun if the arguments are malformed, or ask for help or the version
+    /// @throws IOException if there is no temporary directory
+    public static void run(List<String> arguments, Map<String, String> environment,
+            Findings findings) throws IOException {
+        Optional<ServerConfig> config =
+                findings.attempt("flags", () -> read(arguments, environment, findings));
+        if (config.isPresent()) {
+            Path scratch = Files.createTempDirectory("kvd-check-");
+            try (EventLoops loops = EventLoops.open(1)) {
+                new DryRun(config.get(), findings, scratch, loops).run();
+            } finally {
+                FILES.deleteTree(scratch);
+            }
+        }
+    }
+
+    private static ServerConfig read(
+            List<String> arguments, Map<String, String> environment, Findings findings) {
+        Platform.check(System.getProperty("os.arch"), environment);
+        Flags.Request.Run run = switch (Flags.read(arguments, environment)) {
+            case Flags.Request.Print text -> throw new NothingToRun(text);
+            case Flags.Request.Run given -> given;
+        };
+        findings.ok("flags", "member " + run.config().member().name() + " in "
+                + run.config().member().dataDirectory());
+        run.notices().stream().filter(notice -> notice.level() != System.Logger.Level.INFO)
+                .forEach(notice ->
+                        findings.warn("flags", notice.message() + " " + notice.fields()));
+        return run.config();
+    }
+
+    private void run() {
+        Optional<PluginCatalog> plugins =
+                findings.attempt("plugins", () -> Startup.plugins(config));
+        Optional<StorageProvider> engine =
+                plugins.flatMap(found -> findings.attempt("plugins", () -> engine(found)));
+        running = inUse();
+        Optional<TakeoverPreview> data =
+                engine.flatMap(provider -> findings.attempt("data", () -> data(provider)));
+        data.ifPresent(preview -> {
+            findings.check("disk", () -> disk(preview));
+            memory(preview);
+        });
+        findings.check("tokens", this::tokens);
+        findings.attempt("certificates", this::certificates).ifPresent(tls -> {
+            plugins.ifPresent(found -> findings.check("ports", () -> ports(found, tls)));
+            data.ifPresent(preview -> findings.check("peers", () -> peers(preview, tls)));
+        });
+    }
+
+    private StorageProvider engine(PluginCatalog plugins) throws IOException {
+        StorageProvider provider = ServerAssembler.engine(config, plugins).provider();
+        provider.open(Files.createDirectory(scratch.resolve("engine")),
+                ServerAssembler.options(config)).close();
+        findings.ok("plugins", "storage engine " + provider.name());
+        return provider;
+    }
+
+    private boolean inUse() {
+        try {
+            ReadableLog.requireUnused(log);
+            return false;
+        } catch (StoreRefusal usedOrUnreadable) {
+            return Files.isReadable(log.path()); // reading the data reports the rest
+        }
+    }
+
+    private TakeoverPreview data(StorageProvider provider) throws IOException {
+        requireEtcd();
+        TakeoverPreview preview = TakeoverPreview.read(FILES, root, log, provider, running);
+        findings.ok("data", "member " + Long.toHexString(preview.memberId()) + " of etcd, "
+                + (running ? "running" : "stopped") + ", without keys of the v2 API");
+        return preview;
+    }
+
+    private void requireEtcd() throws IOException {
+        boolean member = DataDirectoryKind.of(root) == DataDirectoryKind.MEMBER;
+        if (member && (EtcdGuard.is(FILES, EtcdGuard.path(root))
+                || FILES.exists(DataDirectory.engineRecord(root)))) {
+            throw new StoreRefusal(root, "is a data directory of kvd",
+                    "check it with kvd verify; there is nothing to take over.");
+        }
+        if (!member || !FILES.exists(EtcdGuard.path(root))) {
+            throw new StoreRefusal(root, "contains no data of etcd",
+                    "give the --data-dir of etcd, and run this as its user.");
+        }
+    }
+
+    private void disk(TakeoverPreview preview) throws IOException {
+        String user = System.getProperty("user.name");
+        Path snap = EtcdGuard.path(root).getParent();
+        for (Path path : List.of(root, snap.getParent(), snap, log.path(),
+                log.segmentFiles().getLast())) {
+            if (!Files.isWritable(path)) {
+                throw new StoreRefusal(path, "cannot be written by user " + user,
+                        "run this, and kvd, as the user of etcd.");
+            }
+        }
+        findings.ok("disk", megabytes(preview.requireSpace(FILES, root)) + " needed, "
+                + megabytes(FILES.freeBytes(root)) + " free");
+        String owner = Files.getOwner(snap).getName();
+        if (!owner.equals(Files.getOwner(scratch).getName())) {
+            findings.warn("disk", "the data belongs to user " + owner
+                    + ", who may have fewer permissions than this one; check as that user");
+        }
+    }
+
+    private void memory(TakeoverPreview preview) {
+        long heap = Runtime.getRuntime().maxMemory();
+        String sizes = "the keys need up to " + megabytes(preview.indexBytes()) + " of a heap of "
+                + megabytes(heap);
+        // The other half is for requests and responses.
+        if (preview.indexBytes() <= heap / 2) {
+            findings.ok("memory", sizes);
+        } else {
+            findings.warn("memory", sizes + "; compact etcd's history and check again, or set a"
+                    + " larger -Xmx in KVD_JVM_OPTS");
+        }
+    }
+
+    private static String megabytes(long bytes) {
+        return String.format(Locale.ROOT, "%d MB", Math.ceilDiv(bytes, 1_000_000));
+    }
+
+    private void tokens() {
+        if (!config.auth().token().equals("simple")) {
+            TokenOptions.open(config.auth(), Clock.SYSTEM, new SecureRandom(), 0);
+            findings.ok("tokens", "--auth-token can be used");
+        }
+    }
+
+    private TlsPorts certificates() {
+        var tls = new TlsPorts(withoutNewFiles());
+        Instant now = Instant.now();
+        tls.expiries().forEach((port, expiry) -> {
+            String certificate = "that of the " + port + " port";
+            if (expiry.isAfter(now)) {
+                findings.ok("certificates", certificate + " is valid until " + expiry);
+            } else {
+                findings.warn("certificates", certificate + " expired at " + expiry);
+            }
+        });
+        return tls;
+    }
+
+    /// Self-signed certificates that are still missing must not be created in the data directory.
+    private ServerConfig withoutNewFiles() {
+        MemberConfig member = config.member();
+        return !TlsPorts.createsFiles(config) ? config : config.with(new MemberConfig(member.name(),
+                scratch, member.dedicatedWal(), member.snapshotCount(), member.catchUpEntries()));
+    }
+
+    private void ports(PluginCatalog plugins, TlsPorts tls) {
+        try (var trial = new PortTrial(withoutNewFiles(), plugins, loops, tls)) {
+            if (running) {
+                Stream.of(config.listen().peer(), config.listen().client())
+                        .flatMap(List::stream).forEach(plugins::transport);
+            } else {
+                trial.member();
+                config.listen().metrics().forEach(trial::metrics);
+            }
+            trial.console(config.listen().client().getFirst());
+        }
+        findings.ok("ports", running ? "those for peers, clients and metrics are not tried while"
+                + " etcd runs" : "all can be opened");
+    }
+
+    private void peers(TakeoverPreview preview, TlsPorts tls) throws IOException {
+        var remote = new RemoteCluster(new NettyNetwork(loops, MetricRegistry.none(),
+                config.timing().electionMs(), tls::toPeers), config.timing().requestTimeoutMs());
+        for (MemberRow peer : preview.members().members()) {
+            if (peer.id() != preview.memberId()) {
+                List<URI> urls = peer.peerUrls().stream().map(URI::create).toList();
+                peer(peer.name().isEmpty() ? Long.toHexString(peer.id()) : peer.name(),
+                        remote.program(urls).join(), preview);
+            }
+        }
+    }
+
+    private void peer(String name, Optional<Program> program, TakeoverPreview preview) {
+        if (program.isEmpty()) {
+            findings.warn("peers", name + " does not answer, or refuses the peer certificate; its"
+                    + " version is unknown, and the cluster may need this member for its quorum");
+            return;
+        }
+        program.get().refusal(preview.features()).ifPresentOrElse(
+                reason -> findings.refuse("peers", name + ": " + reason),
+                () -> findings.ok("peers", name + " runs "
+                        + (program.get().kvd() ? "kvd" : "etcd " + program.get().release())));
+    }
+}

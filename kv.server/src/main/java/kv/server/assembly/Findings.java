@@ -1,0 +1,89 @@
+package kv.server.assembly;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import kv.member.config.RefusedStart;
+import kv.server.flags.NothingToRun;
+
+/// The results of a [DryRun], each printed as a line when it is known. Confined to one thread.
+public final class Findings {
+
+    /// A check with a result that later checks need.
+    interface Step<T> {
+        T run() throws IOException;
+    }
+
+    /// A check without a result.
+    interface Check {
+        void run() throws IOException;
+    }
+
+    private final Consumer<String> lines;
+    private boolean warned;
+    private boolean refused;
+
+    /// @param lines receives each result
+    public Findings(Consumer<String> lines) {
+        this.lines = lines;
+    }
+
+    void ok(String topic, String text) {
+        print("ok", topic, text);
+    }
+
+    void warn(String topic, String text) {
+        warned = true;
+        print("warning", topic, text);
+    }
+
+    void refuse(String topic, String text) {
+        refused = true;
+        print("refused", topic, text);
+    }
+
+    private void print(String result, String topic, String text) {
+        lines.accept(String.format("%-8s %s: %s", result, topic, text));
+    }
+
+    /// Runs a step, and reports its failure in the words of a start.
+    ///
+    /// @return empty if it has failed
+    <T> Optional<T> attempt(String topic, Step<T> step) {
+        try {
+            return Optional.of(step.run());
+        } catch (NothingToRun text) {
+            throw text;
+        } catch (IOException failed) {
+            refuse(topic, new UncheckedIOException("cannot read a file", failed));
+        } catch (RuntimeException failed) {
+            refuse(topic, failed);
+        }
+        return Optional.empty();
+    }
+
+    private void refuse(String topic, RuntimeException failure) {
+        RefusedStart refusal = StartFailure.of(failure);
+        refuse(topic, refusal.getMessage() + ": " + refusal.reason()
+                + refusal.nextStep().map(step -> "\n         Next: " + step).orElse(""));
+    }
+
+    void check(String topic, Check check) {
+        attempt(topic, () -> {
+            check.run();
+            return check;
+        });
+    }
+
+    /// Whether a start would be refused.
+    public boolean refused() {
+        return refused;
+    }
+
+    /// The result of all checks, as a sentence.
+    public String verdict() {
+        return refused ? "kvd cannot take this member over. Nothing was changed."
+                : "kvd can take this member over" + (warned ? "; read the warnings first." : ".");
+    }
+}

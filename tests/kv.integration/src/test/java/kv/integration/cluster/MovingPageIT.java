@@ -1,0 +1,141 @@
+package kv.integration.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import kv.integration.program.Await;
+import kv.integration.program.ClusterMember;
+import kv.integration.program.Etcdctl;
+import kv.integration.program.ExternalProgram;
+import kv.integration.program.PageCommands;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the commands of docs/moving.md with Debian's etcd. Each program that serves the data must
+/// have the keys that those before it have written.
+@Timeout(600)
+class MovingPageIT {
+
+    @TempDir
+    Path folder;
+
+    private PageCommands page;
+    /// These two only hold the addresses; the page starts the programs.
+    private ClusterMember m1;
+    private ClusterMember m2;
+    private int keys;
+
+    @Test
+    void allCommandsWork() throws IOException {
+        ExternalProgram.require("etcd", "etcd-server");
+        try (var commands = new PageCommands("docs/moving.md", folder);
+                var first = ClusterMember.etcd("m1", folder);
+                var second = ClusterMember.kvd("m2", folder)) {
+            m1 = first;
+            m2 = second;
+            page = commands.set("ETCDCTL_API", 3).set("ETCDCTL_ENDPOINTS", m1.client())
+                    .replace("/var/lib", folder).replace("http://10.0.0.2:2380", m2.peer());
+            configure(m1, "new", List.of(m1));
+            configure(m2, "existing", List.of(m1, m2));
+            checkBesideEtcd();
+            moveInPlace();
+            goBack();
+            moveBySnapshot();
+            moveByJoining();
+            page.requireAllRun();
+        }
+    }
+
+    private void configure(ClusterMember member, String state, List<ClusterMember> cluster)
+            throws IOException {
+        Files.writeString(folder.resolve(member.name() + ".yml"), """
+                name: %1$s
+                data-dir: %2$s
+                listen-client-urls: %3$s
+                advertise-client-urls: %3$s
+                listen-peer-urls: %4$s
+                initial-advertise-peer-urls: %4$s
+                initial-cluster: %5$s
+                initial-cluster-state: %6$s
+                heartbeat-interval: 50
+                election-timeout: 500
+                strict-reconfig-check: false
+                """.formatted(member.name(), folder.resolve("etcd").resolve(member.name()),
+                member.client(), member.peer(), ClusterMember.initialCluster(cluster), state));
+    }
+
+    private void checkBesideEtcd() throws IOException {
+        Process etcd = new ProcessBuilder("etcd", "--config-file", "m1.yml")
+                .directory(folder.toFile()).redirectErrorStream(true)
+                .redirectOutput(folder.resolve("etcd.log").toFile()).start();
+        try {
+            readAllAndWrite(m1.client());
+            page.run("Check first");
+            readAllAndWrite(m1.client());
+        } finally {
+            etcd.destroy();
+            etcd.onExit().join();
+        }
+    }
+
+    private void moveInPlace() throws IOException {
+        Process kvd = page.start("In place", folder.resolve("kvd.log"));
+        readAllAndWrite(m1.client());
+        page.run("In place");
+        kvd.destroyForcibly().onExit().join();
+        page.run("The guard", 2);
+    }
+
+    private void goBack() throws IOException {
+        page.run("Going back");
+        page.start("Going back", folder.resolve("back.log"));
+        readAllAndWrite(m1.client());
+    }
+
+    private void moveBySnapshot() throws IOException {
+        page.run("By snapshot");
+        page.run("By snapshot");
+        page.run("Back to an earlier kvd");
+        assertFalse(Files.exists(folder.resolve("kvd/new/member/snap/db")));
+        page.run("To a new directory");
+    }
+
+    private void moveByJoining() throws IOException {
+        String added = page.run("By joining").replaceFirst("(?s).*Member +(\\S+) added.*", "$1");
+        page.replace("2be1eb8f84b7f63e", added)
+                .replace("8e9e05c52164694d", Long.toHexString(m1.id()));
+        page.start("By joining", folder.resolve("joined.log"));
+        awaitKeys(m2.client(), "--consistency=s");
+        page.run("By joining");
+        page.run("Member by member");
+        page.run("Member by member");
+        page.run("By joining");
+        page.set("ETCDCTL_ENDPOINTS", m2.client()).run("By joining");
+        readAllAndWrite(m2.client());
+        assertEquals(1, new Etcdctl(m2.client()).run("member", "list").output().lines().count());
+    }
+
+    private void awaitKeys(URI server, String consistency) throws IOException {
+        List<String> expected = IntStream.range(0, keys).mapToObj(n -> "key" + n).toList();
+        Await.until(server + " has " + expected, () -> {
+            var read = new Etcdctl(server).run("get", "key", "--prefix", "--keys-only",
+                    consistency, "--dial-timeout=200ms", "--command-timeout=500ms");
+            return read.exitCode() == 0 && expected.equals(
+                    read.output().lines().filter(line -> !line.isEmpty()).toList());
+        });
+    }
+
+    private void readAllAndWrite(URI server) throws IOException {
+        awaitKeys(server, "--consistency=l");
+        var put = new Etcdctl(server).run("put", "key" + keys++, "value");
+        assertTrue(put.output().contains("OK"), put.output());
+    }
+}
