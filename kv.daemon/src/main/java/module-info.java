@@ -11,6 +11,7 @@ module kv.daemon {
     requires kv.server;
     requires kv.store;
     requires kv.transport;
+    requires com.google.gson;
     requires com.google.protobuf;
     requires info.picocli;
     requires java.management;

@@ -48,6 +48,10 @@ public final class Restore {
     /// target directory, the target counts as empty.
     private static final String LOST_AND_FOUND = "lost+found";
 
+    /// What remains in a data directory when `member` is moved away, which empties one of etcd.
+    private static final Set<String> BESIDE_MEMBER =
+            Set.of(LOST_AND_FOUND, "lock", "etcd-original");
+
     private final FileAccess files;
     private final StorageProvider provider;
     private final Plan plan;
@@ -56,7 +60,7 @@ public final class Restore {
     /// What to restore, and for which member.
     ///
     /// @param snapshot the database file
-    /// @param dataDirectory missing, empty, or the top directory of a new file system
+    /// @param dataDirectory missing, or without the files of a member
     /// @param walDirectory directory for the log, if it is outside of the data directory
     /// @param founding the members and ids of the new cluster
     /// @param skipHashCheck whether to accept a file with a missing or wrong SHA-256
@@ -86,7 +90,8 @@ public final class Restore {
             throw SnapshotFailure.because("storage engine " + provider.name()
                     + " does not store its data on disk");
         }
-        try {
+        // A server may still run although its files were moved away.
+        try (DataDirectory _ = DataDirectory.openReadOnly(files, plan.dataDirectory())) {
             refuseUsedDirectories();
             refuseWrongHash();
             try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
@@ -102,18 +107,19 @@ public final class Restore {
     }
 
     private void refuseUsedDirectories() throws IOException {
-        if (isUsed(plan.dataDirectory())) {
+        if (isUsed(plan.dataDirectory(), BESIDE_MEMBER)) {
             throw SnapshotFailure.because("data-dir \"" + plan.dataDirectory()
                     + "\" not empty or could not be read");
         }
-        if (plan.walDirectory().isPresent() && isUsed(plan.walDirectory().get())) {
+        if (plan.walDirectory().isPresent()
+                && isUsed(plan.walDirectory().get(), Set.of(LOST_AND_FOUND))) {
             throw SnapshotFailure.because(
                     "wal-dir \"" + plan.walDirectory().get() + "\" exists");
         }
     }
 
-    private boolean isUsed(Path directory) throws IOException {
-        return !files.list(directory).stream().allMatch(LOST_AND_FOUND::equals);
+    private boolean isUsed(Path directory, Set<String> harmless) throws IOException {
+        return !harmless.containsAll(files.list(directory));
     }
 
     private void refuseWrongHash() throws IOException {

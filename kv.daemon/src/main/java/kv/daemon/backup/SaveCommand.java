@@ -5,26 +5,26 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
-import kv.api.spi.client.ClientTls;
-import kv.api.text.SizeText;
 import kv.client.file.SnapshotFile;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `snapshot save`, which saves the data of a running member, as in etcdctl. Writes
-/// `FILE.part` and renames it when it is complete and synced.
-@Command(name = "save", description = "Saves the data of one running member.")
+/// The command `snapshot save`, which saves the data of a running member, as in etcdctl, or of a
+/// stopped one. Writes `FILE.part` and renames it when it is complete and synced.
+@Command(name = "save", description = "Saves the data of one running member, or with --data-dir"
+        + " of a stopped, crashed or damaged one.")
 final class SaveCommand implements Callable<Integer> {
 
     private static final int RECEIVE_BYTES = 64 << 20;
-    private static final long STEP_BYTES = 64L << 20;
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(6);
     /// etcdctl's exit code for a snapshot that could not be saved.
@@ -33,7 +33,6 @@ final class SaveCommand implements Callable<Integer> {
     private final Providers providers;
     private final PrintStream out;
     private final PrintStream err;
-    private long shownBytes;
 
     @Parameters(arity = "0..*", paramLabel = "FILE")
     private List<String> arguments = List.of();
@@ -46,19 +45,21 @@ final class SaveCommand implements Callable<Integer> {
             description = "timeout for the connection (default: ${DEFAULT-VALUE})")
     private long dialTimeoutMs;
 
-    @Option(names = "--cacert", paramLabel = "FILE",
-            description = "trusted certificate authorities")
-    private Path authorities;
+    @Mixin
+    private final TlsOptions tls = new TlsOptions();
 
-    @Option(names = "--cert", paramLabel = "FILE", description = "client certificate")
-    private Path certificate;
+    @Mixin
+    private final LoginOptions login = new LoginOptions();
 
-    @Option(names = "--key", paramLabel = "FILE", description = "key of the client certificate")
-    private Path key;
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "read this data directory,"
+            + " which no server uses, instead of asking an endpoint")
+    private Optional<Path> dataDirectory = Optional.empty();
 
-    @Option(names = "--insecure-skip-tls-verify",
-            description = "do not verify the member's certificate")
-    private boolean trustsAnybody;
+    @Mixin
+    private final StateOptions state = new StateOptions();
+
+    @Mixin
+    private final EngineOptions engine = new EngineOptions();
 
     SaveCommand(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;
@@ -70,11 +71,9 @@ final class SaveCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path target = Path.of(SnapshotProgram.file(
                 arguments, "snapshot save expects one argument <filename>"));
-        if (endpoints.size() != 1) {
-            throw SnapshotFailure.of(INTERRUPTED, "snapshot must be requested to one selected node,"
-                    + " not multiple [" + String.join(" ", endpoints) + "]");
-        }
-        String version = save(target);
+        String version = dataDirectory.isEmpty() ? save(target)
+                : new DirectorySnapshot(providers, engine, state, err)
+                        .save(dataDirectory.get(), target);
         out.println("Snapshot saved at " + target);
         if (!version.isEmpty()) {
             out.println("Server version " + version);
@@ -84,23 +83,20 @@ final class SaveCommand implements Callable<Integer> {
 
     /// @return the storage version of the snapshot
     private String save(Path target) throws IOException {
+        if (endpoints.size() != 1) {
+            throw SnapshotFailure.of(INTERRUPTED, "snapshot must be requested to one selected node,"
+                    + " not multiple [" + String.join(" ", endpoints) + "]");
+        }
         var options = new ClientOptions(endpoints, Duration.ofMillis(dialTimeoutMs), KEEP_ALIVE,
-                KEEP_ALIVE_TIMEOUT, RECEIVE_BYTES, new ClientTls(Optional.ofNullable(certificate),
-                        Optional.ofNullable(key), Optional.ofNullable(authorities),
-                        trustsAnybody));
+                KEEP_ALIVE_TIMEOUT, RECEIVE_BYTES, tls.settings());
         try (ClientSession session = providers.client().connect(options)) {
+            Map<String, String> token = login.logIn(session.services(), System.getenv());
             return SnapshotFile.save(
                     session.services().find(MaintenanceService.class).orElseThrow(),
-                    ClientCall.unlimited(), target, this::showProgress);
+                    ClientCall.unlimited().with(token), target,
+                    new ProgressLines(err, "saved")::reached);
         } catch (SnapshotFile.NotSaved e) {
             throw SnapshotFailure.of(INTERRUPTED, e.getMessage());
-        }
-    }
-
-    private void showProgress(long bytes, long totalBytes) {
-        if (bytes - shownBytes >= STEP_BYTES) {
-            shownBytes = bytes;
-            err.println("saved " + SizeText.of(bytes) + " of " + SizeText.of(totalBytes));
         }
     }
 }

@@ -2,12 +2,15 @@ package kv.daemon.backup;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.SnapshotStatus;
+import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine;
@@ -90,12 +93,23 @@ public final class SnapshotProgram implements Runnable {
             Path path = Path.of(
                     file(arguments, "snapshot status requires exactly one argument"));
             try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, path)) {
-                out.println(StatusText.of(SnapshotStatus.of(file), form));
+                SnapshotStatus status = SnapshotStatus.of(file);
+                requireRightHash(path);
+                out.println(StatusText.of(status, form));
                 return 0;
             } catch (NoSuchFileException missing) {
                 throw SnapshotFailure.because("stat " + path + ": no such file or directory");
             } catch (BrokenStore unreadable) {
                 throw SnapshotFailure.because(unreadable.getMessage());
+            }
+        }
+
+        /// A database that was copied from a data directory has no hash.
+        private static void requireRightHash(Path path) throws IOException {
+            Optional<String> problem = SnapshotTrailer.present(Files.size(path))
+                    ? SnapshotTrailer.problem(DiskFiles.INSTANCE, path) : Optional.empty();
+            if (problem.isPresent()) {
+                throw SnapshotFailure.because(path + " is damaged: " + problem.get());
             }
         }
     }

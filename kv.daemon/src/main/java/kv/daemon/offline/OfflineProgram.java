@@ -12,12 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/// The command line of `kvd migrate`, `kvd defrag` and `kvd hashkv`.
+/// The command line of the commands for a stopped member.
 @Command(name = "kvd", synopsisSubcommandLabel = "COMMAND")
 public final class OfflineProgram implements Runnable {
 
     /// The names of the commands.
-    public static final Set<String> COMMANDS = Set.of("migrate", "defrag", "hashkv");
+    public static final Set<String> COMMANDS =
+            Set.of("inspect", "verify", "migrate", "defrag", "hashkv");
 
     private final PrintStream err;
     private final CommandLine line;
@@ -31,6 +32,8 @@ public final class OfflineProgram implements Runnable {
     public OfflineProgram(Providers providers, PrintStream out, PrintStream err) {
         this.err = err;
         line = new CommandLine(this);
+        line.addSubcommand(new InspectCommand(providers, out));
+        line.addSubcommand(new VerifyCommand(providers, out, err));
         line.addSubcommand(new MigrateCommand(providers, err));
         line.addSubcommand(new DefragCommand(providers, out));
         line.addSubcommand(new HashKvCommand(providers, out, err));

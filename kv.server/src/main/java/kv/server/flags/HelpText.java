@@ -25,8 +25,12 @@ final class HelpText {
                 nothing, and works while etcd runs.
 
               kvd snapshot save | status | restore
-                Save the data of a running member, inspect a saved file, or create a new
-                cluster from it.
+                Save the data of a running or stopped member, inspect a saved file, or create a
+                new cluster from it.
+
+              kvd inspect | verify
+                Show the ids, members and log positions of a stopped member of kvd or etcd, or
+                check every checksum of it or of a snapshot.
 
               kvd migrate | defrag | hashkv
                 Work on the data directory of a stopped member: write it as one of etcd, give

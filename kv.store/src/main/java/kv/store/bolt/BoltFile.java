@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -20,6 +21,7 @@ public final class BoltFile implements AutoCloseable {
     private final StoreFile file;
     private final long sizeBytes;
     private final Meta meta;
+    private LongConsumer pagesRead = bytes -> { };
 
     private BoltFile(StoreFile file, long sizeBytes, Meta meta) {
         this.file = file;
@@ -127,6 +129,25 @@ public final class BoltFile implements AutoCloseable {
         }
     }
 
+    /// Like [#check()], but also rejects a file with one invalid meta page, which can still be
+    /// read.
+    ///
+    /// @param progress receives the number of bytes that are checked
+    public void verify(LongConsumer progress) {
+        for (int id = 0; id < PageLayout.META_PAGES; id++) {
+            if (meta(file, (long) id * meta.pageSize()).isEmpty()) {
+                throw damage(id, "an invalid meta page");
+            }
+        }
+        long[] checked = new long[1];
+        pagesRead = bytes -> progress.accept(checked[0] += bytes);
+        try {
+            check();
+        } finally {
+            pagesRead = bytes -> { };
+        }
+    }
+
     private BitSet freePages(BitSet seen) {
         long id = meta.freelist();
         ByteBuffer page = slots(id, seen);
@@ -179,6 +200,7 @@ public final class BoltFile implements AutoCloseable {
             throw damage(taken, "page that is used twice");
         }
         seen.set((int) id, end);
+        pagesRead.accept(slots * meta.pageSize());
         return slots == 1 ? first : readWhole(id, (int) slots * meta.pageSize());
     }
 

@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -43,6 +44,14 @@ public final class SnapshotTrailer {
     /// @return etcd's error text, empty if the trailer is correct
     /// @throws IOException if the file cannot be opened
     public static Optional<String> problem(FileAccess files, Path path) throws IOException {
+        return problem(files, path, bytes -> { });
+    }
+
+    /// Like [#problem(FileAccess, Path)].
+    ///
+    /// @param progress receives the number of bytes that are hashed
+    public static Optional<String> problem(FileAccess files, Path path, LongConsumer progress)
+            throws IOException {
         try (StoreFile file = files.open(path, OpenMode.READ)) {
             long size = file.sizeBytes();
             if (!present(size)) {
@@ -50,19 +59,20 @@ public final class SnapshotTrailer {
             }
             byte[] stored = new byte[SIZE];
             file.read(ByteBuffer.wrap(stored), size - SIZE);
-            byte[] computed = digest(file, size - SIZE);
+            byte[] computed = digest(file, size - SIZE, progress);
             return Arrays.equals(stored, computed) ? Optional.empty() : Optional.of(
                     "expected sha256 " + numbers(stored) + ", got " + numbers(computed));
         }
     }
 
-    private static byte[] digest(StoreFile file, long sizeBytes) {
+    private static byte[] digest(StoreFile file, long sizeBytes, LongConsumer progress) {
         MessageDigest digest = digest();
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
         for (long at = 0; at < sizeBytes; at += buffer.limit()) {
             buffer.clear().limit((int) Math.min(BUFFER, sizeBytes - at));
             file.read(buffer, at);
             digest.update(buffer.flip());
+            progress.accept(at + buffer.limit());
             if (buffer.limit() == 0) {
                 break;
             }

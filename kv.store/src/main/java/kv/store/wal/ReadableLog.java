@@ -57,10 +57,7 @@ public record ReadableLog(Optional<ByteString> metadata, WalState state, WalPosi
         List<SegmentName> segments = directory.segments();
         if (!segments.isEmpty()) {
             try (StoreFile tail = directory.open(segments.getLast(), OpenMode.READ)) {
-                if (!tail.tryLockShared()) {
-                    throw new StoreRefusal(
-                            tail.path(), "is used by another process", "stop that process.");
-                }
+                Wal.requireUnused(tail, tail.tryLockShared());
             }
         }
     }

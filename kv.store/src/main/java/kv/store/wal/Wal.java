@@ -140,7 +140,7 @@ public final class Wal implements AutoCloseable {
 
     private static OpenedWal check(
             WalDirectory directory, LogScan scan, StoreFile tail, long floor) {
-        requireUnused(tail);
+        requireUnused(tail, tail.tryLock());
         final Optional<TornTail> torn = LogRepair.judge(scan, tail, floor);
         scan.requirePosition();
 
@@ -287,8 +287,8 @@ public final class Wal implements AutoCloseable {
         List<SegmentName> segments = directory.allSegments();
         LogScan scan = new LogScan(directory, new WalPosition(Long.MAX_VALUE, 0), wanted);
         scan.read(segments);
-        try (StoreFile tail = directory.open(segments.getLast(), OpenMode.WRITE)) {
-            requireUnused(tail);
+        try (StoreFile tail = directory.open(segments.getLast(), OpenMode.READ)) {
+            requireUnused(tail, tail.tryLockShared());
             return new WalContents(scan.metadata(), scan.state(), scan.wanted(), scan.snapshots(),
                     scan.earlier(), scan.last(), LogRepair.judge(scan, tail, floor));
         }
@@ -312,8 +312,8 @@ public final class Wal implements AutoCloseable {
                 scan.earlier(), scan.last(), Optional.empty());
     }
 
-    private static void requireUnused(StoreFile tail) {
-        if (!tail.tryLock()) {
+    static void requireUnused(StoreFile tail, boolean locked) {
+        if (!locked) {
             throw new StoreRefusal(tail.path(), "is used by another process",
                     "stop that process, or use another --data-dir.");
         }

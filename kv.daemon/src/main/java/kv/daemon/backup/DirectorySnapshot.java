@@ -1,0 +1,93 @@
+package kv.daemon.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import kv.api.spi.storage.EmptyEngine;
+import kv.api.spi.storage.StorageException;
+import kv.api.spi.storage.Table;
+import kv.client.file.PrivateFile;
+import kv.member.stopped.StoppedState;
+import kv.member.storage.ReadOnlyEngine;
+import kv.store.bolt.BoltStream;
+import kv.store.bolt.SnapshotTrailer;
+import kv.store.lease.RowsWithoutCheckpoints;
+import kv.store.schema.ClusterRows;
+import kv.store.schema.MetaRows;
+import kv.store.wal.ReadableLog;
+import kv.store.wal.WalPosition;
+
+/// Saves the state of a stopped member as a snapshot file: from its engine and its log, or from
+/// the log alone if the engine is damaged. Changes nothing in the data directory.
+///
+/// @param err receives progress, and what the snapshot lacks
+record DirectorySnapshot(
+        Providers providers, EngineOptions engine, StateOptions state, PrintStream err) {
+
+    private static final int BLOCK_BYTES = 1 << 20;
+
+    /// Writes the file.
+    ///
+    /// @return the storage version of the snapshot; empty before 3.6
+    String save(Path dataDirectory, Path target) throws IOException {
+        try (StoppedDirectory member = StoppedDirectory.open(dataDirectory, state.walDirectory())) {
+            if (member.ofEtcd()) {
+                throw SnapshotFailure.because(dataDirectory + " is a data directory of etcd. Next:"
+                        + " copy " + member.database() + " and restore it with --skip-hash-check.");
+            }
+            if (member.directory().engine().isEmpty()) {
+                return fromLog(member, "the file member/storage-engine is missing", target);
+            }
+            try (ReadOnlyEngine stored = member.engine(engine, providers)) {
+                return write(state.read(stored.engine(), member.log(), err), target);
+            } catch (StorageException damaged) {
+                return fromLog(member, damaged.getMessage(), target);
+            }
+        }
+    }
+
+    private String fromLog(StoppedDirectory member, String damage, Path target) throws IOException {
+        err.println("warning: the storage engine cannot be read: " + damage);
+        if (ReadableLog.read(member.log(), WalPosition.START).tail().entries().isEmpty()) {
+            throw SnapshotFailure.because("the log cannot replace the storage engine, because it"
+                    + " does not begin at entry 1. Next: use another member, or a backup.");
+        }
+        if (!state.allowsDamage()) {
+            throw SnapshotFailure.because("the storage engine cannot be read, but the log begins"
+                    + " at entry 1. Next: add --allow-damage to use the log alone.");
+        }
+        return write(state.read(new EmptyEngine(), member.log(), err), target);
+    }
+
+    private String write(StoppedState reached, Path target) throws IOException {
+        long index = reached.applied().index();
+        if (index == 0) {
+            throw SnapshotFailure.because("neither the storage engine nor the log has readable"
+                    + " data. Next: use another member, or a backup.");
+        }
+        PrivateFile.write(target, file -> write(BoltStream.of(
+                new RowsWithoutCheckpoints(reached.rows()), () -> false).orElseThrow(), file));
+        err.println("the snapshot contains all entries up to " + index);
+        byte[] version = reached.rows().get(Table.META, MetaRows.key(MetaRows.STORAGE_VERSION));
+        return version == null ? "" : ClusterRows.version(version);
+    }
+
+    private long write(BoltStream database, FileChannel file) throws IOException {
+        OutputStream out = Channels.newOutputStream(file);
+        MessageDigest digest = SnapshotTrailer.digest();
+        ProgressLines progress = new ProgressLines(err, "saved");
+        byte[] block = new byte[BLOCK_BYTES];
+        while (database.remainingBytes() > 0) {
+            int read = database.read(block, 0, block.length);
+            digest.update(block, 0, read);
+            out.write(block, 0, read);
+            progress.reached(file.position(), database.sizeBytes());
+        }
+        out.write(digest.digest());
+        return file.position();
+    }
+}

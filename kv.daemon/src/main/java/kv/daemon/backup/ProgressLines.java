@@ -1,0 +1,28 @@
+package kv.daemon.backup;
+
+import java.io.PrintStream;
+import kv.api.text.SizeText;
+
+/// Prints how far long work is, one line for each 64 MiB. One thread at a time.
+public final class ProgressLines {
+
+    private static final long STEP_BYTES = 64L << 20;
+
+    private final PrintStream err;
+    private final String done;
+    private long shownBytes;
+
+    /// @param done the beginning of each line, such as `saved`
+    public ProgressLines(PrintStream err, String done) {
+        this.err = err;
+        this.done = done;
+    }
+
+    /// Prints a line if it is due.
+    public void reached(long bytes, long totalBytes) {
+        if (bytes - shownBytes >= STEP_BYTES) {
+            shownBytes = bytes;
+            err.println(done + " " + SizeText.of(bytes) + " of " + SizeText.of(totalBytes));
+        }
+    }
+}
