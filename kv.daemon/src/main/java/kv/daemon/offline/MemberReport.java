@@ -36,17 +36,17 @@ import kv.store.wal.ReadableLog;
 /// @param data empty if neither the engine or database nor the log gives it
 /// @param log what is readable of the log
 /// @param problems why something is missing from the report
-record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<Data> data, ReadableLog log,
+record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> data, ReadableLog log,
         List<String> problems) {
 
     /// @param stored index of the newest entry in the engine or database; empty if that is damaged
     /// @param committed index up to which the entries are known to be committed
     /// @param storageVersion empty before 3.6
-    record Data(Optional<Long> stored, long committed, Membership members, String storageVersion) {
+    record State(Optional<Long> stored, long committed, Membership members, String storageVersion) {
 
-        static Data of(
+        static State of(
                 TableRows tables, Optional<Long> stored, long committed, Membership members) {
-            return new Data(stored, committed, members,
+            return new State(stored, committed, members,
                     tables.get(Table.META, MetaRows.key(MetaRows.STORAGE_VERSION))
                             .map(ClusterRows::version).orElse(""));
         }
@@ -79,7 +79,7 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<Data> data
         StoppedState state =
                 StoppedState.read(engine.orElseGet(EmptyEngine::new), member.log(), false);
         TableRows tables = TableRows.load(state.rows());
-        Data data = Data.of(tables, engine.map(_ -> state.stored().index()),
+        State data = State.of(tables, engine.map(_ -> state.stored().index()),
                 state.applied().index(), new Cluster(tables, new LearnerLimit(1)).membership());
         // That a log does not continue a damaged engine is no damage of the log.
         ReadableLog log = engine.isPresent() ? state.log() : ReadableLog.read(member.log());
@@ -94,12 +94,12 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<Data> data
     private static MemberReport ofEtcd(StoppedDirectory member) throws IOException {
         ReadableLog log = ReadableLog.read(member.log());
         List<String> problems = new ArrayList<>(log.damage());
-        Optional<Data> data = Optional.empty();
+        Optional<State> data = Optional.empty();
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, member.database())) {
             TableRows tables = TableRows.load(new BoltRows(file));
             long index = MetaRows.number(tables.get(
                     Table.META, MetaRows.key(MetaRows.CONSISTENT_INDEX)).orElse(null), 0);
-            data = Optional.of(Data.of(
+            data = Optional.of(State.of(
                     tables, Optional.of(index), index, members(member, tables, problems)));
         } catch (BoltDamage damaged) {
             problems.add(damaged.getMessage());
@@ -121,7 +121,7 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<Data> data
 
     /// The highest index that is known to be committed.
     long commitIndex() {
-        return Math.max(log.state().commit(), data.map(Data::committed).orElse(0L));
+        return Math.max(log.state().commit(), data.map(State::committed).orElse(0L));
     }
 
     /// The members by ascending id; none if they are unknown.
