@@ -17,7 +17,7 @@ public record EtcdFiles(FileAccess files, Path snapDirectory) {
     ///
     /// @throws kv.store.file.StoreRefusal if a takeover would refuse the files
     public Membership members(WalDirectory log) throws IOException {
-        return new EtcdMemberReader(files, snapDirectory, log).read().members();
+        return new EtcdMemberReader(files, snapDirectory, log).read(false).members();
     }
 
     /// For each file `*.snap`, whether its checksum is right.
