@@ -37,6 +37,7 @@ final class LeaseProposals {
     private int checkpointing;
     private long nextCheckpointsNs;
     private boolean allReset;
+    private boolean written;
     private long nowNs;
     private volatile long expiredTotal;
 
@@ -77,6 +78,7 @@ final class LeaseProposals {
         resets.clear();
         refused.forEach(request -> request.waiter().refused(reason));
         allReset = false;
+        written = false;
     }
 
     /// Proposes everything that is due.
@@ -112,12 +114,17 @@ final class LeaseProposals {
     /// not reset the checkpoint of a renewed lease, so after each renewal the lease would have only
     /// the time of the checkpoint. When an etcd member joins, its copy of the log or of the state
     /// may contain checkpoints, so all of them are reset.
+    ///
+    /// A member that stops may come back as etcd, and then gets the checkpoints that this leader
+    /// has written before it noticed the stop. So they are reset as well.
     private int checkpoint(long term) {
         if (nowNs < nextCheckpointsNs) {
             return 0;
         }
         MemberPrograms programs = gate.programs();
-        if (programs == MemberPrograms.MIXED && !allReset) {
+        boolean mayReachEtcd =
+                programs == MemberPrograms.MIXED || programs == MemberPrograms.UNKNOWN && written;
+        if (mayReachEtcd && !allReset) {
             allReset = true;
             timers.checkpointed().forEach(
                     lease -> resetCheckpoint(lease, new ResetWithoutRenewal()));
@@ -136,6 +143,7 @@ final class LeaseProposals {
             if (due.isEmpty()) {
                 break;
             }
+            written = true;
             checkpointing++;
             proposed++;
             propose(term, request(due), new Checkpoints());

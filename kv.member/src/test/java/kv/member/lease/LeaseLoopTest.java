@@ -264,13 +264,27 @@ class LeaseLoopTest {
         assertEquals(List.of(), List.copyOf(world.log), "it was taken back already");
     }
 
+    /// The member may come back as etcd, which would never reset them.
     @Test
-    void keepsCheckpointsWhileAMemberDoesNotRespond() {
+    void resetsItsCheckpointsWhenAMemberStops() {
+        world.grant(7, 60);
+        world.after(30);
+        world.programs = MemberPrograms.UNKNOWN;
+        world.after(1);
+        world.commit();
+        assertEquals(0, world.lessor.require(7).checkpointSeconds());
+        world.after(20);
+        assertEquals(List.of(), List.copyOf(world.log));
+    }
+
+    @Test
+    void aNewLeaderKeepsCheckpointsWhileAMemberDoesNotRespond() {
         world.grant(7, 60);
         world.after(30);
         world.commit();
         long left = world.lessor.require(7).checkpointSeconds();
         world.programs = MemberPrograms.UNKNOWN;
+        world.leads = 2;
         world.after(20);
         assertEquals(List.of(), List.copyOf(world.log));
         assertEquals(left, world.lessor.require(7).checkpointSeconds());
