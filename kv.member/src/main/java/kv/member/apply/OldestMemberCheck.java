@@ -11,6 +11,7 @@ import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.spi.authentication.Identity;
 import kv.member.cluster.Cluster;
 import kv.member.command.ProposalCheck;
 import kv.member.command.V2Request;
@@ -25,11 +26,11 @@ import kv.transport.peer.PeerVersion;
 /// Checks proposals against [EntryFields] for the oldest member, which counts as etcd 3.4 until it
 /// is known. Any thread.
 ///
-/// Where apply follows a [Deviation], the check that it leaves out is made here. So clients of this
-/// member get the rules of 3.7 beside any version.
+/// Where apply may follow a [Deviation], the check that it leaves out is made here. So clients of
+/// this member get the rules of 3.7 beside any version.
 public final class OldestMemberCheck implements ProposalCheck {
 
-    private static final PeerVersion ALL_CHECK_RANGES = new PeerVersion(3, 7);
+    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
 
     private final MemberSurvey survey;
     private final Cluster cluster;
@@ -48,15 +49,15 @@ public final class OldestMemberCheck implements ProposalCheck {
     @Override
     public void admit(InternalRaftRequest.Builder command) {
         PeerVersion oldest = oldest(command);
-        if (command.hasTxn()) {
-            checkTxn(command, oldest);
+        boolean older = oldest.compareTo(NEWEST) < 0 || !cluster.rules().deviations().isEmpty();
+        if (command.hasTxn() && older) {
+            checkTxn(command.getTxn(), CommandApplier.caller(command.getHeader()));
         } else if (command.hasAuthEnable() && !view.get().users().enabled()) {
             survey.programs().refusal(Set.of(Deviation.Feature.USERS), ApplyRules.CURRENT)
                     .ifPresent(reason -> {
                         throw new KvException(StatusCode.FAILED_PRECONDITION, "kvd: " + reason);
                     });
-        } else if (command.hasAuthRoleGrantPermission()
-                && cluster.rules().has(Deviation.EMPTY_RANGE_GRANTED)) {
+        } else if (command.hasAuthRoleGrantPermission() && older) {
             AuthEdits.requireValid(command.getAuthRoleGrantPermission());
         }
         for (EntryFields.Row row : EntryFields.misread(command, oldest)) {
@@ -94,25 +95,32 @@ public final class OldestMemberCheck implements ProposalCheck {
                         + " members, or remove those that are missing"));
     }
 
-    private void checkTxn(InternalRaftRequest.Builder command, PeerVersion oldest) {
-        TxnRequest txn = command.getTxn();
-        ApplyRules rules = cluster.rules();
-        if (!rules.deviations().isEmpty()) {
-            view.get().access(CommandApplier.caller(command.getHeader())).txn(txn);
+    private void checkTxn(TxnRequest txn, Identity caller) {
+        ReadView now = view.get();
+        if (!refusedByAll(txn, caller, now)) {
+            now.access(caller).txn(txn);
         }
-        if (rules.has(Deviation.NESTED_PUT_FREE) && alarms.raised(AlarmType.NOSPACE)
-                && !GrowthCost.putsDirectly(txn) && GrowthCost.of(txn) > 0) {
+        if (alarms.raised(AlarmType.NOSPACE) && !GrowthCost.putsDirectly(txn)
+                && GrowthCost.of(txn) > 0) {
             throw new KvException(ErrorCode.NO_SPACE);
         }
-        if (oldest.compareTo(ALL_CHECK_RANGES) < 0) {
-            checkRevisions(txn.getSuccessList());
-            checkRevisions(txn.getFailureList());
+        checkRevisions(txn.getSuccessList(), now);
+        checkRevisions(txn.getFailureList(), now);
+    }
+
+    /// Whether apply refuses a transaction under any rules. It is then left to apply, whose error
+    /// tells the client to try again if this member has missed a change of permissions.
+    private static boolean refusedByAll(TxnRequest txn, Identity caller, ReadView now) {
+        try {
+            ApplyRules.ETCD_34.adapt(now.access(caller)).txn(txn);
+            return false;
+        } catch (KvException refusal) {
+            return caller.authRevision() <= now.users().revision();
         }
     }
 
     /// Refuses a branch that would fail because of a range, while etcd members apply its writes.
-    private void checkRevisions(List<RequestOp> branch) {
-        ReadView now = view.get();
+    private void checkRevisions(List<RequestOp> branch, ReadView now) {
         for (RequestOp operation : branch) {
             long revision = operation.getRequestRange().getRevision();
             boolean future = revision > now.revision();

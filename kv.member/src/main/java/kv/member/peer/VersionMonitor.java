@@ -17,7 +17,7 @@ import kv.member.version.Program;
 import kv.member.version.Programs;
 import kv.transport.peer.PeerVersion;
 
-/// Asks the members for their programs every four seconds, and when this member becomes the leader.
+/// Asks the members for their programs every four seconds, and when it gains or loses the lead.
 /// The leader then proposes the cluster version that [ClusterVersions] selects, and every member
 /// updates the [RuleAgreement]. Runs on one thread; responses arrive on others.
 public final class VersionMonitor implements Loop {
@@ -32,7 +32,7 @@ public final class VersionMonitor implements Loop {
     private final LongSupplier leadingTerm;
     private final Cluster cluster;
     private final Proposer proposer;
-    private long term;
+    private long term = -1;
     private long askedNs;
     private long nextNs;
 
@@ -55,7 +55,7 @@ public final class VersionMonitor implements Loop {
     @Override
     public int doWork(long nowNs) {
         long leading = leadingTerm.getAsLong();
-        if (leading != 0 && leading != term || nowNs - askedNs >= INTERVAL_NS) {
+        if (leading != term || nowNs - askedNs >= INTERVAL_NS) {
             askedNs = nowNs;
             survey.ask().thenAccept(programs -> decide(leading, programs));
         }

@@ -23,7 +23,7 @@ public record ApplyRules(Set<Deviation> deviations) {
     public static final ApplyRules CURRENT = new ApplyRules(Set.of());
 
     /// The rules of etcd 3.4.23, the release in Debian.
-    static final ApplyRules ETCD_34 = of(Release.of("3.4.23"));
+    public static final ApplyRules ETCD_34 = of(Release.of("3.4.23"));
 
     /// The level of kvd from which members follow deviations.
     static final int LEVEL = 1;

@@ -15,8 +15,6 @@ import kv.transport.peer.PeerVersion;
 /// @param complete whether all members have responded
 public record Programs(Map<Long, Program> known, boolean complete) {
 
-    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
-
     /// Copies the map, so that the record is immutable.
     public Programs {
         known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
@@ -48,8 +46,10 @@ public record Programs(Map<Long, Program> known, boolean complete) {
     }
 
     /// Returns the rules by which the members should apply entries: with every deviation of the
-    /// etcd members. Without such members the rules stay as they are until the cluster has the
-    /// newest version, because until then a member may go back to its etcd.
+    /// etcd members, or those of the cluster version if there are none.
+    ///
+    /// Once all have responded, the result does not depend on `standing`. So members that disagree,
+    /// because one has missed the entry with the rules, come to agree again.
     ///
     /// @param standing the rules that they follow now
     /// @param clusterVersion empty if there is none
@@ -57,8 +57,8 @@ public record Programs(Map<Long, Program> known, boolean complete) {
         if (!allHave(ApplyRules.LEVEL)) {
             return someBelow(ApplyRules.LEVEL) ? ApplyRules.CURRENT : standing;
         }
-        if (onlyKvd() && PeerVersion.parse(clusterVersion).filter(NEWEST::equals).isEmpty()) {
-            return standing;
+        if (onlyKvd()) {
+            return ApplyRules.at(clusterVersion);
         }
         return new ApplyRules(etcd().stream()
                 .flatMap(release -> ApplyRules.of(release).deviations().stream())

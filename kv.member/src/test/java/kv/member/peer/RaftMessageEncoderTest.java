@@ -97,6 +97,16 @@ class RaftMessageEncoderTest {
         }
     }
 
+    /// The etcd members apply it, and its client would otherwise wait in vain.
+    @Test
+    void acceptsAProposalThatChangesAKeyOfTheV2Api() throws BadMessage {
+        ByteString put = ByteString.copyFromUtf8("\b\1\22\3PUT\32\4/1/k");
+        Message message = Message.newBuilder().setType(MessageType.MsgProp).setTo(1).setFrom(2)
+                .addEntries(Entry.newBuilder().setData(put)).build();
+        assertEquals(put,
+                RaftMessageEncoder.of(RaftMessageDecoder.of(message)).getEntries(0).getData());
+    }
+
     /// An invalid change of membership must be rejected too: if it were committed, it would stop
     /// members that cannot apply it.
     @Test
