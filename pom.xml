@@ -503,6 +503,7 @@
                   <kvd.tck.crashes>50</kvd.tck.crashes>
                   <kvd.tck.images>30</kvd.tck.images>
                   <kvd.tck.flips>100</kvd.tck.flips>
+                  <kvd.damages>1000</kvd.damages>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

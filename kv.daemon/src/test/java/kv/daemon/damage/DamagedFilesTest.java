@@ -39,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedFilesTest {
 
     private static final int SAMPLE = 3;
+    /// The Maven profile `long` sets `kvd.damages` so high that every damage is tried.
+    private static final int LONG_SAMPLE = 20;
     private static final int FEW_BYTES = 20;
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
@@ -68,7 +70,7 @@ class DamagedFilesTest {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> eachFile() throws IOException {
-        return tests(Integer.MAX_VALUE);
+        return tests(Integer.getInteger("kvd.damages", LONG_SAMPLE));
     }
 
     /// @param limit number of tests for each engine and past
