@@ -14,11 +14,10 @@ import kv.store.schema.MemberRow;
 /// @param self this member
 /// @param members all members, by ascending id
 /// @param clusterId the cluster's id
-/// @param version version of the running cluster; empty for a new one
 /// @param joins whether the cluster is already running; then the log begins empty, and the leader
 ///        sends its entries
 public record ClusterBootstrap(
-        MemberRow self, List<MemberRow> members, long clusterId, String version, boolean joins) {
+        MemberRow self, List<MemberRow> members, long clusterId, boolean joins) {
 
     /// Copies the list, so that the record is immutable.
     public ClusterBootstrap {
@@ -41,7 +40,7 @@ public record ClusterBootstrap(
                 .orElseThrow(() -> RefusedStart.because("couldn't find local name \"" + name
                         + "\" in the initial cluster configuration", "unknown member"));
         return new ClusterBootstrap(self, members,
-                MemberIds.cluster(members.stream().map(MemberRow::id).toList()), "", false);
+                MemberIds.cluster(members.stream().map(MemberRow::id).toList()), false);
     }
 
     /// All members except this one.

@@ -30,7 +30,7 @@ class ForcedClusterTest {
 
     private static final List<MemberRow> MEMBERS = List.of(member(1), member(2), member(3));
     private static final ClusterBootstrap THREE =
-            new ClusterBootstrap(MEMBERS.getFirst(), MEMBERS, 7, "", false);
+            new ClusterBootstrap(MEMBERS.getFirst(), MEMBERS, 7, false);
 
     @TempDir
     private Path temp;

@@ -100,8 +100,8 @@ public final class ClusterStart {
                 .filter(member -> member.name().equals(named.self().name())).findFirst()
                 .orElseThrow();
         refuseLostDisk(self.id(), members);
-        PeerVersion version = requireCompatible(members, self, remote);
-        return new ClusterBootstrap(self, members, running.id(), version + ".0", true);
+        requireCompatible(members, self, remote);
+        return new ClusterBootstrap(self, members, running.id(), true);
     }
 
     /// Matches the members in the flags with those of the running cluster by their peer URLs, or
@@ -152,29 +152,24 @@ public final class ClusterStart {
     }
 
     /// Checks that this member can run with the versions of the others.
-    ///
-    /// @return the lowest cluster version that a member reports
-    private static PeerVersion requireCompatible(
+    private static void requireCompatible(
             List<MemberRow> members, MemberRow self, RemoteCluster remote) {
-        PeerVersion lowest = null;
+        boolean answered = false;
         for (MemberRow member : members) {
             if (member.id() == self.id()) {
                 continue;
             }
             Optional<PeerVersion> version = remote.clusterVersion(urls(List.of(member))).join();
-            if (lowest == null || version.isPresent() && version.get().compareTo(lowest) < 0) {
-                lowest = version.orElse(lowest);
-            }
+            answered |= version.isPresent();
             boolean strange = version.isPresent() && (version.get().compareTo(OWN) > 0
                     || version.get().compareTo(PeerIdentity.MIN_CLUSTER) < 0);
             if (strange) {
                 throw FoundingCheck.refused("incompatible with current running cluster");
             }
         }
-        if (lowest == null) {
+        if (!answered) {
             throw FoundingCheck.refused("incompatible with current running cluster");
         }
-        return lowest;
     }
 
     private static List<URI> urls(List<MemberRow> members) {

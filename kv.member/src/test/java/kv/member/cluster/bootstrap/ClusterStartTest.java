@@ -19,7 +19,7 @@ class ClusterStartTest {
 
     private static List<String> matched(String first) {
         MemberRow self = member(2, "b", "http://127.0.0.1:2");
-        var named = new ClusterBootstrap(self, List.of(self, member(1, "a", first)), 1, "", false);
+        var named = new ClusterBootstrap(self, List.of(self, member(1, "a", first)), 1, false);
         return ClusterStart.matched(named, new Described(7, List.of(
                 member(11, "a", "http://127.0.0.1:1"), member(12, "", "http://127.0.0.1:2"))))
                 .stream().map(member -> member.id() + member.name()).toList();

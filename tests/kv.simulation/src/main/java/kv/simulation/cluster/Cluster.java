@@ -142,7 +142,7 @@ final class Cluster {
     void join(Machine machine, MemberRow self, List<MemberRow> members, long clusterId) {
         ServerConfig config = configuration(
                 machine.number(), named(machine.number()), "existing");
-        machine.provision(config, new ClusterBootstrap(self, members, clusterId, "3.7.0", true));
+        machine.provision(config, new ClusterBootstrap(self, members, clusterId, true));
         machine.start();
     }
 

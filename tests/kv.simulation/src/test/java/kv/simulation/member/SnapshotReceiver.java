@@ -134,7 +134,7 @@ final class SnapshotReceiver {
                 StorageOptions.small(), WalDirectory.of(disk, config.member().walDirectory()));
         RandomGenerator elections = new SplittableRandom(random.nextLong());
         ClusterBootstrap joining =
-                new ClusterBootstrap(MEMBERS.getFirst(), MEMBERS, 9, "3.7.0", true);
+                new ClusterBootstrap(MEMBERS.getFirst(), MEMBERS, 9, true);
         MemberEnvironment world = new MemberEnvironment(
                 disk, clock, elections::nextInt, MetricRegistry.none(), new RecordingNetwork());
         member = Member.open(
