@@ -1,4 +1,4 @@
-package kv.member.stopped;
+package kv.store.wal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,14 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
-import kv.member.storage.UnsyncedFiles;
-import kv.store.file.DiskFiles;
-import kv.store.wal.EncodedEntry;
-import kv.store.wal.ReadableLog;
-import kv.store.wal.Wal;
-import kv.store.wal.WalDirectory;
-import kv.store.wal.WalPosition;
-import kv.store.wal.WalState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +37,7 @@ class ReadableLogTest {
 
     private WalDirectory write(String name, ByteString metadata) {
         WalDirectory log = new WalDirectory(
-                new UnsyncedFiles(DiskFiles.INSTANCE), temp.resolve(name), 4 << 10);
+                UnsyncedFiles.create(), temp.resolve(name), 4 << 10);
         try (Wal wal = Wal.create(log, metadata)) {
             for (EncodedEntry entry : entries(1, LAST)) {
                 wal.append(List.of(entry), new WalState(2, 7, entry.index() - 1));
