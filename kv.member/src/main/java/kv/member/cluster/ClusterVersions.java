@@ -45,6 +45,14 @@ public final class ClusterVersions {
                 .map(ClusterVersions::text);
     }
 
+    /// Returns the cluster version that a follower should propose now, if any: the lowest version
+    /// of all members, if it has none and all have responded. Its leader may never propose one: an
+    /// etcd that was restored from the same snapshot has kept the snapshot's version.
+    public static Optional<String> missing(String standing, List<Optional<PeerVersion>> members) {
+        return standing.isEmpty() && members.stream().allMatch(Optional::isPresent)
+                ? next(standing, ClusterRows.Downgrade.NONE, members) : Optional.empty();
+    }
+
     /// Whether a cluster can be downgraded from one version to another: only by one minor version.
     public static boolean downgrades(PeerVersion from, PeerVersion to) {
         return to.major() == from.major() && to.minor() == from.minor() - 1;

@@ -35,6 +35,7 @@ public final class VersionMonitor implements Loop {
     private long term = -1;
     private long askedNs;
     private long nextNs;
+    private volatile boolean replayed;
 
     /// @param leadingTerm returns the term in which this member leads and has applied an entry; 0
     ///     if there is none
@@ -81,20 +82,29 @@ public final class VersionMonitor implements Loop {
         return agreement;
     }
 
+    /// Must be called when the member has replayed its log. If it has no cluster version then, it
+    /// also proposes one as a follower. Any thread.
+    public void logReplayed() {
+        replayed = true;
+    }
+
     private void decide(long leading, Programs programs) {
         agreement.update(programs);
+        List<Optional<PeerVersion>> versions = cluster.membership().members().stream()
+                .map(member -> Optional.ofNullable(programs.known().get(member.id()))
+                        .map(Program::version))
+                .toList();
         if (leading != 0) {
-            List<Optional<PeerVersion>> versions = cluster.membership().members().stream()
-                    .map(member -> Optional.ofNullable(programs.known().get(member.id()))
-                            .map(Program::version))
-                    .toList();
             ClusterVersions.next(cluster.membership().version(), cluster.downgrade(), versions)
                     .ifPresent(version -> propose(leading, version));
+        } else if (replayed) {
+            ClusterVersions.missing(cluster.membership().version(), versions)
+                    .ifPresent(version -> propose(0, version));
         }
     }
 
-    /// Proposes a cluster version. The proposal is valid only in this term, because a later leader
-    /// has newer information.
+    /// Proposes a cluster version. A leader's proposal is valid only in its term, because a later
+    /// leader has newer information.
     private void propose(long leading, String version) {
         LOG.info("updating cluster version", "from", cluster.membership().version(), "to", version);
         try {

@@ -59,6 +59,7 @@ public final class Publication {
     }
 
     private void agreeOnVersion(CompletableFuture<Void> done) {
+        versions.logReplayed();
         Membership membership = context.cluster().membership();
         boolean alone = membership.members().size() == 1;
         if (!membership.version().isEmpty() || !alone) {

@@ -26,6 +26,13 @@ class ClusterVersionsTest {
     }
 
     @Test
+    void aFollowerProposesOnlyAMissingVersionAndOnlyIfAllHaveResponded() {
+        assertEquals(Optional.of("3.6.0"), ClusterVersions.missing("", members("3.7.1", "3.6.14")));
+        assertEquals(Optional.empty(), ClusterVersions.missing("", members("3.7.1", "not known")));
+        assertEquals(Optional.empty(), ClusterVersions.missing("3.6.0", members("3.7.1", "3.7.1")));
+    }
+
+    @Test
     void aDowngradeLowersTheVersionByOneAndKeepsItThere() {
         assertEquals(Optional.of("3.6.0"),
                 ClusterVersions.next("3.7.0", TO_36, members("3.7.1", "3.7.1")));
