@@ -58,6 +58,13 @@ public final class MemberSurvey {
                 .toArray(CompletableFuture[]::new)).thenApply(_ -> programs());
     }
 
+    /// Asks all members, and once more if one has not responded. On a busy machine, the first
+    /// request of a process can spend all its time on loading classes.
+    public CompletableFuture<Programs> askAgainIfIncomplete() {
+        return ask().thenCompose(
+                first -> first.complete() ? CompletableFuture.completedFuture(first) : ask());
+    }
+
     private CompletableFuture<Void> ask(MemberRow member) {
         long sinceNs = linkedSinceNs.applyAsLong(member.id());
         return remote.apply(member.peerUrls().stream().map(URI::create).toList())

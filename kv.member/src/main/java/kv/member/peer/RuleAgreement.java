@@ -47,7 +47,7 @@ public final class RuleAgreement {
     /// @throws RefusedStart if this member could drop writes that another has acknowledged
     public void requireCompatible() {
         if (!features.get().isEmpty()) {
-            requireCompatible(survey.ask().join());
+            requireCompatible(survey.askAgainIfIncomplete().join());
         }
     }
 

@@ -70,6 +70,15 @@ class MemberSurveyTest {
     }
 
     @Test
+    void aMemberThatHasRunOutOfTimeCanBeAskedAgain() {
+        var responses = List.of(Optional.<Program>empty(), RemoteCluster.program(ETCD)).iterator();
+        MemberSurvey slow = new MemberSurvey(1, () -> new PeerVersion(3, 7), () -> members,
+                _ -> CompletableFuture.completedFuture(responses.next()), _ -> linkedSinceNs);
+        assertEquals(Optional.of(new PeerVersion(3, 4)),
+                slow.askAgainIfIncomplete().join().lowest());
+    }
+
+    @Test
     void aMemberThatHasStoppedNoLongerCountsAsKvd() {
         survey.ask();
         assertEquals(MemberPrograms.KVD_ALONE, survey.kinds());
