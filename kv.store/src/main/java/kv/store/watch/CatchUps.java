@@ -107,6 +107,7 @@ final class CatchUps {
             case HistoryScan.Unavailable none -> watchers.forEach(this::release);
         }
         hub.wake();
+        hub.settleProgress(); // before the next events let the watchers fall behind again
     }
 
     /// Called when the events of a group need too much memory together. The watchers are then

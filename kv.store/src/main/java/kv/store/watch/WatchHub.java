@@ -1,5 +1,8 @@
 package kv.store.watch;
 
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +24,8 @@ import kv.store.watch.event.PrevValues;
 ///
 /// 1. delivers the batches that were published since then, from the feed's ring;
 /// 2. runs the timers that are due;
-/// 3. catches up some of the watchers that are behind.
+/// 3. catches up some of the watchers that are behind;
+/// 4. responds to progress requests that have waited for these.
 public final class WatchHub {
 
     private static final int BATCHES_PER_TURN = 64;
@@ -35,6 +39,7 @@ public final class WatchHub {
     private final Delivery delivery;
     private final CatchUps catchUps;
     private final Timers timers;
+    private final Set<WatchStream> awaitingProgress = new LinkedHashSet<>();
     private long revision;
     private Pin pin;
     private int watchers;
@@ -98,6 +103,7 @@ public final class WatchHub {
         boolean more = deliverNew(BATCHES_PER_TURN);
         timers.run(nowNs());
         more |= catchUps.run();
+        settleProgress();
         if (more) {
             wake();
         }
@@ -241,7 +247,27 @@ public final class WatchHub {
         catchUps.add(stream);
     }
 
+    /// Remembers a progress request until the stream's watchers have caught up. Several requests
+    /// get one response.
+    void awaitProgress(WatchStream stream) {
+        awaitingProgress.add(stream);
+    }
+
+    /// Responds to the progress requests that need not wait any longer.
+    void settleProgress() {
+        if (awaitingProgress.isEmpty()) {
+            return;
+        }
+        // A copy, because a response may end a stream.
+        for (WatchStream stream : List.copyOf(awaitingProgress)) {
+            if (stream.settleProgress()) {
+                awaitingProgress.remove(stream);
+            }
+        }
+    }
+
     void closed(WatchStream stream) {
+        awaitingProgress.remove(stream);
         catchUps.remove(stream);
         counts().streams(-1);
     }

@@ -117,18 +117,35 @@ public final class WatchStream {
         watchers.remove(watcher);
     }
 
-    /// Responds with the store's revision if every watcher has received all events up to it.
+    /// Responds with the store's revision when every watcher has received all events up to it.
     public void progress() {
-        if (closed || watchers.size() == 0) {
+        if (closed) {
             return;
         }
         hub.deliverAll();
+        if (!settleProgress()) {
+            hub.awaitProgress(this);
+        }
+    }
+
+    /// Responds to a progress request. As in etcd, there is no response without watchers, or if one
+    /// is canceled or begins in the future.
+    ///
+    /// @return false if the response must wait for watchers that are catching up
+    boolean settleProgress() {
+        if (closed || watchers.size() == 0) {
+            return true;
+        }
+        if (watchers.anyBehind()) {
+            return false;
+        }
         for (var watcher = watchers.first(); watcher != null; watcher = watchers.after(watcher)) {
             if (!upToDate(watcher)) {
-                return;
+                return watcher.state() != Watcher.State.CATCHING_UP;
             }
         }
         respond(hub.responseAtHubRevision().setWatchId(NO_WATCHER));
+        return true;
     }
 
     /// Sends a progress notification to each watcher that has requested them and has received

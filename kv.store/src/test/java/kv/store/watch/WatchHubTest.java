@@ -189,6 +189,23 @@ class WatchHubTest {
     }
 
     @Test
+    void aProgressRequestIsAnsweredAfterTheCatchUp() {
+        world.put("a", "1");
+        world.put("a", "2");
+        stream.create(1, TestClient.options("a", "", 2));
+        stream.progress();
+        assertEquals(1, client.received.size());
+        world.run();
+        assertEquals(List.of("a@2", "a@3"), client.events(1));
+        assertEquals(-1, client.last().getWatchId());
+        assertEquals(3, client.last().getHeader().getRevision());
+        int answered = client.received.size();
+        world.put("b", "1");
+        world.run();
+        assertEquals(answered, client.received.size());
+    }
+
+    @Test
     void progressIsNeverAheadOfAnEvent() {
         stream.create(0, TestClient.all());
         world.put("a", "1");
