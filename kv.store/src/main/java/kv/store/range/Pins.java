@@ -28,17 +28,25 @@ public final class Pins {
     private final ConcurrentSkipListMap<Long, Integer> held = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<Long, Integer> kept = new ConcurrentSkipListMap<>();
     private volatile long floor;
+    private volatile long removedBelow;
     private volatile boolean retired;
     private volatile boolean stopped;
 
     /// @param floor the compact revision when the state was loaded
     public Pins(long floor) {
         this.floor = floor;
+        removedBelow = floor;
     }
 
-    /// The revision below which history is removed or being removed.
+    /// The revision below which nothing may be read without a pin. It is above all revisions once
+    /// the state is replaced, and may be too high for a moment while a compaction tests the pins.
     public long floor() {
         return floor;
+    }
+
+    /// The revision below which a compaction has removed history, or is removing it.
+    public long removedBelow() {
+        return removedBelow;
     }
 
     /// Keeps the floor at or below `revision`.
@@ -163,6 +171,7 @@ public final class Pins {
             floor = before;
             return false;
         }
+        removedBelow = revision;
         return true;
     }
 

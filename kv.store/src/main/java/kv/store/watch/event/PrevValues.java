@@ -92,20 +92,21 @@ public final class PrevValues {
     }
 
     private Slice read(int event) {
-        if (!waiting && heldBytes >= EventCollector.MAX_BYTES) {
+        // The engine of a replaced state stays open only for readers with a pin, such as scans.
+        if (!waiting && (heldBytes >= EventCollector.MAX_BYTES || reads.pins().retired())) {
             return null;
         }
         long before = batch.revision(event) - 1;
         // Index and storage keep compacted versions for a while, but these must not be sent any
         // more.
-        Hit hit = reads.pins().floor() > before
+        Hit hit = reads.pins().removedBelow() > before
                 ? null : reads.find(batch.key(event).toBytes(), before);
         if (hit == null) {
             return ABSENT;
         }
         Slice row = waiting ? reads.rows().find(hit.main(), hit.sub())
                 : reads.rows().findWithoutWaiting(hit.main(), hit.sub());
-        if (row != null || reads.pins().floor() > before) {
+        if (row != null || reads.pins().removedBelow() > before) {
             return row == null ? ABSENT : alone(row);
         }
         if (waiting) {
