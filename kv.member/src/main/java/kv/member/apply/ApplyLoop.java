@@ -30,8 +30,8 @@ import kv.store.mvcc.WriteTxn;
 /// Owns all replicated state, on `kvd-apply`. Each turn applies committed entries in log order,
 /// publishes the new state, and then sends the responses.
 ///
-/// A turn applies a bounded number of entries. It applies none while the storage engine is behind;
-/// they stay queued.
+/// A turn applies a bounded number of entries, and ends when their changes fill a batch. It applies
+/// none while the storage engine is behind; they stay queued.
 public final class ApplyLoop implements Loop {
 
     private static final int MAX_ENTRIES = 1024;
@@ -44,7 +44,7 @@ public final class ApplyLoop implements Loop {
     private final ProposalRegistry registry;
     private final Consumer<RaftEvent> raft;
     private final Wakeup engine;
-    private final Mailbox<List<Entry>> committed;
+    private final EntryQueue committed;
     private final Mailbox<ReadBatch> confirmed;
     private final Mailbox<Runnable> tasks;
     private final PendingResponses responses = new PendingResponses();
@@ -78,7 +78,7 @@ public final class ApplyLoop implements Loop {
         this.registry = parts.registry();
         this.raft = raft;
         this.engine = engine;
-        this.committed = new Mailbox<>(wakeup);
+        this.committed = new EntryQueue(wakeup);
         this.confirmed = new Mailbox<>(wakeup);
         this.tasks = new Mailbox<>(wakeup);
         store.watch().onTimer(wakeup::wake);
@@ -160,16 +160,17 @@ public final class ApplyLoop implements Loop {
     }
 
     private int applyEntries(long nowNs) {
+        if (store.batchFull()) {
+            sealIfDue(nowNs); // kvd-engine was behind when the batch became full
+        }
         int count = 0;
-        while (count < MAX_ENTRIES && !store.backlogged()) {
-            List<Entry> entries = committed.poll();
-            if (entries == null) {
+        while (count < MAX_ENTRIES && !store.backlogged() && !store.batchFull()) {
+            Entry entry = committed.poll();
+            if (entry == null) {
                 break;
             }
-            for (Entry entry : entries) {
-                apply(entry);
-            }
-            count += entries.size();
+            apply(entry);
+            count++;
         }
         if (count > 0) {
             store.publish();

@@ -170,6 +170,12 @@ public final class MvccStore {
         return state.keys().batches.backlogged();
     }
 
+    /// Whether the changes applied so far must be passed to kvd-engine before the next entry. The
+    /// size of an entry says nothing about that of its changes.
+    public boolean batchFull() {
+        return state.keys().batches.full();
+    }
+
     /// Passes the changes applied so far to kvd-engine if they are old or many enough.
     ///
     /// @return whether kvd-engine has new work

@@ -74,6 +74,11 @@ public final class PendingBatches {
         return open.sequence() - 1 - committedSequence >= MAX_SEALED;
     }
 
+    /// Whether the open batch has reached its limit in bytes.
+    public boolean full() {
+        return open.sizeBytes() >= limits.sizeBytes;
+    }
+
     /// Whether there are changes that were not yet passed to the storage engine.
     public boolean dirty() {
         return open.operations() > 0 || open.consistentIndex() > sealedIndex;

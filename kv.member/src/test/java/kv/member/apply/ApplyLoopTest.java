@@ -1,0 +1,78 @@
+package kv.member.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import java.util.Random;
+import java.util.stream.LongStream;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.auth.token.SimpleTokens;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.LearnerLimit;
+import kv.member.command.CommandPayload;
+import kv.member.command.KeyCounts;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.RequestMeters;
+import kv.member.command.SlowRequests;
+import kv.member.loop.Clock;
+import kv.member.loop.Wakeup;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryKind;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import org.junit.jupiter.api.Test;
+
+class ApplyLoopTest {
+
+    private static final int ENTRIES = 100;
+
+    private final MetricRegistry metrics = MetricRegistry.none();
+    private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
+    private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
+            new Cluster(store.view().tables(), new LearnerLimit(1)),
+            new Alarms(store.view().tables()),
+            new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0),
+            new ProposalRegistry(new ProposalBudget(1)),
+            new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
+                    new SlowRequests(metrics, Long.MAX_VALUE)))),
+            event -> { }, Wakeup.NONE, Wakeup.NONE);
+
+    /// The first entry stores 1 MiB. Each other one has a few bytes, and stores that value again.
+    private static Entry put(long index) {
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"));
+        if (index == 1) {
+            put.setValue(ByteString.copyFrom(new byte[1 << 20]));
+        } else {
+            put.setIgnoreValue(true);
+        }
+        return new Entry(1, index, EntryKind.NORMAL,
+                CommandPayload.of(InternalRaftRequest.newBuilder().setPut(put).build()));
+    }
+
+    private void applyAllThatIsPossible() {
+        int work;
+        do {
+            work = apply.doWork(1);
+        } while (work > 0);
+    }
+
+    @Test
+    void waitsForTheEngineInTheMiddleOfAListOfEntries() {
+        apply.apply(LongStream.rangeClosed(1, ENTRIES).mapToObj(ApplyLoopTest::put).toList());
+        applyAllThatIsPossible();
+        assertEquals(32, store.appliedIndex(), "two batches of 16 MiB wait for the engine");
+
+        for (int commit = 0; commit < ENTRIES; commit++) {
+            store.committer().doWork(() -> ENTRIES);
+            applyAllThatIsPossible();
+        }
+        assertEquals(ENTRIES, store.view().appliedIndex());
+    }
+}
