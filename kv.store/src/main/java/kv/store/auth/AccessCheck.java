@@ -188,9 +188,7 @@ public final class AccessCheck {
             return;
         }
         lessor.find(id).ifPresent(lease -> {
-            for (byte[] key : lessor.keys(id)) {
-                write(ByteString.copyFrom(key), ByteString.EMPTY);
-            }
+            lessor.forEachKey(id, key -> write(ByteString.copyFrom(key), ByteString.EMPTY));
         });
     }
 
@@ -218,9 +216,7 @@ public final class AccessCheck {
     }
 
     private void keysReadable(Lease lease) {
-        for (byte[] key : lessor.keys(lease.id())) {
-            read(ByteString.copyFrom(key), ByteString.EMPTY);
-        }
+        lessor.forEachKey(lease.id(), key -> read(ByteString.copyFrom(key), ByteString.EMPTY));
     }
 
     /// Whether all lease operations are allowed without checking keys: authentication is off, or

@@ -1,8 +1,7 @@
 package kv.store.lease;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.function.Consumer;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexLoader;
@@ -57,18 +56,16 @@ final class Attachments {
         }
     }
 
-    /// The keys of a lease, in byte order.
-    List<byte[]> keys(long lease) {
+    /// Passes the keys that a lease has now to `action`, in byte order. It may detach them.
+    void forEachKey(long lease, Consumer<byte[]> action) {
         State state = state();
-        List<byte[]> keys = new ArrayList<>();
         IndexCursor cursor = state.root.cursor(BigEndian.of(lease), end(lease));
         while (cursor.next()) {
             Hit hit = cursor.at(state.revision);
             if (hit != null) {
-                keys.add(Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length));
+                action.accept(Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length));
             }
         }
-        return keys;
     }
 
     /// Number of keys that are attached to a lease.

@@ -1,8 +1,10 @@
 package kv.store.lease;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
@@ -79,7 +81,14 @@ public final class Lessor {
 
     /// Returns a copy of the keys that are attached to a lease, in byte order.
     public List<byte[]> keys(long id) {
-        return attachments.keys(id);
+        List<byte[]> keys = new ArrayList<>();
+        forEachKey(id, keys::add);
+        return keys;
+    }
+
+    /// Passes the keys of [#keys] to `action`, without a list of them.
+    public void forEachKey(long id, Consumer<byte[]> action) {
+        attachments.forEachKey(id, action);
     }
 
     /// Number of grants applied since the start.

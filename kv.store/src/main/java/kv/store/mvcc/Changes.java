@@ -2,6 +2,7 @@ package kv.store.mvcc;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.function.Consumer;
 import kv.store.index.Hit;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
@@ -11,6 +12,8 @@ import kv.store.schema.KeyValueCodec;
 /// The key changes of one log entry. They share a main revision and have sub revisions in the order
 /// of the changes. Confined to kvd-apply.
 final class Changes {
+
+    private static final int DELETED_AT_ONCE = 256;
 
     private final StoreState state;
     private long main;
@@ -61,20 +64,27 @@ final class Changes {
                 found == null ? 0 : found.lease());
     }
 
-    /// Deletes the keys of a range.
+    /// Deletes the keys of a range. They are looked up a few at a time, because a cursor is not
+    /// valid after a change of the index.
     ///
-    /// @param hits the keys of the range as [#reads] shows them
-    void delete(List<Hit> hits) {
-        for (Hit hit : hits) {
-            write(hit.key(), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY, true);
-            add(new Hit(hit.key(), main, subs, 0, 0, 0), hit.lease());
+    /// @param before receives each group of keys before it is deleted
+    /// @return the number of deleted keys
+    long delete(Interval range, Consumer<List<Hit>> before) {
+        long deleted = 0;
+        for (Interval rest = range; ; ) {
+            KeyReads reads = reads();
+            List<Hit> hits = reads.collect(rest, reads.revision(), DELETED_AT_ONCE);
+            before.accept(hits);
+            for (Hit hit : hits) {
+                write(hit.key(), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY, true);
+                add(new Hit(hit.key(), main, subs, 0, 0, 0), hit.lease());
+            }
+            deleted += hits.size();
+            if (hits.size() < DELETED_AT_ONCE) {
+                return deleted;
+            }
+            rest = new Interval(Interval.after(hits.getLast().key()), range.to(), false);
         }
-    }
-
-    /// Finds the keys of a range, to be passed to [#delete(List)].
-    List<Hit> hits(Interval range) {
-        KeyReads reads = reads();
-        return reads.collect(range, reads.revision(), Long.MAX_VALUE);
     }
 
     /// Writes a row.

@@ -1,7 +1,6 @@
 package kv.store.mvcc;
 
 import com.google.protobuf.ByteString;
-import java.util.List;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
 import kv.store.index.Hit;
@@ -22,18 +21,14 @@ final class Compares {
     }
 
     static boolean holds(Compare compare, KeyReads reads) {
-        List<Hit> hits = reads.collect(Interval.of(compare.getKey(), compare.getRangeEnd()),
-                reads.revision(), Long.MAX_VALUE);
-        if (hits.isEmpty()) {
-            return compare.getTarget() != CompareTarget.VALUE
-                    && satisfied(compare, absent(compare));
-        }
-        for (Hit hit : hits) {
-            if (!satisfied(compare, order(compare, hit, reads))) {
-                return false;
-            }
-        }
-        return true;
+        Interval range = Interval.of(compare.getKey(), compare.getRangeEnd());
+        boolean[] any = new boolean[1];
+        boolean all = reads.allMatch(range, hit -> {
+            any[0] = true;
+            return satisfied(compare, order(compare, hit, reads));
+        });
+        return any[0] ? all : compare.getTarget() != CompareTarget.VALUE
+                && satisfied(compare, absent(compare));
     }
 
     private static int absent(Compare compare) {

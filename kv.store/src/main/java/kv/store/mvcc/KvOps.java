@@ -67,13 +67,13 @@ final class KvOps {
     ///
     /// @param headers creates the response's header
     DeleteRangeResponse deleteRange(DeleteRangeRequest request, Headers headers) {
-        List<Hit> hits = changes.hits(Interval.of(request.getKey(), request.getRangeEnd()));
-        DeleteRangeResponse.Builder response =
-                DeleteRangeResponse.newBuilder().setDeleted(hits.size());
-        if (request.getPrevKv()) {
-            response.addAllPrevKvs(rows.pairs(changes.reads(), hits));
-        }
-        changes.delete(hits);
-        return response.setHeader(headers.at(changes.revision())).build();
+        DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder();
+        long deleted = changes.delete(Interval.of(request.getKey(), request.getRangeEnd()),
+                hits -> {
+                    if (request.getPrevKv()) {
+                        response.addAllPrevKvs(rows.pairs(changes.reads(), hits));
+                    }
+                });
+        return response.setDeleted(deleted).setHeader(headers.at(changes.revision())).build();
     }
 }

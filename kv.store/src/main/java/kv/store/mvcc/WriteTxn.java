@@ -216,9 +216,7 @@ public final class WriteTxn {
     /// @throws KvException if the lease does not exist
     public LeaseRevokeResponse leaseRevoke(long id) {
         Lease lease = state.lessor.require(id);
-        for (byte[] key : state.lessor.keys(id)) {
-            changes.delete(changes.hits(new Interval(key, null, true)));
-        }
+        state.lessor.forEachKey(id, key -> changes.delete(new Interval(key, null, true), _ -> { }));
         state.lessor.remove(lease);
         state.batches.open().change(Table.LEASE, LeaseRow.key(id), null);
         return LeaseRevokeResponse.newBuilder()

@@ -27,7 +27,7 @@ public record Interval(byte[] from, byte[] to, boolean single) {
     }
 
     /// Returns the lowest key above `key`.
-    static byte[] after(byte[] key) {
+    public static byte[] after(byte[] key) {
         return Arrays.copyOf(key, key.length + 1);
     }
 

@@ -2,6 +2,7 @@ package kv.store.range;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -82,6 +83,23 @@ public record KeyReads(
             }
         }
         return hits;
+    }
+
+    /// Tests the keys of a range at the newest revision one at a time, until one fails.
+    public boolean allMatch(Interval range, Predicate<Hit> test) {
+        if (range.single()) {
+            Hit hit = find(range.from());
+            return hit == null || test.test(hit);
+        }
+        IndexCursor cursor = index.cursor(range.from(), range.to());
+        while (!range.empty() && cursor.next()) {
+            pins.requireRunning();
+            Hit hit = cursor.at(revision);
+            if (hit != null && !test.test(hit)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Number of keys in a range at a revision. Fast for the newest revision.

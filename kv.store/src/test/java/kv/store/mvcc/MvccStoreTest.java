@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
@@ -54,6 +56,21 @@ class MvccStoreTest {
     private void delete(String key) {
         live.apply(txn -> txn.deleteRange(DeleteRangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key)).build()));
+    }
+
+    @Test
+    void deletesManyKeysInOneRevisionAndReturnsEachOnce() {
+        List<String> keys = IntStream.range(1000, 1512).mapToObj(n -> "k" + n).toList();
+        keys.forEach(key -> put(key, "v"));
+        put("l", "stays");
+        DeleteRangeResponse[] deleted = new DeleteRangeResponse[1];
+        live.apply(txn -> deleted[0] = txn.deleteRange(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l"))
+                .setPrevKv(true).build()));
+        assertEquals(keys.size(), deleted[0].getDeleted());
+        assertEquals(keys.size() + 3, deleted[0].getHeader().getRevision());
+        assertEquals(keys, deleted[0].getPrevKvsList().stream()
+                .map(pair -> pair.getKey().toStringUtf8()).toList());
     }
 
     private int rows(long upToMain) {
