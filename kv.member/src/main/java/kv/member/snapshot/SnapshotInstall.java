@@ -3,6 +3,7 @@ package kv.member.snapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import kv.api.spi.storage.StorageEngine;
@@ -88,7 +89,8 @@ public final class SnapshotInstall {
             return new UnneededSnapshot(() -> parts.raft().accept(
                     new RaftEvent.Received(one.message, () -> { })));
         }
-        Membership members = SnapshotMembers.of(header, one.message.snapshot().confState());
+        Optional<Membership> members =
+                SnapshotMembers.of(header, one.message.snapshot().confState());
         if (!incoming.compareAndSet(null, one)) {
             throw new IOException("another snapshot is being installed");
         }
@@ -105,7 +107,7 @@ public final class SnapshotInstall {
 
     /// Loads the file into a new engine (step 2 in the package documentation). Runs on the thread
     /// that receives the snapshot.
-    private void load(Incoming one, Membership members, Path file) throws IOException {
+    private void load(Incoming one, Optional<Membership> members, Path file) throws IOException {
         SnapshotMeta meta = one.message.snapshot();
         try {
             StorageEngine engine =
@@ -126,7 +128,8 @@ public final class SnapshotInstall {
         parts.raft().accept(new RaftEvent.Received(one.message, () -> { }));
     }
 
-    private void fill(StorageEngine empty, Path file, SnapshotMeta meta, Membership members) {
+    private void fill(
+            StorageEngine empty, Path file, SnapshotMeta meta, Optional<Membership> members) {
         try {
             LoadedSnapshot.load(parts.files(), file, empty, meta, members);
         } catch (IOException damaged) {

@@ -2,6 +2,7 @@ package kv.member.snapshot;
 
 import com.google.gson.JsonParseException;
 import java.io.IOException;
+import java.util.Optional;
 import kv.api.pb.raftpb.Message;
 import kv.member.cluster.Membership;
 import kv.member.cluster.UnlistedMember;
@@ -22,17 +23,22 @@ final class SnapshotMembers {
     private SnapshotMembers() {
     }
 
-    /// Returns the members, in the roles that they have in the configuration.
+    /// Returns the members, in the roles that they have in the configuration; empty if the message
+    /// has no list.
     ///
     /// @throws IOException if the snapshot must be refused
-    static Membership of(Message header, ConfState configuration) throws IOException {
+    static Optional<Membership> of(Message header, ConfState configuration) throws IOException {
+        if (header.getSnapshot().getData().isEmpty()) {
+            return Optional.empty();
+        }
         try {
             V2Cluster cluster = V2Cluster.decode(header.getSnapshot().getData().toByteArray());
             if (cluster.keys()) {
                 reportV2Keys(configuration.learners().contains(header.getTo()));
             }
-            return Membership.of(cluster.members(), cluster.removed(), cluster.version())
-                    .reconciled(configuration);
+            return Optional.of(Membership
+                    .of(cluster.members(), cluster.removed(), cluster.version())
+                    .reconciled(configuration));
         } catch (JsonParseException | UnlistedMember unusable) {
             throw refusal(unusable.getMessage(), "make another member the leader");
         }

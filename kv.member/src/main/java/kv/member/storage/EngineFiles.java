@@ -69,7 +69,8 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
         if (newest.isPresent()) {
             WalSnapshot at = newest.get();
             LoadedSnapshot.load(files, snapshotAt(at.position()), engine,
-                    new SnapshotMeta(at.index(), at.term(), ConfStates.decode(at.confState())));
+                    new SnapshotMeta(at.index(), at.term(), ConfStates.decode(at.confState())),
+                    Optional.empty());
         }
         return newest.map(WalSnapshot::position);
     }

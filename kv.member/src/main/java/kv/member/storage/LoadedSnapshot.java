@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
@@ -34,27 +34,17 @@ public final class LoadedSnapshot {
     /// sender's message, because those in files of etcd up to 3.5 are missing or outdated.
     ///
     /// @param at position of the snapshot according to the message
-    /// @param members the members according to the message
+    /// @param members the members according to the message. Without them, as when an engine that
+    ///     keeps no data is loaded again, names and URLs come from the file
     /// @throws IOException if the file cannot be read or is damaged
     public static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at,
-            Membership members) throws IOException {
-        load(files, file, engine, at, _ -> members);
-    }
-
-    /// Loads a file again whose message is gone, for an engine that does not keep its data. The
-    /// names and URLs of the members then come from the file, their roles from the configuration.
-    public static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at)
-            throws IOException {
-        load(files, file, engine, at, database -> MemberTables
-                .listed(TableRows.load(new BoltRows(database))).reconciled(at.confState()));
-    }
-
-    private static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at,
-            Function<BoltFile, Membership> members) throws IOException {
+            Optional<Membership> members) throws IOException {
         try (BoltFile database = BoltFile.open(files, file)) {
             database.check();
-            EngineLoader.load(database, engine, contents(database, members.apply(database),
-                    new WalPosition(at.index(), at.term())), loaded -> { });
+            Membership known = members.orElseGet(() -> MemberTables
+                    .listed(TableRows.load(new BoltRows(database))).reconciled(at.confState()));
+            EngineLoader.load(database, engine, contents(
+                    database, known, new WalPosition(at.index(), at.term())), loaded -> { });
         } catch (BoltDamage | UnlistedMember | IllegalArgumentException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
         }

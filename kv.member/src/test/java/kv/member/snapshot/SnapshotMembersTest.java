@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.Snapshot;
@@ -51,7 +52,7 @@ class SnapshotMembersTest {
     private static Membership receive(long receiver, String document) throws IOException {
         return SnapshotMembers.of(Message.newBuilder().setTo(receiver).setSnapshot(
                 Snapshot.newBuilder().setData(ByteString.copyFromUtf8(document))).build(),
-                CONFIGURATION);
+                CONFIGURATION).orElseThrow();
     }
 
     @Test
@@ -88,7 +89,8 @@ class SnapshotMembersTest {
         }
         try (var engine = new HeapEngine(HeapState.EMPTY)) {
             LoadedSnapshot.load(DiskFiles.INSTANCE, file, engine,
-                    new SnapshotMeta(9, 2, CONFIGURATION), receive(3, document(MEMBERS)));
+                    new SnapshotMeta(9, 2, CONFIGURATION),
+                    Optional.of(receive(3, document(MEMBERS))));
             Membership stored = MemberTables.listed(TableRows.load(engine));
             assertEquals(MEMBERS, stored.members());
             assertEquals(List.of(7L), stored.removed());
