@@ -17,9 +17,25 @@ import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.daemon.Fixtures;
 import kv.daemon.damage.Past.Written;
+import kv.member.cluster.ConfStates;
+import kv.member.cluster.MemberTables;
+import kv.member.consensus.RecoveredLog;
 import kv.server.Kvd;
 import kv.server.StartException;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
+import kv.store.rows.EngineBatch;
+import kv.store.rows.PendingBatch;
+import kv.store.rows.TableRows;
+import kv.store.schema.MemberRow;
+import kv.store.wal.WalDirectory;
+import kv.store.wal.WalPosition;
+import kv.store.wal.WalSnapshot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +67,48 @@ class RefusedStartTest {
     private static String nextStep(Path directory) throws IOException {
         return refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE))
                 .nextStep().orElseThrow();
+    }
+
+    /// Leaves the directory as an earlier release did after a wrong member list of etcd: with a
+    /// voter that the log does not know, and without the guard.
+    private static void storeAStranger(Path path) throws IOException {
+        var stranger = new MemberRow(9, List.of("http://127.0.0.1:9"), false, "", List.of());
+        try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, path);
+                StorageEngine engine = Fixtures.engine(ENGINE)
+                        .open(directory.engineDirectory(ENGINE), StorageOptions.small())) {
+            RecoveredLog log = RecoveredLog.open(
+                    WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()), engine, null);
+            WalPosition at = log.applied();
+            log.wal().saveSnapshot(
+                    new WalSnapshot(at.index(), at.term(), ConfStates.encode(log.confState())));
+            log.wal().sync();
+            log.wal().close();
+            var batch = new PendingBatch(1);
+            batch.begin(at.index(), at.term());
+            MemberTables.rows(MemberTables.listed(TableRows.load(engine)).with(stranger))
+                    .forEach(row -> batch.change(row.table(), row.key(), row.value()));
+            engine.commit(EngineBatch.of(batch, engine.lastCommit()));
+            engine.sync();
+        }
+        Files.delete(EtcdGuard.path(path));
+    }
+
+    @Test
+    void detectsVotersThatAnEarlierReleaseHasStoredWrongly() throws IOException {
+        Path directory = temp.resolve("data");
+        try (LocalServer server = new LocalServer(directory, ENGINE)) {
+            server.put("k", new byte[1]);
+        }
+        storeAStranger(directory);
+        assertTrue(nextStep(directory).contains("--force-new-cluster"));
+
+        try (var forced = new LocalServer(
+                LocalServer.flags(directory, ENGINE).flag("force-new-cluster", true))) {
+            forced.put("l", new byte[1]);
+        }
+        try (var again = new LocalServer(directory, ENGINE)) {
+            assertEquals(2, again.keys().size());
+        }
     }
 
     @Test

@@ -1,11 +1,13 @@
 package kv.member.cluster;
 
 import java.util.Optional;
+import kv.api.spi.storage.StorageEngine;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;
 import kv.raft.model.EntryKind;
 import kv.raft.model.NodeIds;
 import kv.store.file.StoreRefusal;
+import kv.store.rows.TableRows;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.Wal;
 import kv.store.wal.WalContents;
@@ -24,10 +26,14 @@ public final class StoredVoters {
 
     /// Reads the whole log, and changes nothing.
     ///
-    /// @param stored the configuration in the engine
+    /// @throws StoreRefusal if the log contradicts the configuration in the engine
+    public static void check(WalDirectory log, StorageEngine engine) {
+        MemberTables.configuration(TableRows.load(engine))
+                .ifPresent(stored -> check(log, stored, engine.lastCommit().consistentIndex()));
+    }
+
     /// @param applied index of the newest entry in the engine
-    /// @throws StoreRefusal if the log contradicts the configuration
-    public static void check(WalDirectory log, ConfState stored, long applied) {
+    static void check(WalDirectory log, ConfState stored, long applied) {
         WalContents found = Wal.inspect(
                 log, applied, entry -> entry.type() == EntryKind.CONF_CHANGE.ordinal());
         Optional<WalSnapshot> base = oldestConfiguration(found, applied);

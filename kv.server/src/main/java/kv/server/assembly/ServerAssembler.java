@@ -20,7 +20,9 @@ import kv.member.KvServer;
 import kv.member.MemberEnvironment;
 import kv.member.RunningMember;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.StoredVoters;
 import kv.member.cluster.bootstrap.ClusterStart;
+import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
 import kv.member.config.LimitConfig;
 import kv.member.config.RefusedStart;
@@ -157,6 +159,10 @@ final class ServerAssembler {
         takeover = assembly.add(Part.DATA_DIRECTORY,
                 EtcdTakeover.prepare(files, directory, wal, engine.provider(), working));
         engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
+        if (converts && directory.engine().isPresent()
+                && config.cluster().state() != ClusterState.FORCED) {
+            StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
+        }
         var chance = new SplittableRandom();
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),

@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.URI;
 import kv.api.spi.storage.StorageException;
+import kv.member.cluster.UnlistedMember;
 import kv.member.config.RefusedStart;
 import kv.server.port.PortHolder;
 import kv.store.file.BrokenStore;
@@ -31,6 +32,9 @@ final class StartFailure {
             case StorageException engine -> RefusedStart
                     .because("the storage engine cannot be opened", engine)
                     .advise("if it is damaged, " + WaysOut.DAMAGED_ENGINE);
+            case UnlistedMember unlisted -> RefusedStart
+                    .because("cannot start on this data directory", unlisted)
+                    .advise(WaysOut.DAMAGE);
             case UncheckedIOException files -> RefusedStart
                     .because(files.getMessage(), String.valueOf(files.getCause()))
                     .advise("check that user " + System.getProperty("user.name")
