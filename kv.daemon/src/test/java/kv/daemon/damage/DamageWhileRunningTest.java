@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -164,6 +165,9 @@ class DamageWhileRunningTest {
                 .flag("initial-cluster-state", "existing").start()) {
             assertTold();
         }
+        // RocksDB's own compaction meets the damage too, but only later.
+        assertTrue(Arrays.stream(server.failure().cause().getStackTrace())
+                .anyMatch(frame -> frame.getClassName().contains("SnapshotSender")));
     }
 
     private static final class Ignored implements ReplyStream<WatchResponse> {
