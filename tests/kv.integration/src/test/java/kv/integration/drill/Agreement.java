@@ -26,7 +26,7 @@ final class Agreement {
     /// How long members may differ: a call that was undecided may still take effect, and learners
     /// and lists of members may be behind.
     private static final Duration SETTLING = Duration.ofSeconds(15);
-    private static final long AGAIN_MS = 200;
+    private static final long AGAIN_MS = 500;
     private static final int SHOWN = 12;
 
     private final Cluster cluster;

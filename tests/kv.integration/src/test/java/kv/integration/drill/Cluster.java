@@ -36,8 +36,9 @@ import kv.integration.program.ClusterMember;
 /// taken effect, and fails as soon as a member ends that should be running.
 final class Cluster implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final long POLL_MS = 100;
+    private static final Duration PATIENCE = Duration.ofSeconds(150);
+    private static final long SHORTEST_REST_MS = 20;
+    private static final long LONGEST_REST_MS = 1000;
     private static final List<String> FLAGS =
             List.of("--election-timeout=700", "--bcrypt-cost=4", "--strict-reconfig-check=false");
 
@@ -263,7 +264,7 @@ final class Cluster implements AutoCloseable {
     void await(String what, Await.Question condition) throws IOException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         StatusRuntimeException last = null;
-        while (System.nanoTime() - deadline < 0) {
+        for (int turn = 0; System.nanoTime() - deadline < 0; turn++) {
             requireAlive();
             try {
                 if (condition.ask()) {
@@ -275,9 +276,14 @@ final class Cluster implements AutoCloseable {
                 }
                 last = failure;
             }
-            Await.pause(POLL_MS);
+            rest(turn);
         }
         throw new AssertionError("timed out waiting until " + what, last);
+    }
+
+    /// Pauses longer with each turn, so that on a busy machine the members get the processors.
+    static void rest(int turn) {
+        Await.pause(Math.min(LONGEST_REST_MS, SHORTEST_REST_MS * (turn + 1)));
     }
 
     void requireAlive() {

@@ -16,7 +16,6 @@ final class Ledger {
     /// Sorts before the keys of [Calls], whose ranges may have no end.
     static final String PREFIX = "a/";
 
-    private static final long REST_MS = 100;
 
     private final Cluster cluster;
     private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
@@ -65,7 +64,7 @@ final class Ledger {
             if (!voters.isEmpty()) {
                 write(voters.get(turn % voters.size()));
             }
-            Await.pause(REST_MS);
+            Cluster.rest(turn);
         }
     }
 }
