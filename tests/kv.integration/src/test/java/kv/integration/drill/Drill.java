@@ -171,7 +171,7 @@ final class Drill {
         boolean refused = program.isKvd() && (isNew || !before.isKvd()) && usersOnBesideOldEtcd();
         node.become(program);
         if (refused) {
-            cluster.requireRefusal(node, Program.ALL_RIGHTS_CHECKED);
+            cluster.requireRefusal(node, etcd.firstWithAllChecks());
             if (!isNew) {
                 node.become(before);
                 cluster.start(node);
@@ -225,7 +225,7 @@ final class Drill {
 
     private void requireRefusalOfUsers(Node kvd) throws IOException {
         cluster.journal.step("  ask " + kvd + " to turn users on");
-        cluster.change(kvd, AuthEnableRequest.getDefaultInstance(), Program.ALL_RIGHTS_CHECKED);
+        cluster.change(kvd, AuthEnableRequest.getDefaultInstance(), etcd.firstWithAllChecks());
         assertFalse(usersAreOn(kvd), kvd + " has turned users on beside " + oldEtcds());
     }
 

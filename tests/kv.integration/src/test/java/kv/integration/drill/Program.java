@@ -10,9 +10,6 @@ import java.util.List;
 /// @param version the version of etcd, such as `3.4.23`; empty for kvd
 record Program(Path path, String version) {
 
-    /// The first patch level of etcd 3.5 that checks the rights of users as kvd does.
-    static final String ALL_RIGHTS_CHECKED = "3.5.30";
-
     /// The kvd of an image.
     static Program kvd(Path image) {
         return new Program(image.resolve("bin/kvd"), "");
@@ -36,7 +33,12 @@ record Program(Path path, String version) {
 
     /// Whether kvd refuses to begin beside this program while users are on.
     boolean checksFewerRights() {
-        return !before("3.5.0") && before(ALL_RIGHTS_CHECKED);
+        return !before("3.5.0") && before(firstWithAllChecks());
+    }
+
+    /// The patch level to which an etcd that checks fewer rights must be updated.
+    String firstWithAllChecks() {
+        return before("3.6.0") ? "3.5.30" : "3.6.11";
     }
 
     /// The version of etcd without the patch level, such as `3.4`.
