@@ -81,6 +81,10 @@ final class MigrateCommand implements Callable<Integer> {
         return StoppedMember.open(dataDirectory, walDirectory, engine, providers);
     }
 
+    private FileAccess ownedFiles() throws IOException {
+        return OwnedFiles.like(dataDirectory.resolve("member"));
+    }
+
     private void export(Path created, Optional<PeerVersion> wanted) throws IOException {
         FileAccess files = DiskFiles.INSTANCE;
         try (StoppedMember member = open()) {
@@ -92,6 +96,8 @@ final class MigrateCommand implements Callable<Integer> {
             Path absolute = created.toAbsolutePath().normalize();
             export.write(absolute, this::progress);
             ReturnToEtcd.mark(files, member.directory(), absolute);
+            // Earlier releases have written none, and etcd may still have this path in its flags.
+            EtcdGuard.write(ownedFiles(), dataDirectory);
             err.println("wrote " + created + "; continue with etcd " + export.version()
                     + " and the flags of this member, with --data-dir " + created
                     + (walDirectory.isEmpty() ? ""
@@ -100,7 +106,7 @@ final class MigrateCommand implements Callable<Integer> {
     }
 
     private void returnInPlace(Optional<PeerVersion> wanted) throws IOException {
-        FileAccess files = OwnedFiles.like(dataDirectory.resolve("member"));
+        FileAccess files = ownedFiles();
         String etcd = "etcd";
         if (!ReturnInPlace.unfinished(files, dataDirectory) && !returned(files)) {
             etcd += " " + begin(files, wanted);

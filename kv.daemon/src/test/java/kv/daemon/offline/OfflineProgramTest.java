@@ -23,6 +23,7 @@ import kv.member.storage.takeover.EtcdTakeover;
 import kv.member.storage.takeover.ReturnToEtcd;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import kv.store.file.StoreRefusal;
 import kv.store.schema.MemberRow;
 import kv.store.wal.WalDirectory;
@@ -155,6 +156,13 @@ class OfflineProgramTest {
         run(0, "migrate", "--data-dir", kvd, "--to-etcd", temp.resolve("etcd"));
         assertTrue(Files.exists(other));
         assertEquals(HASH, run(0, "hashkv", temp.resolve("etcd")));
+    }
+
+    @Test
+    void guardsTheOldDirectoryOfAnEarlierRelease() throws IOException {
+        Files.delete(EtcdGuard.path(kvd));
+        run(0, "migrate", "--data-dir", kvd, "--to-etcd", temp.resolve("etcd"));
+        assertTrue(EtcdGuard.is(DiskFiles.INSTANCE, EtcdGuard.path(kvd)));
     }
 
     @Test
