@@ -35,6 +35,7 @@ import kv.store.bolt.BoltDamage;
 import kv.store.engine.KvHash;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import kv.store.file.StoreRefusal;
 import kv.store.mvcc.Headers;
 import kv.store.mvcc.MvccOptions;
@@ -98,6 +99,7 @@ class RestoreTest {
         Path directory = own.resolve("data");
         new Restore(DiskFiles.INSTANCE, ENGINE, new Restore.Plan(unpack("snapshots/" + name),
                 directory, Optional.empty(), THREE, false, 0)).run(bytes -> { });
+        assertTrue(EtcdGuard.is(DiskFiles.INSTANCE, EtcdGuard.path(directory)));
         try (StorageEngine engine = open(directory); StateSnapshot state = snapshot(engine)) {
             int compared = 0;
             for (JsonElement each : listing.getAsJsonArray("restored").get(0).getAsJsonObject()
