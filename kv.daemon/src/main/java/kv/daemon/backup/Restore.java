@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.pb.raftpb.ConfState;
 import kv.api.spi.storage.Capability;
@@ -49,8 +50,8 @@ public final class Restore {
     private static final String LOST_AND_FOUND = "lost+found";
 
     /// What remains in a data directory when `member` is moved away, which empties one of etcd.
-    private static final Set<String> BESIDE_MEMBER =
-            Set.of(LOST_AND_FOUND, "lock", "etcd-original");
+    private static final Predicate<String> BESIDE_MEMBER =
+            name -> name.matches("lock|etcd-original(\\.[0-9]+)?");
 
     private final FileAccess files;
     private final StorageProvider provider;
@@ -112,14 +113,14 @@ public final class Restore {
                     + "\" not empty or could not be read");
         }
         if (plan.walDirectory().isPresent()
-                && isUsed(plan.walDirectory().get(), Set.of(LOST_AND_FOUND))) {
+                && isUsed(plan.walDirectory().get(), name -> false)) {
             throw SnapshotFailure.because(
                     "wal-dir \"" + plan.walDirectory().get() + "\" exists");
         }
     }
 
-    private boolean isUsed(Path directory, Set<String> harmless) throws IOException {
-        return !harmless.containsAll(files.list(directory));
+    private boolean isUsed(Path directory, Predicate<String> harmless) throws IOException {
+        return !files.list(directory).stream().allMatch(harmless.or(LOST_AND_FOUND::equals));
     }
 
     private void refuseWrongHash() throws IOException {
