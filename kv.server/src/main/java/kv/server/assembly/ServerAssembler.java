@@ -188,11 +188,11 @@ final class ServerAssembler {
     /// longer start there afterwards, so all later steps that can refuse the start are done or
     /// tried first.
     void claimDirectory() {
+        tryLaterPorts();
+        member.beginWriting(); // reopens the engine, which a protocol may read as soon as it exists
         if (converts) {
             makeClientProtocols();
         }
-        tryLaterPorts();
-        member.beginWriting();
         takeover.commit();
         StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
     }
