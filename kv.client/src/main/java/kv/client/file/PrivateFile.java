@@ -30,16 +30,28 @@ public final class PrivateFile {
         T write(FileChannel file) throws IOException;
     }
 
-    /// Writes a file and then gives it its name, replacing an existing file. Content and name are
-    /// synced, so the file survives a power failure.
-    ///
-    /// @return the result of `content`
-    /// @throws IOException if the file cannot be written; no incomplete file is left
+    /// Writes a file as [#replace] does, after [#requireRegular].
     public static <T> T write(Path target, Content<T> content) throws IOException {
+        requireRegular(target);
+        return replace(target, content);
+    }
+
+    /// Checks that a target is a regular file, or does not exist.
+    ///
+    /// @throws IOException if it is something else, such as a device, which a rename would replace
+    public static void requireRegular(Path target) throws IOException {
         if (Files.exists(target) && !Files.isRegularFile(target)
                 || target.startsWith("/dev/stdout")) {
             throw new FileSystemException(target.toString(), null, "not a regular file");
         }
+    }
+
+    /// Writes a file and then gives it its name, replacing whatever has that name. Content and name
+    /// are synced, so the file survives a power failure.
+    ///
+    /// @return the result of `content`
+    /// @throws IOException if the file cannot be written; no incomplete file is left
+    static <T> T replace(Path target, Content<T> content) throws IOException {
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.deleteIfExists(part);

@@ -32,8 +32,13 @@ public final class SnapshotFile {
 
         private static final long serialVersionUID = 1L;
 
-        private NotSaved(String message, IOException cause) {
+        private NotSaved(String message, Exception cause) {
             super(message, cause);
+        }
+
+        /// Whether the file was created, but a write to it has failed.
+        public boolean writeFailed() {
+            return getCause() instanceof UncheckedIOException;
         }
     }
 
@@ -47,7 +52,7 @@ public final class SnapshotFile {
         this.progress = progress;
     }
 
-    /// Saves the snapshot.
+    /// Saves the snapshot. As in etcdctl, the target need not be a regular file.
     ///
     /// @param call the call that requests it; it is canceled afterwards
     /// @return the storage version of the data; empty before etcd 3.6
@@ -57,7 +62,7 @@ public final class SnapshotFile {
     public static String save(MaintenanceService member, ClientCall call, Path target,
             Progress progress) throws IOException {
         try {
-            return PrivateFile.write(target,
+            return PrivateFile.replace(target,
                     file -> new SnapshotFile(file, progress).download(member, call));
         } catch (NoSuchFileException missing) {
             throw new NotSaved("could not open " + missing.getFile() + " (open "
@@ -74,7 +79,7 @@ public final class SnapshotFile {
             pieces.await();
         } catch (UncheckedIOException failed) {
             throw new NotSaved("could not write snapshot: " + failed.getCause().getMessage(),
-                    failed.getCause());
+                    failed);
         }
         if (savedBytes % SECTOR != HASH_BYTES) {
             throw new NotSaved("sha256 checksum not found [bytes: " + savedBytes + "]", null);

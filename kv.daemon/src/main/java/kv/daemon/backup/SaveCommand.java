@@ -96,7 +96,9 @@ final class SaveCommand implements Callable<Integer> {
                     ClientCall.unlimited().with(token), target,
                     new ProgressLines(err, "saved")::reached);
         } catch (SnapshotFile.NotSaved e) {
-            throw SnapshotFailure.of(INTERRUPTED, e.getMessage());
+            // Unlike etcdctl, kvd's releases exit with the general code after a failed write.
+            throw e.writeFailed() ? SnapshotFailure.because(e.getMessage())
+                    : SnapshotFailure.of(INTERRUPTED, e.getMessage());
         }
     }
 }

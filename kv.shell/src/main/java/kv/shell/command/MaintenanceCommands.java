@@ -21,6 +21,7 @@ import kv.api.text.GoDuration;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
+import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
@@ -173,6 +174,7 @@ final class MaintenanceCommands {
                         + String.join(" ", kvsh.endpoints()) + "]");
             }
             Path target = Path.of(arguments.getFirst());
+            PrivateFile.requireRegular(target);
             String version;
             try (Progress progress = kvsh.progress()) {
                 version = SnapshotFile.save(kvsh.connection().service(MaintenanceService.class),
