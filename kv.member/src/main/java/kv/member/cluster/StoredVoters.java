@@ -43,11 +43,16 @@ public final class StoredVoters {
         // The log does not say which additions were refused, but a promotion never is.
         NodeIds certain = ConfStates.decode(base.get().confState()).voters();
         NodeIds possible = certain;
+        NodeIds staying = certain;
         for (EncodedEntry entry : found.entries()) {
             ConfChanges.Decoded change = ConfChanges.decode(EntryKind.CONF_CHANGE, entry.content());
             ConfChange.Step step = change.change().steps().getFirst();
-            if (entry.index() > base.get().index() && entry.index() <= applied
-                    && step.kind() == ConfChange.Kind.ADD_VOTER) {
+            if (entry.index() <= base.get().index() || entry.index() > applied) {
+                continue;
+            }
+            if (step.kind() == ConfChange.Kind.REMOVE) {
+                staying = staying.without(step.nodeId());
+            } else if (step.kind() == ConfChange.Kind.ADD_VOTER) {
                 possible = possible.with(step.nodeId());
                 certain = change.promotes() ? certain.with(step.nodeId()) : certain;
             }
@@ -55,7 +60,13 @@ public final class StoredVoters {
         for (long id : stored.voters().union(stored.learners()).toArray()) {
             boolean votes = stored.voters().contains(id);
             if (votes ? !possible.contains(id) : certain.contains(id)) {
-                throw refusal(log, id, votes);
+                throw refusal(log, "has member " + Long.toHexString(id) + " as a "
+                        + (votes ? "voter" : "learner"));
+            }
+        }
+        for (long id : staying.toArray()) {
+            if (!stored.contains(id)) {
+                throw refusal(log, "lacks the voter " + Long.toHexString(id));
             }
         }
     }
@@ -67,9 +78,8 @@ public final class StoredVoters {
                 && record.index() + 1 >= first && record.index() <= applied).findFirst();
     }
 
-    private static StoreRefusal refusal(WalDirectory log, long id, boolean votes) {
-        return new StoreRefusal(log.path(), "contradicts the storage engine, which has member "
-                + Long.toHexString(id) + " as a " + (votes ? "voter" : "learner")
+    private static StoreRefusal refusal(WalDirectory log, String difference) {
+        return new StoreRefusal(log.path(), "contradicts the storage engine, which " + difference
                 + "; an earlier kvd has stored that from a wrong member list of etcd",
                 "save this member's data with `kvd snapshot save FILE --data-dir DIR`, then remove"
                         + " it from the cluster and add it again with an empty directory. If it is"

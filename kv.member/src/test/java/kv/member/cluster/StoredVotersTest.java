@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The log has a snapshot at entry 10 with the voters 1 and 2 and the learners 3 and 4. Entry 11
-/// promotes 3, and entry 12 adds the voter 5.
+/// promotes 3, entry 12 adds the voter 5, and entry 13 removes 2.
 class StoredVotersTest {
 
     @TempDir
@@ -47,8 +47,10 @@ class StoredVotersTest {
         Wal wal = Wal.create(log, ByteString.copyFromUtf8("m"));
         wal.beginAnew(new WalSnapshot(10, 2, ConfStates.encode(members(NodeIds.of(1, 2), 3, 4))));
         wal.append(List.of(voter(11, 3, MemberRow.promotion(3)), voter(12, 5,
-                new MemberRow(5, List.of("http://h:5"), false, "", List.of()).encode())),
-                new WalState(2, 0, 12));
+                new MemberRow(5, List.of("http://h:5"), false, "", List.of()).encode()),
+                EncodedEntry.of(13, 2, EntryKind.CONF_CHANGE.ordinal(), ConfChanges.encode(
+                        0, new ConfChange.Step(ConfChange.Kind.REMOVE, 2), new byte[0]))),
+                new WalState(2, 0, 13));
         wal.sync();
         wal.close();
     }
@@ -71,6 +73,18 @@ class StoredVotersTest {
     void refusesAVoterThatIsStoredAsALearner() {
         assertTrue(refusal(members(NodeIds.of(1, 3, 5), 2, 4)).contains("member 2 as a learner"));
         assertTrue(refusal(members(NodeIds.of(1, 2, 5), 3, 4)).contains("member 3 as a learner"));
+    }
+
+    /// The table of etcd 3.4 lacks a member of a restored cluster until that has started.
+    @Test
+    void refusesAConfigurationThatLacksAVoter() {
+        assertTrue(refusal(members(NodeIds.of(1, 3, 5), 4)).contains("lacks the voter 2"));
+    }
+
+    @Test
+    void acceptsThatAVoterIsMissingAfterItsRemoval() {
+        ConfState without = members(NodeIds.of(1, 3, 5), 4);
+        assertDoesNotThrow(() -> StoredVoters.check(log, without, 13));
     }
 
     @Test
