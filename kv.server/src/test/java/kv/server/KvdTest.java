@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import kv.member.cluster.RemovedMember;
 import kv.member.config.ServerConfig;
 import kv.server.assembly.Host;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,43 @@ class KvdTest {
             server.close();
             assertThrows(CancellationException.class, () -> server.ready().join());
             server.stopped().join();
+        }
+    }
+
+    @Test
+    void stopsByItselfWhileACallbackOfReadyWaits() throws IOException {
+        String first;
+        String second;
+        try (ServerSocket one = occupiedPort(); ServerSocket other = occupiedPort()) {
+            first = "http://127.0.0.1:" + one.getLocalPort();
+            second = "http://127.0.0.1:" + other.getLocalPort();
+        }
+        String both = "a=" + first + ",b=" + second;
+        try (Kvd removed = peer("a", first, both).start()) {
+            CompletableFuture<Void> waiting = removed.ready().thenRun(removed.stopped()::join);
+            try (Kvd staying = peer("b", second, both).start()) {
+                staying.ready().join();
+                String id = post(removed, "/v3/maintenance/status", "{}")
+                        .replaceAll("(?s).*\"member_id\":(\"\\d+\").*", "$1");
+                post(staying, "/v3/cluster/member/remove", "{\"ID\":" + id + "}");
+                Throwable failure = assertThrows(CompletionException.class, waiting::join);
+                assertInstanceOf(RemovedMember.class, failure.getCause());
+            }
+        }
+    }
+
+    private Kvd.Builder peer(String name, String url, String cluster) {
+        return member(name).flag("name", name).flag("initial-cluster", cluster)
+                .flag("listen-peer-urls", url).flag("initial-advertise-peer-urls", url)
+                .flag("strict-reconfig-check", false);
+    }
+
+    private static String post(Kvd server, String path, String json) throws IOException {
+        URLConnection call = server.clientUrls().getFirst().resolve(path).toURL().openConnection();
+        call.setDoOutput(true);
+        call.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+        try (InputStream in = call.getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

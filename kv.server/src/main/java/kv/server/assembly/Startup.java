@@ -124,22 +124,25 @@ public final class Startup implements AutoCloseable {
     /// never hears of a failure first and of a start afterwards.
     private void serveClientsWhenReady(ServerAssembler server, RunningMember member) {
         CompletableFuture.anyOf(member.ready(), member.failure()).whenCompleteAsync((_, _) -> {
-            if (!member.failure().isDone()) {
-                serveClients(server, member);
-            }
+            boolean serves = !member.failure().isDone() && serveClients(server, member);
             member.failure().thenAcceptAsync(this::fail, NEW_THREAD);
+            if (serves) {
+                ready.complete(null); // last, because the application's callbacks may block
+            }
         }, NEW_THREAD);
     }
 
-    private void serveClients(ServerAssembler server, RunningMember member) {
+    /// @return false if that has failed, and the server is stopped
+    private boolean serveClients(ServerAssembler server, RunningMember member) {
         try {
             member.ready().join();
             LOG.info("ready to serve client requests");
             Optional<URI> console = server.serveClients();
             host.serving(server.clientUrl(), console, () -> member.probe(true));
-            ready.complete(null);
+            return true;
         } catch (Throwable e) {
             stop(Optional.of(StartFailure.of(e instanceof CompletionException ? e.getCause() : e)));
+            return false;
         }
     }
 
