@@ -1,6 +1,7 @@
 package kv.store.file;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,12 +54,17 @@ public interface FileAccess {
     /// Deletes a file or an empty directory if it exists.
     void delete(Path path) throws IOException;
 
-    /// Deletes a file, or a directory with its content, if it exists.
+    /// Deletes a file, or a directory with its content, if it exists. A symbolic link is deleted
+    /// without what it points to.
     default void deleteTree(Path path) throws IOException {
-        for (String name : list(path)) {
-            deleteTree(path.resolve(name));
+        try {
+            delete(path);
+        } catch (DirectoryNotEmptyException _) {
+            for (String name : list(path)) {
+                deleteTree(path.resolve(name));
+            }
+            delete(path);
         }
-        delete(path);
     }
 
     /// Gives a file a second name (hard link), under which it can still be read when the first is

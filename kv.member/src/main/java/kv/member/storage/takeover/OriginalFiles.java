@@ -1,6 +1,7 @@
 package kv.member.storage.takeover;
 
 import java.io.IOException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +121,9 @@ final class OriginalFiles {
     void restoreDatabase() throws IOException {
         Path place = EtcdGuard.path(root);
         if (files.exists(part) && EtcdGuard.is(files, place)) {
-            files.rename(part, place);
+            if (!rename(part, place)) {
+                moveByCopy(part, place);
+            }
             files.syncDirectory(place.getParent());
         }
     }
@@ -136,8 +139,11 @@ final class OriginalFiles {
         Path snap = EtcdGuard.path(root).getParent();
         Path target = part.getParent();
         for (String name : files.list(snap)) {
-            if (!name.equals(DATABASE)) {
-                files.rename(snap.resolve(name), target.resolve(name));
+            Path file = snap.resolve(name);
+            // Only snapshots are worth a copy, and anything else may be a directory.
+            if (!name.equals(DATABASE) && !rename(file, target.resolve(name))
+                    && name.matches(".*\\.snap(\\.db)?")) {
+                moveByCopy(file, target.resolve(name));
             }
         }
         files.syncDirectory(target);
@@ -145,6 +151,26 @@ final class OriginalFiles {
         files.rename(part, database(original));
         files.syncDirectory(target);
         return true;
+    }
+
+    /// @return false if `member` is on another file system than the data directory
+    private boolean rename(Path from, Path to) throws IOException {
+        try {
+            files.rename(from, to);
+            return true;
+        } catch (AtomicMoveNotSupportedException _) {
+            return false;
+        }
+    }
+
+    /// A crash may leave the file in both places, but never a part of it.
+    private void moveByCopy(Path from, Path to) throws IOException {
+        Path unfinished = to.resolveSibling(to.getFileName() + ".moving");
+        files.delete(unfinished);
+        copy(files, from, unfinished);
+        files.rename(unfinished, to);
+        files.syncDirectory(to.getParent());
+        files.delete(from);
     }
 
     /// Renames the directory to `etcd-original.N`, with the first number that is free.

@@ -45,13 +45,18 @@ record TakeoverPlan(EtcdMember member, long databaseBytes) {
         return databaseBytes + WalDirectory.SEGMENT_BYTES;
     }
 
-    /// Checks the free space.
+    /// Checks the free space, also in `member`, which may be on another file system.
     ///
     /// @throws StoreRefusal if there is too little
     void requireSpace(FileAccess files, Path root) throws IOException {
-        long free = files.freeBytes(root);
+        requireSpaceIn(files, root);
+        requireSpaceIn(files, root.resolve("member"));
+    }
+
+    private void requireSpaceIn(FileAccess files, Path directory) throws IOException {
+        long free = files.freeBytes(directory);
         if (free < neededBytes()) {
-            throw new StoreRefusal(root, String.format(Locale.ROOT,
+            throw new StoreRefusal(directory, String.format(Locale.ROOT,
                     "has too little free space to take over etcd's data: %,d bytes are needed, %,d"
                             + " are free", neededBytes(), free),
                     "free space on that file system, or defragment the database with etcd first.");

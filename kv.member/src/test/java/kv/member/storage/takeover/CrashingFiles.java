@@ -2,6 +2,7 @@ package kv.member.storage.takeover;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Path;
 import java.util.List;
 import kv.store.file.DiskFiles;
@@ -19,6 +20,9 @@ final class CrashingFiles implements FileAccess {
 
     private final FileAccess disk = DiskFiles.INSTANCE;
     private int left;
+    /// Null if there is only one file system.
+    private Path mountPoint;
+    private long mountFreeBytes;
 
     CrashingFiles(int operations) {
         left = operations;
@@ -27,6 +31,17 @@ final class CrashingFiles implements FileAccess {
     /// A disk that never fails.
     static CrashingFiles never() {
         return new CrashingFiles(Integer.MAX_VALUE);
+    }
+
+    /// Makes a directory a file system of its own.
+    CrashingFiles mount(Path directory, long freeBytes) {
+        mountPoint = directory;
+        mountFreeBytes = freeBytes;
+        return this;
+    }
+
+    private boolean mounted(Path path) {
+        return mountPoint != null && path.startsWith(mountPoint);
     }
 
     private FileAccess changing() {
@@ -69,6 +84,9 @@ final class CrashingFiles implements FileAccess {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
+        if (mounted(from) != mounted(to)) {
+            throw new AtomicMoveNotSupportedException(from.toString(), to.toString(), "two disks");
+        }
         changing().rename(from, to);
     }
 
@@ -79,7 +97,7 @@ final class CrashingFiles implements FileAccess {
 
     @Override
     public boolean link(Path file, Path other) throws IOException {
-        return changing().link(file, other);
+        return mounted(file) == mounted(other) && changing().link(file, other);
     }
 
     @Override
@@ -89,6 +107,6 @@ final class CrashingFiles implements FileAccess {
 
     @Override
     public long freeBytes(Path path) throws IOException {
-        return reading().freeBytes(path);
+        return mounted(path) ? mountFreeBytes : reading().freeBytes(path);
     }
 }

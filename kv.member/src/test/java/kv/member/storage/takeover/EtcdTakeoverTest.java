@@ -138,14 +138,18 @@ class EtcdTakeoverTest {
 
     /// After a crash at any operation, either all files of etcd are unchanged, or the guard keeps
     /// etcd from starting. The next start completes the takeover.
-    @Test
-    void survivesACrashAtAnyMoment() throws IOException {
+    ///
+    /// @param mountPoint the part of the data directory that is a file system of its own
+    @ParameterizedTest
+    @ValueSource(strings = {"", "member"})
+    void survivesACrashAtAnyMoment(String mountPoint) throws IOException {
         int crashes = 0;
         for (boolean crashed = true; crashed; crashes++) {
             Path path = temp.resolve("crash" + crashes);
             GoldenMember.unpack("v3.4.23-full-kill9", path);
             final Map<String, Integer> before = GoldenMember.files(path.resolve("member"));
-            CrashingFiles files = new CrashingFiles(crashes + 1);
+            Path mounted = path.resolve(mountPoint);
+            CrashingFiles files = new CrashingFiles(crashes + 1).mount(mounted, Long.MAX_VALUE);
             crashed = false;
             try {
                 takeOver(files, path, HEAP);
@@ -157,7 +161,7 @@ class EtcdTakeoverTest {
                 assertEquals(before, GoldenMember.files(path.resolve("member")));
             }
 
-            takeOver(CrashingFiles.never(), path, HEAP);
+            takeOver(CrashingFiles.never().mount(mounted, Long.MAX_VALUE), path, HEAP);
 
             assertTrue(Files.exists(path.resolve("member/storage-engine")));
             assertTrue(guarded(path));
@@ -205,6 +209,35 @@ class EtcdTakeoverTest {
         Map<String, Integer> before = GoldenMember.tree(path);
         assertThrows(StoreRefusal.class, () -> takeOver(CrashingFiles.never(), path, HEAP));
         assertEquals(before, GoldenMember.tree(path));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "member"})
+    void refusesTooLittleSpaceWithoutAChange(String mountPoint) throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        Map<String, Integer> before = GoldenMember.tree(path);
+        Path mounted = path.resolve(mountPoint);
+        long forTheLog = WalDirectory.SEGMENT_BYTES;
+
+        StoreRefusal refusal = assertThrows(StoreRefusal.class,
+                () -> takeOver(CrashingFiles.never().mount(mounted, forTheLog), path, HEAP));
+
+        assertTrue(refusal.getMessage().contains("64,000,000 are free"), refusal::getMessage);
+        assertEquals(before, GoldenMember.tree(path));
+        long enough = forTheLog + Files.size(EtcdGuard.path(path));
+        takeOver(CrashingFiles.never().mount(mounted, enough), path, HEAP);
+        assertTrue(guarded(path));
+    }
+
+    @Test
+    void keepsTheFilesBehindALinkInThePlaceOfTheEngine() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        Path foreign = Files.createFile(Files.createDirectory(temp.resolve("disk")).resolve("own"));
+        Files.createSymbolicLink(path.resolve("member").resolve(HEAP.name()), foreign.getParent());
+        takeOver(DiskFiles.INSTANCE, path, HEAP);
+        assertTrue(Files.exists(foreign));
     }
 
     @Test
