@@ -51,7 +51,7 @@ public final class Restore {
 
     /// What remains in a data directory when `member` is moved away, which empties one of etcd.
     private static final Predicate<String> BESIDE_MEMBER =
-            name -> name.matches("lock|etcd-original(\\.[0-9]+)?");
+            name -> name.matches("lock|fixtures|etcd-original(\\.[0-9]+)?");
 
     private final FileAccess files;
     private final StorageProvider provider;

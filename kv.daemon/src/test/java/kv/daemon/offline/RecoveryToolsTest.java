@@ -233,6 +233,7 @@ class RecoveryToolsTest {
         save(0);
         Files.move(kvd.resolve("member"), temp.resolve("aside"));
         Files.createDirectory(kvd.resolve("etcd-original.1"));
+        Files.createDirectories(kvd.resolve("fixtures/peer")); // of --peer-auto-tls
         try (DataDirectory _ = DataDirectory.open(DiskFiles.INSTANCE, kvd)) {
             DiskFiles.INSTANCE.deleteTree(kvd.resolve("member"));
             says("is used by another", run(1, "snapshot", "restore", saved, "--data-dir", kvd));
