@@ -73,6 +73,9 @@ public final class Member {
                     new Headers(found.clusterId(), found.memberId(), () -> loops.raft().view());
             MvccStore store = MvccStore.open(engines.current(), indexFile.read(engines.current()),
                     options(config, world), headers);
+            if (forced) { // it writes to the log, so invalid options must be refused before
+                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0);
+            }
             return state(config, world, forced ? found.forced(bootstrap) : found, engines, store,
                     headers);
         } catch (RuntimeException | Error refused) {

@@ -149,6 +149,22 @@ class RefusedStartTest {
     }
 
     @Test
+    void removesNoMemberIfAForcedStartIsRefused() throws IOException {
+        Path directory = temp.resolve("data");
+        new LocalServer(directory, ENGINE).close();
+        storeAStranger(directory);
+        refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE)
+                .flag("force-new-cluster", true)
+                .flag("auth-token", "jwt,sign-method=RS256,priv-key=" + temp.resolve("missing")));
+        try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            EtcdGuard.write(DiskFiles.INSTANCE, directory);
+            refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE)
+                    .flag("force-new-cluster", true)
+                    .flag("listen-metrics-urls", "http://127.0.0.1:" + used.getLocalPort()));
+        }
+    }
+
+    @Test
     void doesNotTakeAYoungMemberWithoutItsLogForANewOne() throws IOException {
         Path killed = temp.resolve("killed");
         try (LocalServer server = new LocalServer(temp.resolve("data"), ENGINE)) {

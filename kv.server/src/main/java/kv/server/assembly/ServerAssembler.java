@@ -150,8 +150,9 @@ final class ServerAssembler {
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
         converts = initialized && !guarded();
-        if (converts) {
-            tryLaterPorts(); // before a takeover spends minutes
+        boolean forced = config.cluster().state() == ClusterState.FORCED;
+        if (converts || forced) {
+            tryLaterPorts(); // before a takeover spends minutes, or members are removed
         }
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
@@ -159,8 +160,7 @@ final class ServerAssembler {
         takeover = assembly.add(Part.DATA_DIRECTORY,
                 EtcdTakeover.prepare(files, directory, wal, engine.provider(), working));
         engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
-        if (converts && directory.engine().isPresent()
-                && config.cluster().state() != ClusterState.FORCED) {
+        if (converts && directory.engine().isPresent() && !forced) {
             StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
         }
         var chance = new SplittableRandom();
