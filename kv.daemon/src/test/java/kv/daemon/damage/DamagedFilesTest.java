@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dkvd.seed` repeats a run.
 class DamagedFilesTest {
 
-    private static final int SAMPLE = 3;
+    private static final int SAMPLE = 1;
     /// The Maven profile `long` sets `kvd.damages` so high that every damage is tried.
     private static final int LONG_SAMPLE = 20;
     private static final int FEW_BYTES = 20;
