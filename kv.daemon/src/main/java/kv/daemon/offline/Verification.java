@@ -13,7 +13,7 @@ import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.ProgressLines;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
-import kv.member.stopped.StoppedState;
+import kv.member.consensus.RecoveredLog;
 import kv.member.storage.ReadOnlyEngine;
 import kv.member.storage.takeover.EtcdFiles;
 import kv.store.bolt.BoltDamage;
@@ -95,7 +95,7 @@ final class Verification {
             throws IOException {
         Optional<WalPosition> stored = Optional.empty();
         try (ReadOnlyEngine opened = member.engine(options, providers)) {
-            stored = Optional.of(StoppedState.position(opened.engine()));
+            stored = Optional.of(RecoveredLog.appliedTo(opened.engine()));
             rows(opened.engine());
             whole("storage engine", ", entries up to " + stored.get().index());
         } catch (StorageException | IOException unreadable) {

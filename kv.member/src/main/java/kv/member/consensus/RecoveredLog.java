@@ -122,7 +122,8 @@ public record RecoveredLog(
         return step.kind() == ConfChange.Kind.ADD_VOTER ? NodeIds.of(step.nodeId()) : NodeIds.of();
     }
 
-    private static WalPosition appliedTo(StorageEngine engine) {
+    /// Position of the newest entry in an engine.
+    public static WalPosition appliedTo(StorageEngine engine) {
         long index = engine.lastCommit().consistentIndex();
         long term = MetaRows.number(engine.get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
         return new WalPosition(index, index == 0 ? 0 : term);

@@ -9,12 +9,11 @@ import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.spi.storage.StorageEngine;
-import kv.api.spi.storage.Table;
+import kv.member.consensus.RecoveredLog;
 import kv.member.loop.LoopThread;
 import kv.raft.model.EntryKind;
 import kv.raft.model.InvariantError;
 import kv.store.file.StoreRefusal;
-import kv.store.schema.MetaRows;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
@@ -46,7 +45,7 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
     /// @throws StoreRefusal if this version cannot apply an entry
     public static StoppedState read(
             StorageEngine engine, WalDirectory directory, boolean uncommitted) {
-        WalPosition stored = position(engine);
+        WalPosition stored = RecoveredLog.appliedTo(engine);
         ReadableLog log = ReadableLog.read(directory, stored);
         if (log.tail().entries().isEmpty()) {
             return new StoppedState(engine, stored, log, List.of());
@@ -72,7 +71,7 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
     private static StoppedState replay(StorageEngine engine, ReadableLog log, boolean uncommitted) {
         OverlayEngine rows = new OverlayEngine(engine);
         LogReplay replay = new LogReplay(rows);
-        WalPosition stored = position(engine);
+        WalPosition stored = RecoveredLog.appliedTo(engine);
         List<EncodedEntry> entries = log.tail().entries();
         int done = uncommitted ? entries.size()
                 : Math.clamp(log.tail().commit() - stored.index(), 0, entries.size());
@@ -103,16 +102,9 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
         }
     }
 
-    /// Position of the newest entry in an engine.
-    public static WalPosition position(StorageEngine engine) {
-        long index = engine.lastCommit().consistentIndex();
-        long term = MetaRows.number(engine.get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
-        return new WalPosition(index, index == 0 ? 0 : term);
-    }
-
     /// Position of the newest entry in the state.
     public WalPosition applied() {
-        return position(rows);
+        return RecoveredLog.appliedTo(rows);
     }
 
     /// Says which entries the member had, or may have had, that cannot be applied because of
