@@ -2,7 +2,9 @@ package kv.store.watch;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
@@ -33,6 +35,7 @@ final class CatchUps {
     private final ArrayDeque<WatchStream> queue = new ArrayDeque<>();
     /// The watchers of the pass whose events are being delivered.
     private final RangeIndex index;
+    private final Set<WatchStream> awaitingProgress = new LinkedHashSet<>();
     private boolean reading;
     private boolean gathering;
 
@@ -52,6 +55,24 @@ final class CatchUps {
 
     void remove(WatchStream stream) {
         queue.remove(stream);
+        awaitingProgress.remove(stream);
+    }
+
+    void awaitProgress(WatchStream stream) {
+        awaitingProgress.add(stream);
+    }
+
+    /// Responds to the progress requests that need not wait any longer.
+    void settleProgress() {
+        if (awaitingProgress.isEmpty()) {
+            return;
+        }
+        // A copy, because a response may end a stream.
+        for (WatchStream stream : List.copyOf(awaitingProgress)) {
+            if (stream.settleProgress()) {
+                awaitingProgress.remove(stream);
+            }
+        }
     }
 
     /// Called when a watcher leaves its pass.
@@ -107,7 +128,7 @@ final class CatchUps {
             case HistoryScan.Unavailable none -> watchers.forEach(this::release);
         }
         hub.wake();
-        hub.settleProgress(); // before the next events let the watchers fall behind again
+        settleProgress(); // before the next events let the watchers fall behind again
     }
 
     /// Called when the events of a group need too much memory together. The watchers are then

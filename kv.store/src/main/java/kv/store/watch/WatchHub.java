@@ -1,8 +1,5 @@
 package kv.store.watch;
 
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +36,6 @@ public final class WatchHub {
     private final Delivery delivery;
     private final CatchUps catchUps;
     private final Timers timers;
-    private final Set<WatchStream> awaitingProgress = new LinkedHashSet<>();
     private long revision;
     private Pin pin;
     private int watchers;
@@ -103,7 +99,7 @@ public final class WatchHub {
         boolean more = deliverNew(BATCHES_PER_TURN);
         timers.run(nowNs());
         more |= catchUps.run();
-        settleProgress();
+        catchUps.settleProgress();
         if (more) {
             wake();
         }
@@ -250,24 +246,10 @@ public final class WatchHub {
     /// Remembers a progress request until the stream's watchers have caught up. Several requests
     /// get one response.
     void awaitProgress(WatchStream stream) {
-        awaitingProgress.add(stream);
-    }
-
-    /// Responds to the progress requests that need not wait any longer.
-    void settleProgress() {
-        if (awaitingProgress.isEmpty()) {
-            return;
-        }
-        // A copy, because a response may end a stream.
-        for (WatchStream stream : List.copyOf(awaitingProgress)) {
-            if (stream.settleProgress()) {
-                awaitingProgress.remove(stream);
-            }
-        }
+        catchUps.awaitProgress(stream);
     }
 
     void closed(WatchStream stream) {
-        awaitingProgress.remove(stream);
         catchUps.remove(stream);
         counts().streams(-1);
     }
