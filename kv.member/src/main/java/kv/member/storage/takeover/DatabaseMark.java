@@ -7,6 +7,7 @@ import java.util.Optional;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
+import kv.raft.model.ConfState;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
@@ -27,7 +28,10 @@ import kv.transport.peer.PeerVersion;
 /// @param version the oldest version of etcd that may have written it. Since 3.6 the database
 ///     contains it; 3.5 is recognized by a row that 3.4 does not write
 /// @param members the member list, see [#listsMembers()]
-record DatabaseMark(Path database, long index, PeerVersion version, Membership members) {
+/// @param configuration Raft's configuration, which etcd stores since 3.5. After a restore it may
+///     be that of the old cluster
+record DatabaseMark(Path database, long index, PeerVersion version, Membership members,
+        ConfState configuration) {
 
     private static final PeerVersion NEWEST = new PeerVersion(3, 7);
     private static final PeerVersion NAMES_ITSELF = new PeerVersion(3, 6);
@@ -48,7 +52,8 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
             }
             long index = row(tables, MetaRows.CONSISTENT_INDEX)
                     .map(row -> MetaRows.number(row, 0)).orElse(0L);
-            return new DatabaseMark(database, index, version, MemberTables.listed(tables));
+            return new DatabaseMark(database, index, version, MemberTables.listed(tables),
+                    MemberTables.configuration(tables).orElse(ConfState.EMPTY));
         } catch (BoltDamage damaged) {
             throw unreadable(database, damaged);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | JsonParseException row) {

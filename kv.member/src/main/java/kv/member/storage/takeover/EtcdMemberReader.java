@@ -51,7 +51,7 @@ final class EtcdMemberReader {
         DatabaseMark newest = index == mark.index() ? mark : received(mark, index);
         Optional<Membership> listed = newest.listsMembers()
                 ? ListedMembers.at(newest, found, index) : Optional.empty();
-        var replayed = new ReplayedMembers(files, snapDirectory, log.path(), newest.members());
+        var replayed = new ReplayedMembers(files, snapDirectory, log.path(), newest);
         Membership members = listed.isPresent() ? listed.get() : replayed.at(found, index);
         return new EtcdMember(newest.database(), new WalPosition(index, term(found, index)),
                 members, replayed.after(members, found, index), found.metadata());

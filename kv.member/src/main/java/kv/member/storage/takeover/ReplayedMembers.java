@@ -4,7 +4,9 @@ import com.google.gson.JsonParseException;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.cluster.ConfChanges;
@@ -13,9 +15,11 @@ import kv.member.cluster.Membership;
 import kv.member.cluster.MembershipChanges;
 import kv.member.cluster.UnlistedMember;
 import kv.member.command.CommandPayload;
+import kv.raft.model.ConfChange;
 import kv.raft.model.EntryKind;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
+import kv.store.schema.MemberRow;
 import kv.store.schema.V2Cluster;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.WalContents;
@@ -44,13 +48,16 @@ final class ReplayedMembers {
     private final FileAccess files;
     private final Path snapDirectory;
     private final Path log;
-    private final Membership listed;
+    private final DatabaseMark database;
+    /// Learners that etcd may list as voters: an update of their URLs clears the mark in some patch
+    /// levels. These then refuse a promotion, although it is in the log.
+    private final Set<Long> unmarked = new HashSet<>();
 
     /// @param log path of the log, for messages
-    /// @param listed the list in the database. A learner that it has ever contained was accepted,
-    ///     whatever the limit was
-    ReplayedMembers(FileAccess files, Path snapDirectory, Path log, Membership listed) {
-        this.listed = listed;
+    /// @param database shows which changes were accepted: a learner that its list has ever
+    ///     contained, whatever the limit was, and the promotion of a voter in its configuration
+    ReplayedMembers(FileAccess files, Path snapDirectory, Path log, DatabaseMark database) {
+        this.database = database;
         this.files = files;
         this.snapDirectory = snapDirectory;
         this.log = log;
@@ -89,9 +96,19 @@ final class ReplayedMembers {
     /// its index, so the newest of them are among these.
     ///
     /// @param before the members after the entry with this index
-    /// @throws StoreRefusal if an entry changes a key of the v2 API
+    /// @throws StoreRefusal if an entry changes a key of the v2 API, or if it is unknown whether a
+    ///     member votes
     Membership after(Membership before, WalContents found, long index) {
-        return replay(before, found, index, Long.MAX_VALUE);
+        Membership newest = replay(before, found, index, Long.MAX_VALUE);
+        for (long id : newest.voters()) {
+            if (unmarked.contains(id) && !database.configuration().voters().contains(id)) {
+                throw new StoreRefusal(log, "does not say whether etcd has accepted the promotion"
+                        + " of member " + Long.toHexString(id) + ", whose URLs were updated while"
+                        + " it was a learner", "start etcd once with --snapshot-count=1, write"
+                        + " three keys, and stop it; it then records the voters.");
+            }
+        }
+        return newest;
     }
 
     /// Whether the log has a record for a snapshot file. A file without one was written just before
@@ -107,12 +124,14 @@ final class ReplayedMembers {
                 : found.earlier().getFirst().index() <= index + 1;
     }
 
-    private static Membership members(SnapFile snapshot) {
+    private Membership members(SnapFile snapshot) {
         try {
             V2Cluster cluster = V2Cluster.decode(snapshot.document());
             if (cluster.keys()) {
                 throw new StoreRefusal(snapshot.path(), V2_KEYS, DELETE_V2_KEYS);
             }
+            cluster.members().stream().filter(member -> !member.learner()).map(MemberRow::id)
+                    .filter(snapshot.configuration().learners()::contains).forEach(unmarked::add);
             return Membership.of(cluster.members(), cluster.removed(), cluster.version())
                     .reconciled(snapshot.configuration());
         } catch (JsonParseException | UnlistedMember malformed) {
@@ -152,7 +171,12 @@ final class ReplayedMembers {
     }
 
     private Membership apply(Membership before, ConfChanges.Decoded change) {
-        long id = change.change().steps().getFirst().nodeId();
+        ConfChange.Step step = change.change().steps().getFirst();
+        long id = step.nodeId();
+        if (step.kind() == ConfChange.Kind.UPDATE && before.learners().contains(id)) {
+            unmarked.add(id);
+        }
+        Membership listed = database.members();
         boolean accepted = listed.find(id).isPresent() || listed.wasRemoved(id);
         try {
             return MembershipChanges.apply(before, change, accepted ? NO_LIMIT : ONE_LEARNER);

@@ -2,6 +2,7 @@ package kv.member.storage.takeover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import kv.member.cluster.ConfChanges;
 import kv.member.cluster.ConfStates;
@@ -20,6 +22,7 @@ import kv.raft.model.EntryKind;
 import kv.raft.model.NodeIds;
 import kv.raft.model.SnapshotMeta;
 import kv.store.file.DiskFiles;
+import kv.store.file.StoreRefusal;
 import kv.store.schema.MemberRow;
 import kv.store.schema.V2Document;
 import kv.store.wal.EncodedEntry;
@@ -50,13 +53,14 @@ class TakenMembersTest {
     Path temp;
 
     private WalContents log;
+    private ConfState stored = ConfState.EMPTY;
 
     private static MemberRow member(long id, boolean learner) {
         return new MemberRow(id, List.of("http://h:" + id), learner, "", List.of());
     }
 
     private DatabaseMark database(Membership listed) {
-        return new DatabaseMark(temp, 11, new PeerVersion(3, 6), listed);
+        return new DatabaseMark(temp, 11, new PeerVersion(3, 6), listed, stored);
     }
 
     @BeforeEach
@@ -72,8 +76,7 @@ class TakenMembersTest {
         log = Wal.inspect(directory, 0, _ -> true);
     }
 
-    @Test
-    void rolesComeFromTheConfigurationInASnapshotFile() throws IOException {
+    private void writeSnapshotFile() throws IOException {
         ByteString snapshot = WireSnapshots.of(new SnapshotMeta(10, 2, CONFIGURATION)).toBuilder()
                 .setData(ByteString.copyFrom(V2Document.of(WRONG.members(), List.of(), "", 10)))
                 .build().toByteString();
@@ -82,9 +85,46 @@ class TakenMembersTest {
         Files.write(temp.resolve("%016x-%016x.snap".formatted(2, 10)),
                 kv.api.pb.snappb.snapshot.newBuilder().setCrc((int) crc.getValue())
                         .setData(snapshot).build().toByteArray());
+    }
 
-        assertEquals(RIGHT,
-                new ReplayedMembers(DiskFiles.INSTANCE, temp, temp, LISTED).at(log, 11).members());
+    private static EncodedEntry change(long index, ConfChange.Kind kind, long id, byte[] context) {
+        return EncodedEntry.of(index, 2, EntryKind.CONF_CHANGE.ordinal(),
+                ConfChanges.encode(0, new ConfChange.Step(kind, id), context));
+    }
+
+    private static EncodedEntry promotion(long index, long id) {
+        return change(index, ConfChange.Kind.ADD_VOTER, id, MemberRow.promotion(id));
+    }
+
+    /// The voters after further entries.
+    private List<Long> votersAfter(EncodedEntry... entries) throws IOException {
+        writeSnapshotFile();
+        var longer = new WalContents(log.metadata(), log.state(),
+                Stream.concat(log.entries().stream(), Stream.of(entries)).toList(),
+                log.snapshots(), log.earlier(), log.last(), log.torn());
+        var replayed = new ReplayedMembers(DiskFiles.INSTANCE, temp, temp, database(LISTED));
+        return replayed.after(replayed.at(longer, 11), longer, 11).voters();
+    }
+
+    @Test
+    void rolesComeFromTheConfigurationInASnapshotFile() throws IOException {
+        writeSnapshotFile();
+        assertEquals(RIGHT, new ReplayedMembers(DiskFiles.INSTANCE, temp, temp, database(LISTED))
+                .at(log, 11).members());
+    }
+
+    @Test
+    void refusesAPromotionThatEtcdMayHaveRefused() throws IOException {
+        EncodedEntry update = change(12, ConfChange.Kind.UPDATE, 4, member(4, false).encode());
+        assertThrows(StoreRefusal.class, () -> votersAfter(update, promotion(13, 4)));
+        assertThrows(StoreRefusal.class, () -> votersAfter(promotion(12, 3)));
+
+        assertEquals(List.of(1L, 2L), votersAfter(update));
+        assertEquals(List.of(1L, 2L, 4L), votersAfter(promotion(12, 4)));
+        assertEquals(List.of(1L, 2L), votersAfter(update, promotion(13, 4),
+                change(14, ConfChange.Kind.REMOVE, 4, new byte[0])));
+        stored = ConfState.ofVoters(1, 2, 4);
+        assertEquals(List.of(1L, 2L, 4L), votersAfter(update, promotion(13, 4)));
     }
 
     @Test
