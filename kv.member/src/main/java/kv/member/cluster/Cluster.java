@@ -11,6 +11,8 @@ import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.spi.storage.Table;
 import kv.member.log.Log;
 import kv.member.version.ApplyRules;
+import kv.member.version.Deviation;
+import kv.raft.model.ConfChange;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 import kv.store.schema.ClusterRows;
@@ -152,6 +154,10 @@ public final class Cluster {
             refused.refused(decoded, refusal, txn);
             throw refusal;
         }
+        if (decoded.change().steps().getFirst().kind() == ConfChange.Kind.UPDATE
+                && rules.has(Deviation.UPDATE_UNMARKS_LEARNER)) {
+            membership = membership.withUnmarked(List.of(id));
+        }
         refused.forget(id, txn);
         refused.membershipChanged();
         write(id, txn);
@@ -180,6 +186,8 @@ public final class Cluster {
             replaceRows(misstored, txn);
             misstored = null;
         }
+        MemberTables.unmarked(membership)
+                .ifPresent(row -> txn.putRow(row.table(), row.key(), row.value()));
         Optional<MemberRow> member = membership.find(id);
         if (member.isPresent()) {
             txn.putRow(Table.MEMBERS, MemberRow.key(id), member.get().encode());

@@ -3,6 +3,8 @@ package kv.member.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.api.spi.storage.Table;
 import kv.raft.model.ConfState;
 import kv.store.bolt.EngineLoader.Row;
@@ -15,6 +17,8 @@ import kv.store.schema.MetaRows;
 /// Converts a [Membership] from and to the rows of the storage engine. Stateless.
 public final class MemberTables {
 
+    private static final String UNMARKED = "kvdUnmarkedLearners";
+
     private MemberTables() {
     }
 
@@ -24,7 +28,18 @@ public final class MemberTables {
                 stored.rows(Table.MEMBERS).values().stream().map(MemberRow::decode).toList(),
                 stored.rows(Table.MEMBERS_REMOVED).keySet().stream().map(MemberRow::id).toList(),
                 stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION))
-                        .map(ClusterRows::version).orElse(""));
+                        .map(ClusterRows::version).orElse(""))
+                .withUnmarked(stored.get(Table.CLUSTER, ClusterRows.key(UNMARKED)).stream()
+                        .flatMap(row -> Stream.of(ClusterRows.version(row).split(",")))
+                        .map(id -> Long.parseUnsignedLong(id, 16)).toList());
+    }
+
+    /// The row with [Membership#unmarked()], if there are such learners. It may outlive them.
+    static Optional<Row> unmarked(Membership members) {
+        String ids = members.unmarked().stream().map(Long::toHexString)
+                .collect(Collectors.joining(","));
+        return ids.isEmpty() ? Optional.empty() : Optional.of(
+                new Row(Table.CLUSTER, ClusterRows.key(UNMARKED), ClusterRows.version(ids)));
     }
 
     /// Reads Raft's configuration; empty before the first member is added.
@@ -47,6 +62,7 @@ public final class MemberTables {
         }
         rows.add(new Row(Table.META, MetaRows.key(MetaRows.CONF_STATE),
                 ConfStates.row(members.configuration()).encode()));
+        unmarked(members).ifPresent(rows::add);
         return rows;
     }
 }

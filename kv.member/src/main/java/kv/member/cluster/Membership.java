@@ -20,14 +20,17 @@ public final class Membership {
 
     /// The membership of a cluster without members.
     public static final Membership EMPTY =
-            new Membership(new TreeMap<>(Long::compareUnsigned), Set.of(), "");
+            new Membership(new TreeMap<>(Long::compareUnsigned), Set.of(), "", Set.of());
 
     private final SortedMap<Long, MemberRow> members;
     private final Set<Long> removed;
     private final String version;
+    private final Set<Long> unmarked;
     private final boolean hasLearners;
 
-    private Membership(SortedMap<Long, MemberRow> members, Set<Long> removed, String version) {
+    private Membership(SortedMap<Long, MemberRow> members, Set<Long> removed, String version,
+            Set<Long> unmarked) {
+        this.unmarked = unmarked;
         this.members = Collections.unmodifiableSortedMap(members);
         this.removed = Collections.unmodifiableSet(removed);
         this.version = version;
@@ -43,7 +46,7 @@ public final class Membership {
         for (MemberRow member : members) {
             membership = membership.with(member);
         }
-        return new Membership(membership.members, Set.copyOf(removed), version);
+        return new Membership(membership.members, Set.copyOf(removed), version, Set.of());
     }
 
     /// All members, by ascending id.
@@ -104,7 +107,19 @@ public final class Membership {
                     .withLearner(configuration.learners().contains(id)));
         }
         return of(kept, removed.stream().filter(id -> !configuration.contains(id)).toList(),
-                version);
+                version).withUnmarked(unmarked).withUnmarked(voters());
+    }
+
+    /// Ids of the learners that etcd lists as voters, ascending. It refuses to promote them.
+    public List<Long> unmarked() {
+        return learners().stream().filter(unmarked::contains).toList();
+    }
+
+    /// Returns this membership in which those of these members that are learners are unmarked too.
+    public Membership withUnmarked(Collection<Long> ids) {
+        Set<Long> all = new HashSet<>(unmarked());
+        ids.stream().filter(this::isLearner).forEach(all::add);
+        return new Membership(members, removed, version, all);
     }
 
     /// Checks that a member can be added.
@@ -133,7 +148,7 @@ public final class Membership {
     public Membership with(MemberRow member) {
         SortedMap<Long, MemberRow> more = new TreeMap<>(members);
         more.put(member.id(), member);
-        return new Membership(more, removed, version);
+        return new Membership(more, removed, version, unmarked);
     }
 
     /// Returns this membership without a member, whose id can no longer be used.
@@ -142,12 +157,12 @@ public final class Membership {
         fewer.remove(id);
         Set<Long> barred = new HashSet<>(removed);
         barred.add(id);
-        return new Membership(fewer, barred, version);
+        return new Membership(fewer, barred, version, unmarked);
     }
 
     /// Returns this membership with another cluster version.
     public Membership withVersion(String newVersion) {
-        return new Membership(members, removed, newVersion);
+        return new Membership(members, removed, newVersion, unmarked);
     }
 
     private List<Long> ids(boolean learners) {

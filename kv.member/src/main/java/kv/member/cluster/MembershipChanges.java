@@ -55,7 +55,7 @@ public final class MembershipChanges {
     }
 
     private static Membership promote(Membership before, MemberRow member) {
-        if (!member.learner()) {
+        if (!member.learner() || before.unmarked().contains(member.id())) {
             throw new KvException(ErrorCode.MEMBER_NOT_LEARNER);
         }
         return before.with(member.withLearner(false));

@@ -54,7 +54,7 @@ public final class LoadedSnapshot {
     /// The version in the file may be that of a later entry, or of a former cluster.
     public static EngineLoader.Contents contents(
             BoltFile database, Membership members, WalPosition at) {
-        List<Row> rows = new ArrayList<>(MemberTables.rows(members));
+        List<Row> rows = new ArrayList<>();
         database.root().bucket(MetaRows.key(Table.CLUSTER.bucket())).ifPresent(
                 cluster -> cluster.forEach((key, value) -> {
                     if (!Arrays.equals(key, ClusterRows.key(ClusterRows.CLUSTER_VERSION))) {
@@ -62,6 +62,7 @@ public final class LoadedSnapshot {
                     }
                     return true;
                 }));
+        rows.addAll(MemberTables.rows(members));
         rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(at.index())));
         rows.add(meta(MetaRows.TERM, MetaRows.number(at.term())));
         return new EngineLoader.Contents(

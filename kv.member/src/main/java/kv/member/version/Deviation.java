@@ -2,6 +2,7 @@ package kv.member.version;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import kv.transport.peer.PeerVersion;
 
@@ -22,7 +23,9 @@ public enum Deviation {
     /// An alarm of the type `NONE` is raised like any other.
     ALARM_NONE_RAISED(Feature.NOSPACE, "3.5.0"),
     /// The alarm `NOSPACE` does not stop puts in nested transactions.
-    NESTED_PUT_FREE(Feature.NOSPACE, "3.5.33", "3.6.14", "3.7.1");
+    NESTED_PUT_FREE(Feature.NOSPACE, "3.5.33", "3.6.14", "3.7.1"),
+    /// An update of a learner's URLs lists it as a voter, so that its promotion is refused.
+    UPDATE_UNMARKS_LEARNER(null, "3.5.31", "3.6.12");
 
     /// What must be on for a deviation to matter.
     public enum Feature {
@@ -52,6 +55,7 @@ public enum Deviation {
     private final Feature feature;
     private final List<Release> fixes;
 
+    /// @param feature null if the deviation is no reason to refuse a start
     /// @param fixes the first release without the deviation for each version that got the fix,
     ///     ascending. Earlier versions have it in all releases, later ones in none
     Deviation(Feature feature, String... fixes) {
@@ -61,6 +65,11 @@ public enum Deviation {
 
     Feature feature() {
         return feature;
+    }
+
+    /// Whether the deviation is a reason to refuse a start while these features are on.
+    boolean matters(Set<Feature> on) {
+        return feature != null && on.contains(feature);
     }
 
     /// Whether a release of etcd has this deviation.

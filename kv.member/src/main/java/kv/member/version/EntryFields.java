@@ -7,6 +7,7 @@ import static kv.member.version.Deviation.NESTED_PUT_FREE;
 import static kv.member.version.Deviation.NESTED_TXN_UNCHECKED;
 import static kv.member.version.Deviation.ROOT_LEASE_CHECKED;
 import static kv.member.version.Deviation.TXN_PUT_KEY_ONLY;
+import static kv.member.version.Deviation.UPDATE_UNMARKS_LEARNER;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -139,7 +140,7 @@ public final class EntryFields {
 
             // kvd proposes membership changes only in this form, never as `ConfChangeV2`, on which
             // etcd panics. All versions know its four types; 3.4 refuses a second learner.
-            always("ConfChange", "type node_id context id"));
+            always("ConfChange", "type node_id context id", UPDATE_UNMARKS_LEARNER));
 
     private static final List<Row> RECENT =
             ROWS.stream().filter(row -> row.since().compareTo(ETCD_34) > 0).toList();

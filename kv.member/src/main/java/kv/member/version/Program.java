@@ -52,7 +52,7 @@ public record Program(Release release, OptionalInt level) {
             return Optional.empty();
         }
         return Stream.of(Deviation.values())
-                .filter(deviation -> on.contains(deviation.feature()) && deviation.in(release)
+                .filter(deviation -> deviation.matters(on) && deviation.in(release)
                         && !followed.has(deviation))
                 .max(Comparator.comparingInt(deviation -> fix(deviation).patch()))
                 .map(last -> "etcd " + release + " applies some transactions differently while "

@@ -111,6 +111,25 @@ class ClusterTest {
         assertEquals(List.of(1L, 2L, 4L), cluster.membership().voters());
     }
 
+    /// Otherwise this member would count a voter that the etcd members do not.
+    @Test
+    void besideAnOldEtcdALearnerCannotBePromotedAfterAnUpdate() {
+        WriteTxn txn = store.begin(++index, 1);
+        cluster.applyVersion("3.4.0", txn);
+        txn.end();
+        apply(Kind.UPDATE, 3, member(3, false).encode());
+        cluster = reopened();
+        refused(ErrorCode.MEMBER_NOT_LEARNER, Kind.ADD_VOTER, 3, MemberRow.promotion(3));
+        assertEquals(List.of(3L), cluster.membership().learners());
+    }
+
+    @Test
+    void otherwiseALearnerCanBePromotedAfterAnUpdate() {
+        apply(Kind.UPDATE, 3, member(3, false).encode());
+        apply(Kind.ADD_VOTER, 3, MemberRow.promotion(3));
+        assertEquals(List.of(1L, 2L, 3L), cluster.membership().voters());
+    }
+
     @Test
     void rejectsInvalidChanges() {
         refused(ErrorCode.MEMBER_EXISTS, Kind.ADD_VOTER, 2, member(2, false).encode());

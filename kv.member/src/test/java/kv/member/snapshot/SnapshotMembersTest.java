@@ -62,6 +62,13 @@ class SnapshotMembersTest {
     }
 
     @Test
+    void remembersALearnerThatEtcdListsAsAVoter() throws IOException {
+        assertEquals(List.of(), receive(3, document(MEMBERS)).unmarked());
+        assertEquals(List.of(3L), receive(3, document(
+                List.of(member(1, false), member(2, false), member(3, false)))).unmarked());
+    }
+
+    @Test
     void refusesAListThatLacksAVoter() {
         String partial = document(List.of(member(1, false), member(3, true)));
         assertTrue(assertThrows(IOException.class, () -> receive(3, partial))

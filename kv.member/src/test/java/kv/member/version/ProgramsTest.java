@@ -19,7 +19,8 @@ class ProgramsTest {
 
     private static final Program KVD = kvd(Program.LEVEL);
     private static final ApplyRules ETCD_3516 = new ApplyRules(Set.of(
-            Deviation.NESTED_TXN_UNCHECKED, Deviation.TXN_PUT_KEY_ONLY, Deviation.NESTED_PUT_FREE));
+            Deviation.NESTED_TXN_UNCHECKED, Deviation.TXN_PUT_KEY_ONLY, Deviation.NESTED_PUT_FREE,
+            Deviation.UPDATE_UNMARKS_LEARNER));
 
     private static Program kvd(int level) {
         return new Program(Release.of("3.7.1"), OptionalInt.of(level));
@@ -49,7 +50,11 @@ class ProgramsTest {
     void theRulesAreThoseOfTheEtcdMembers() {
         assertEquals(Set.of(Deviation.values()), beside("3.4.23").deviations());
         assertEquals(ETCD_3516, beside("3.5.16"));
-        for (String release : Set.of("3.5.30", "3.5.32", "3.6.11", "3.6.13", "3.7.0-rc.0")) {
+        for (String release : Set.of("3.5.30", "3.6.11")) {
+            assertEquals(Set.of(Deviation.NESTED_PUT_FREE, Deviation.UPDATE_UNMARKS_LEARNER),
+                    beside(release).deviations(), release);
+        }
+        for (String release : Set.of("3.5.31", "3.5.32", "3.6.12", "3.6.13", "3.7.0-rc.0")) {
             assertEquals(Set.of(Deviation.NESTED_PUT_FREE), beside(release).deviations(), release);
         }
         for (String release : Set.of("3.5.33", "3.6.14", "3.7.1", "3.8.0")) {

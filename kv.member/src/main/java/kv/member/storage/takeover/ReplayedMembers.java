@@ -19,7 +19,6 @@ import kv.raft.model.ConfChange;
 import kv.raft.model.EntryKind;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
-import kv.store.schema.MemberRow;
 import kv.store.schema.V2Cluster;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.WalContents;
@@ -81,7 +80,8 @@ final class ReplayedMembers {
                     .filter(file -> file.at().index() <= index && hasRecord(found, file)
                             && continuesAfter(found, file.at().index()));
             if (snapshot.isPresent()) {
-                return replay(members(snapshot.get()), found, snapshot.get().at().index(), index);
+                return marked(
+                        replay(members(snapshot.get()), found, snapshot.get().at().index(), index));
             }
         }
         if (found.earlier().isEmpty() || found.earlier().getFirst().index() != 1) {
@@ -89,7 +89,14 @@ final class ReplayedMembers {
                     + " to the log, so the members of the cluster are unknown",
                     "restore the files; if they are lost, " + EtcdMemberReader.REPLACE);
         }
-        return replay(Membership.EMPTY, found, 0, index);
+        return marked(replay(Membership.EMPTY, found, 0, index));
+    }
+
+    /// The database shows whether an update has cleared the mark of a learner. Without an update,
+    /// its list may already contain a later promotion.
+    private Membership marked(Membership replayed) {
+        return replayed.withUnmarked(
+                database.members().voters().stream().filter(unmarked::contains).toList());
     }
 
     /// Applies the entries that the database has not applied. Writes of the v2 API do not advance
@@ -130,8 +137,6 @@ final class ReplayedMembers {
             if (cluster.keys()) {
                 throw new StoreRefusal(snapshot.path(), V2_KEYS, DELETE_V2_KEYS);
             }
-            cluster.members().stream().filter(member -> !member.learner()).map(MemberRow::id)
-                    .filter(snapshot.configuration().learners()::contains).forEach(unmarked::add);
             return Membership.of(cluster.members(), cluster.removed(), cluster.version())
                     .reconciled(snapshot.configuration());
         } catch (JsonParseException | UnlistedMember malformed) {

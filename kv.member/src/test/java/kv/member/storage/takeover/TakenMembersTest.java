@@ -117,8 +117,8 @@ class TakenMembersTest {
     void refusesAPromotionThatEtcdMayHaveRefused() throws IOException {
         EncodedEntry update = change(12, ConfChange.Kind.UPDATE, 4, member(4, false).encode());
         assertThrows(StoreRefusal.class, () -> votersAfter(update, promotion(13, 4)));
-        assertThrows(StoreRefusal.class, () -> votersAfter(promotion(12, 3)));
 
+        assertEquals(List.of(1L, 2L), votersAfter(promotion(12, 3)), "the snapshot file shows it");
         assertEquals(List.of(1L, 2L), votersAfter(update));
         assertEquals(List.of(1L, 2L, 4L), votersAfter(promotion(12, 4)));
         assertEquals(List.of(1L, 2L), votersAfter(update, promotion(13, 4),
