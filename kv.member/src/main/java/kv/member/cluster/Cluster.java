@@ -55,12 +55,20 @@ public final class Cluster {
         readRules(stored);
     }
 
+    /// At cluster version 3.4 the rules are always stored, except by kvd at level 0. The entries
+    /// that it has left in the log must get the results that it gave them.
     private void readRules(TableRows stored) {
-        Optional<ApplyRules> set = stored
-                .get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES))
-                .map(row -> ApplyRules.decode(new String(row, StandardCharsets.US_ASCII)));
-        rulesSet = set.isPresent();
-        rules = set.orElseGet(() -> ApplyRules.at(membership.version()));
+        boolean at34 = ApplyRules.at(membership.version()).equals(ApplyRules.ETCD_34);
+        follow(stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES))
+                .map(row -> ApplyRules.decode(new String(row, StandardCharsets.US_ASCII)))
+                .orElse(at34 ? ApplyRules.CURRENT : ApplyRules.ETCD_34));
+    }
+
+    /// The rules of 3.4 stand for those of the cluster version. So they end with that version at
+    /// all members, whether or not a member has applied an entry that set them.
+    private void follow(ApplyRules given) {
+        rulesSet = !given.equals(ApplyRules.ETCD_34);
+        rules = rulesSet ? given : ApplyRules.at(membership.version());
     }
 
     /// Earlier releases of kvd stored etcd's member list as it came in a snapshot. Such a list is
@@ -178,6 +186,9 @@ public final class Cluster {
             lateLearners.accept(id);
             listener.accept(membership);
         }
+        if (rulesSet) {
+            storeRules(txn); // level 0 has stored none, and a snapshot must contain them
+        }
     }
 
     /// Writes the rows of a member that was added, changed or removed.
@@ -214,15 +225,21 @@ public final class Cluster {
         PeerVersion.parse(version).ifPresent(spoken -> storeInFormOf(spoken, txn));
         if (!rulesSet) {
             rules = ApplyRules.at(version);
+            if (rules.equals(ApplyRules.ETCD_34)) {
+                storeRules(txn);
+            }
         }
     }
 
-    /// Applies new rules. From then on, they no longer depend on the cluster version.
+    /// Applies new rules. Unless they are those of 3.4, they outlast the cluster version.
     public void applyRules(ApplyRules agreed, WriteTxn txn) {
-        rules = agreed;
-        rulesSet = true;
+        follow(agreed);
+        storeRules(txn);
+    }
+
+    private void storeRules(WriteTxn txn) {
         txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES),
-                agreed.encode().getBytes(StandardCharsets.US_ASCII));
+                (rulesSet ? rules : ApplyRules.ETCD_34).row());
     }
 
     /// Stores the storage version that etcd uses at this cluster version, so that an etcd of that

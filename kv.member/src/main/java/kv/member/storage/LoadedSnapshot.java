@@ -12,6 +12,7 @@ import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
 import kv.member.cluster.UnlistedMember;
+import kv.member.version.ApplyRules;
 import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
@@ -63,6 +64,12 @@ public final class LoadedSnapshot {
                     return true;
                 }));
         rows.addAll(MemberTables.rows(members));
+        byte[] rules = ClusterRows.key(ClusterRows.APPLY_RULES);
+        if (ApplyRules.at(members.version()).equals(ApplyRules.ETCD_34)
+                && rows.stream().noneMatch(row -> Arrays.equals(row.key(), rules))) {
+            // Without this row, the engine would count as one that kvd at level 0 has written.
+            rows.add(new Row(Table.CLUSTER, rules, ApplyRules.ETCD_34.row()));
+        }
         rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(at.index())));
         rows.add(meta(MetaRows.TERM, MetaRows.number(at.term())));
         return new EngineLoader.Contents(

@@ -2,6 +2,7 @@ package kv.member.version;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ import kv.transport.peer.PeerVersion;
 
 /// The deviations that kvd members follow when they apply entries, so that they decide as the etcd
 /// members do. They depend on the log alone: on the last entry that has set them or, if there is
-/// none, on the cluster version.
+/// none or it has set [#ETCD_34], on the cluster version.
 ///
 /// @param deviations the deviations from the rules of etcd 3.7.1
 public record ApplyRules(Set<Deviation> deviations) {
@@ -84,6 +85,11 @@ public record ApplyRules(Set<Deviation> deviations) {
     /// The names of the deviations, separated by commas.
     public String encode() {
         return deviations.stream().sorted().map(Deviation::name).collect(Collectors.joining(","));
+    }
+
+    /// The value of the row with these rules in the table `cluster`.
+    public byte[] row() {
+        return encode().getBytes(StandardCharsets.US_ASCII);
     }
 
     /// Whether members follow this deviation.

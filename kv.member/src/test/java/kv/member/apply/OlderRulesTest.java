@@ -21,13 +21,16 @@ import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.spi.storage.Table;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.config.RefusedStart;
 import kv.member.version.ApplyRules;
 import kv.member.version.Deviation;
 import kv.raft.model.EntryKind;
+import kv.store.mvcc.WriteTxn;
 import kv.store.password.Bcrypt;
+import kv.store.schema.ClusterRows;
 import kv.transport.peer.PeerVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,8 +109,7 @@ class OlderRulesTest {
         world.apply(raise(AlarmType.NOSPACE));
         assertEquals(applied, writes(nested(put("w"))));
         assertFalse(writes(txn(put("w"))));
-        assertEquals(world.cluster.rules(),
-                new Cluster(world.store.view().tables(), new LearnerLimit(1)).rules());
+        assertEquals(world.cluster.rules(), storedRules());
     }
 
     @Test
@@ -158,6 +160,43 @@ class OlderRulesTest {
         assertTrue(writes(world.by("app", nested(put("other")))));
         world.append(EntryKind.NORMAL, publication);
         assertFalse(writes(world.by("app", nested(put("other")))));
+    }
+
+    @Test
+    void aStateThatLevel0HasStoredKeepsItsRules() {
+        world.setVersion("3.4.0");
+        addUsers(world);
+        assertEquals(ApplyRules.ETCD_34, storedRules());
+        WriteTxn txn = world.store.begin(world.store.appliedIndex() + 1, 1);
+        txn.deleteRow(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES));
+        txn.end();
+
+        world.cluster.reload(world.store.publish().tables());
+        assertFalse(writes(world.by("app", nested(put("other")))));
+        assertEquals(ApplyRules.CURRENT, storedRules());
+
+        world.publish();
+        world.commit();
+        assertTrue(world.store.view().tables()
+                .get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES)).isPresent(),
+                "a snapshot of this member must contain the rules");
+        assertEquals(ApplyRules.CURRENT, storedRules());
+    }
+
+    /// A member that has taken over from etcd since that entry has not applied it.
+    @Test
+    void theRulesOf34EndWithThatVersionEvenIfAnEntryHasSetThem() {
+        world.setVersion("3.4.0");
+        addUsers(world);
+        world.apply(ApplyRules.ETCD_34.command());
+        assertTrue(writes(world.by("app", nested(put("other")))));
+        world.setVersion("3.7.0");
+        assertFalse(writes(world.by("app", nested(put("other")))));
+        assertEquals(ApplyRules.CURRENT, storedRules());
+    }
+
+    private ApplyRules storedRules() {
+        return new Cluster(world.store.view().tables(), new LearnerLimit(1)).rules();
     }
 
     @Test

@@ -23,11 +23,14 @@ import kv.api.pb.snappb.snapshot;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.LearnerLimit;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
 import kv.member.consensus.RecoveredLog;
+import kv.member.version.ApplyRules;
 import kv.plugin.storage.heap.HeapProvider;
 import kv.plugin.storage.rocksdb.RocksProvider;
 import kv.raft.model.NodeIds;
@@ -39,6 +42,7 @@ import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.mvcc.StateSnapshot;
+import kv.store.rows.TableRows;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.OpenedWal;
 import kv.store.wal.Wal;
@@ -97,6 +101,8 @@ class EtcdTakeoverTest {
             assertEquals(!replaysAll, log.confState().voters().contains(golden.id()));
             KvHash hash = StateSnapshot.hashKv(engine, 0);
             assertEquals(golden.hash(hash.revision()).orElseThrow(), hash);
+            Cluster cluster = new Cluster(TableRows.load(engine), new LearnerLimit(1));
+            assertEquals(ApplyRules.at(cluster.membership().version()), cluster.rules());
         }
     }
 
