@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.spi.authentication.Identity;
 import kv.member.cluster.Cluster;
+import kv.member.cluster.ClusterVersions;
 import kv.member.command.ProposalCheck;
 import kv.member.command.V2Request;
 import kv.member.peer.MemberSurvey;
@@ -31,6 +32,7 @@ import kv.transport.peer.PeerVersion;
 public final class OldestMemberCheck implements ProposalCheck {
 
     private static final PeerVersion NEWEST = new PeerVersion(3, 7);
+    private static final String NEWEST_TEXT = ClusterVersions.text(NEWEST);
 
     private final MemberSurvey survey;
     private final Cluster cluster;
@@ -71,6 +73,9 @@ public final class OldestMemberCheck implements ProposalCheck {
     /// During a downgrade the cluster version is lower than that of the members. It can be canceled
     /// as long as they understand that.
     private PeerVersion oldest(InternalRaftRequest.Builder command) {
+        if (cluster.membership().version().equals(NEWEST_TEXT)) {
+            return NEWEST; // spares every write the parsing of the version
+        }
         Optional<PeerVersion> running =
                 command.hasDowngradeInfoSet() && cluster.downgrade().enabled()
                         ? survey.programs().lowest() : Optional.empty();
