@@ -113,11 +113,13 @@ public final class MemberServices {
     /// @param leaseThread wakes the thread that runs the lease loop
     MemberServices(OpenedMember member, ReadPool pool, Wakeup leaseThread) {
         this.member = member;
-        MemberSurvey survey = newSurvey();
+        KeptVersion kept = new KeptVersion(
+                member.world().files(), member.config().member().dataDirectory(), OWN_VERSION);
+        MemberSurvey survey = newSurvey(kept);
         context = newContext(pool, survey);
         gate = newGate();
         quota = newQuota();
-        versions = newVersions(survey);
+        versions = newVersions(survey, kept);
         leases = newLeases(leaseThread);
         LeaseTimes times = new LeaseTimes(context, leases);
         leaseRouting = new LeaseRouting(context, times, member.loops().raft(),
@@ -185,18 +187,17 @@ public final class MemberServices {
     }
 
     /// A start waits for the responses, so they have less time than those to other requests.
-    private MemberSurvey newSurvey() {
-        KeptVersion own = new KeptVersion(
-                member.world().files(), member.config().member().dataDirectory(), OWN_VERSION);
+    private MemberSurvey newSurvey(KeptVersion own) {
         RemoteCluster remote = new RemoteCluster(
                 member.world().network(), 1_000 + member.config().timing().electionMs());
         return new MemberSurvey(member.id(), own, member.state().cluster()::membership,
                 remote::program, member.loops().peers().links()::activeSinceNs);
     }
 
-    private VersionMonitor newVersions(MemberSurvey survey) {
+    private VersionMonitor newVersions(MemberSurvey survey, KeptVersion kept) {
         return new VersionMonitor(survey,
-                new RuleAgreement(survey, context.cluster(), this::features, context.proposer()),
+                new RuleAgreement(survey, context.cluster(), this::features, kept::keepsFiles,
+                        context.proposer()),
                 member::leadingTerm, context.cluster(), context.proposer());
     }
 

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
@@ -20,7 +21,8 @@ import kv.member.version.Programs;
 /// them, because the leader may be etcd. Any thread.
 ///
 /// Only a start is refused because of another member's release. A member that runs stays in the
-/// quorum, and logs what should be updated.
+/// quorum, and logs what should be updated. So does one that has converted a directory of etcd,
+/// because etcd no longer starts there either.
 public final class RuleAgreement {
 
     private static final Log LOG = Log.of(RuleAgreement.class);
@@ -28,16 +30,20 @@ public final class RuleAgreement {
     private final MemberSurvey survey;
     private final Cluster cluster;
     private final Supplier<Set<Deviation.Feature>> features;
+    private final BooleanSupplier converted;
     private final Proposer proposer;
     private final AtomicReference<String> warned = new AtomicReference<>("");
     private volatile boolean begun;
 
     /// @param features returns the features that are on
+    /// @param converted returns whether this member has converted a directory of etcd
     public RuleAgreement(MemberSurvey survey, Cluster cluster,
-            Supplier<Set<Deviation.Feature>> features, Proposer proposer) {
+            Supplier<Set<Deviation.Feature>> features, BooleanSupplier converted,
+            Proposer proposer) {
         this.survey = survey;
         this.cluster = cluster;
         this.features = features;
+        this.converted = converted;
         this.proposer = proposer;
     }
 
@@ -46,7 +52,7 @@ public final class RuleAgreement {
     ///
     /// @throws RefusedStart if this member could drop writes that another has acknowledged
     public void requireCompatible() {
-        if (!features.get().isEmpty()) {
+        if (!features.get().isEmpty() && !converted.getAsBoolean()) {
             requireCompatible(survey.askAgainIfIncomplete().join());
         }
     }
@@ -64,7 +70,9 @@ public final class RuleAgreement {
     ///     with a [RefusedStart] as [#requireCompatible()] does
     public CompletableFuture<Optional<InternalRaftRequest.Builder>> begin() {
         return survey.ask().thenApply(programs -> {
-            requireCompatible(programs);
+            if (!converted.getAsBoolean()) {
+                requireCompatible(programs);
+            }
             begun = true;
             return change(programs);
         });

@@ -62,6 +62,7 @@ final class MixedCluster {
     /// The release of etcd that the other members run; empty while they do not respond.
     String others = "";
     PeerVersion own = new PeerVersion(3, 7);
+    boolean takenOver;
     private final ApplyLoop loop;
 
     MixedCluster(int voters) {
@@ -78,8 +79,8 @@ final class MixedCluster {
                 Clock.SYSTEM, Callers.UNKNOWN, new Proposer.Limits(() -> 0, 1 << 16, 1,
                         new OldestMemberCheck(survey, cluster, alarms, store::view)));
         versions = new VersionMonitor(survey,
-                new RuleAgreement(survey, cluster, () -> features, proposer), () -> 0, cluster,
-                proposer);
+                new RuleAgreement(survey, cluster, () -> features, () -> takenOver, proposer),
+                () -> 0, cluster, proposer);
         context = new ServiceContext(proposer, Callers.UNKNOWN, null, null, store::view, cluster,
                 new Headers(1, 1, null));
         for (int id = 1; id <= voters; id++) {

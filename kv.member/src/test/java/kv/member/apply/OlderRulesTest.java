@@ -148,6 +148,20 @@ class OlderRulesTest {
     }
 
     @Test
+    void aMemberThatHasConvertedTheDirectoryOfEtcdIsNoLongerRefused() {
+        world.setVersion("3.5.0");
+        world.others = "3.5.16";
+        world.takenOver = true;
+        world.features.add(Deviation.Feature.USERS);
+        world.versions.agreement().requireCompatible();
+
+        CompletableFuture<Void> ready = world.publish();
+        world.commit();
+        assertEquals(CompletableFuture.State.SUCCESS, ready.state());
+        assertTrue(world.cluster.rules().has(Deviation.TXN_PUT_KEY_ONLY));
+    }
+
+    @Test
     void entriesAfterAPublicationOfLevel0KeepTheirResults() {
         world.setVersion("3.4.0");
         addUsers(world);

@@ -46,6 +46,11 @@ public final class KeptVersion implements Supplier<PeerVersion> {
     /// exist.
     @Override
     public PeerVersion get() {
-        return kept.compareTo(own) < 0 && files.exists(database) ? kept : own;
+        return kept.compareTo(own) < 0 && keepsFiles() ? kept : own;
+    }
+
+    /// Whether a takeover is committed, and etcd's files have not been deleted since.
+    public boolean keepsFiles() {
+        return files.exists(database);
     }
 }
