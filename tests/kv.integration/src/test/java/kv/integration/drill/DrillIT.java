@@ -41,7 +41,6 @@ class DrillIT {
     private final Program kvd = Program.kvd(RunningServer.image());
 
     @Test
-    @Tag("long")
     @Timeout(600)
     void aRestoredClusterWithUsersMovesToKvdAndBack() throws IOException {
         Program etcd = debian();
@@ -50,7 +49,8 @@ class DrillIT {
                     drill.found(2);
                     drill.take(List.of(Step.RESTORE, Step.SWITCH_USERS));
                     drill.beginMove();
-                    drill.take(List.of(Step.JOIN_KVD, Step.MINORITY, Step.TAKEOVER, Step.RETURN));
+                    drill.take(List.of(Step.TAKEOVER, Step.MOVE_LEADER, Step.RETURN,
+                            Step.JOIN_KVD, Step.MINORITY));
                 });
     }
 

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.etcdserverpb.PutRequest;
-import kv.integration.program.Await;
 
 /// Writes new keys to all members in turn while a step runs, and remembers the acknowledged ones.
 final class Ledger {
