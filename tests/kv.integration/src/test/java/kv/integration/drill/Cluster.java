@@ -194,13 +194,17 @@ final class Cluster implements AutoCloseable {
         launch(node, "existing");
     }
 
-    /// Starts a kvd that must refuse to run, and name a way out.
-    void requireRefusal(Node node, String wayOut) throws IOException {
+    /// Starts a kvd, and returns whether it refuses to run. A refusal must name the way out.
+    boolean refuses(Node node, String wayOut) throws IOException {
         start(node);
         node.started = false;
-        await(node + " refuses to start", () -> !node.process.runs());
-        assertEquals(1, node.process.awaitEnd(), "the exit code of " + node);
-        assertTrue(node.process.log().contains(wayOut), node + " must name " + wayOut);
+        await(node + " serves or ends", () -> !node.process.runs() || node.answers());
+        node.started = node.process.runs();
+        if (!node.started) {
+            assertEquals(1, node.process.awaitEnd(), "the exit code of " + node);
+            assertTrue(node.process.log().contains(wayOut), node + " must name " + wayOut);
+        }
+        return !node.started;
     }
 
     /// Stops a member with SIGTERM or SIGKILL.

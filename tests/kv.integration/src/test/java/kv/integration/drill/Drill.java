@@ -1,6 +1,7 @@
 package kv.integration.drill;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ final class Drill {
     private final Programs programs;
     private Program etcd;
     private boolean moving;
+    private boolean kvdHasRun;
 
     /// The programs of a drill.
     ///
@@ -163,31 +165,38 @@ final class Drill {
         cluster.stop(node, chance(2));
     }
 
-    /// Starts a member with a program. Where kvd refuses to begin while users are on, the operator
-    /// goes back to what ran before, and turns them off for the time of kvd's start.
+    /// Starts a member with a program. kvd must refuse to begin beside an etcd that checks fewer
+    /// rights while users are on, unless it joins and finds that etcd's rules in the log, where an
+    /// earlier kvd has written them.
     void start(Node node, Program program) throws IOException {
         Program before = node.program;
-        boolean isNew = Files.notExists(node.process.directory());
-        boolean refused = program.isKvd() && (isNew || !before.isKvd()) && usersOnBesideOldEtcd();
+        boolean joins = Files.notExists(node.process.directory());
         node.become(program);
-        if (refused) {
-            cluster.requireRefusal(node, etcd.firstWithAllChecks());
-            if (!isNew) {
-                node.become(before);
-                cluster.start(node);
-            }
-            cluster.awaitServing();
-            switchUsers();
-            if (!isNew) {
-                stop(node);
-                node.become(program);
-            }
+        if (!program.isKvd() || before.isKvd() && !joins || !usersOnBesideOldEtcd()) {
+            cluster.start(node);
+        } else if (cluster.refuses(node, etcd.firstWithAllChecks())) {
+            startWithoutUsers(node, joins ? Optional.empty() : Optional.of(before));
+        } else {
+            assertTrue(joins && kvdHasRun, node + " must refuse to run beside " + oldEtcds());
+        }
+        kvdHasRun |= program.isKvd();
+    }
+
+    /// Takes the way out of the refusal. The etcd that had the directory must still run on it.
+    private void startWithoutUsers(Node node, Optional<Program> before) throws IOException {
+        if (before.isPresent()) {
+            node.become(before.get());
+            cluster.start(node);
+        }
+        cluster.awaitServing();
+        switchUsers();
+        if (before.isPresent()) {
+            stop(node);
+            node.become(kvd());
         }
         cluster.start(node);
-        if (refused) {
-            cluster.awaitServing();
-            switchUsers();
-        }
+        cluster.awaitServing();
+        switchUsers();
     }
 
     private boolean usersOnBesideOldEtcd() {
@@ -204,6 +213,7 @@ final class Drill {
         Node source = any();
         cluster.awaitServing();
         cluster.found(members, Optional.of(cluster.save(source)));
+        kvdHasRun = members.contains(kvd());
         ledger.resume();
     }
 

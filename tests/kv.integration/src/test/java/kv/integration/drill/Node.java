@@ -51,6 +51,15 @@ final class Node {
         }
     }
 
+    /// Whether the client port answers requests.
+    boolean answers() {
+        try {
+            return !clusterVersion().isEmpty();
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
     /// The version of the cluster according to this member, such as `3.4`.
     String clusterVersion() throws IOException {
         URLConnection connection = process.client().resolve("/version").toURL().openConnection();
