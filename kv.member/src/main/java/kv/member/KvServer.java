@@ -94,7 +94,10 @@ public final class KvServer implements RunningMember {
     /// Called before [#start()].
     ///
     /// @throws kv.member.config.RefusedStart if it cannot
-    public void requireCompatiblePeers() {
+    public void requireCompatiblePeers(ClusterBootstrap bootstrap) {
+        if (bootstrap.joins()) {
+            services.versions().agreement().join(bootstrap.others());
+        }
         services.versions().agreement().requireCompatible();
     }
 

@@ -132,7 +132,7 @@ public final class MemberLoops {
                 state.engines()::retire, world.clock(), wakeups.engine());
         SnapshotInstall install = new SnapshotInstall(new SnapshotInstall.Parts(world.files(),
                 config.member().memberDirectory().resolve("snap"), state.engines(),
-                state.store(), apply, engine, retired, raft::tell));
+                state.store(), apply, engine, retired, raft::tell, state.cluster()::lastingRules));
         MemberMetrics.bind(world.metrics(), install);
         outputs.install = install;
         outputs.wal = wal;

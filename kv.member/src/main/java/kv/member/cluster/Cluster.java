@@ -12,6 +12,7 @@ import kv.api.spi.storage.Table;
 import kv.member.log.Log;
 import kv.member.version.ApplyRules;
 import kv.member.version.Deviation;
+import kv.member.version.EntryFields;
 import kv.raft.model.ConfChange;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
@@ -39,6 +40,7 @@ public final class Cluster {
     private Membership misstored;
     private volatile ApplyRules rules;
     private boolean rulesSet;
+    private volatile ApplyRules assumed = ApplyRules.CURRENT;
     private Consumer<Membership> listener = changed -> { };
     private LongConsumer lateLearners = id -> { };
 
@@ -227,8 +229,26 @@ public final class Cluster {
             rules = ApplyRules.at(version);
             if (rules.equals(ApplyRules.ETCD_34)) {
                 storeRules(txn);
+            } else if (!assumed.equals(ApplyRules.CURRENT) && after34(version)) {
+                applyRules(assumed, txn);
             }
         }
+    }
+
+    private static boolean after34(String version) {
+        return PeerVersion.parse(version).filter(one -> one.compareTo(EntryFields.ETCD_34) > 0)
+                .isPresent();
+    }
+
+    /// Sets the rules of a joining member for entries from before the first kvd member: those of
+    /// the etcd members, which have applied these entries. Called before any entry is applied.
+    public void assume(ApplyRules ofEtcd) {
+        assumed = ofEtcd;
+    }
+
+    /// The rules that stay in effect after a snapshot of etcd, which contains none. Any thread.
+    public ApplyRules lastingRules() {
+        return membership.version().isEmpty() ? assumed : rules;
     }
 
     /// Applies new rules. Unless they are those of 3.4, they outlast the cluster version.

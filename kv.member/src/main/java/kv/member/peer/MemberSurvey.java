@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
@@ -63,6 +64,19 @@ public final class MemberSurvey {
     public CompletableFuture<Programs> askAgainIfIncomplete() {
         return ask().thenCompose(
                 first -> first.complete() ? CompletableFuture.completedFuture(first) : ask());
+    }
+
+    /// Asks members that this one does not know from its log yet, twice if necessary.
+    ///
+    /// @return the programs of those that have responded, as if there were no others
+    public CompletableFuture<Programs> askNewPeers(List<MemberRow> peers) {
+        return CompletableFuture.allOf(peers.stream().map(peer -> ask(peer).thenCompose(
+                _ -> responses.containsKey(peer.id())
+                        ? CompletableFuture.completedFuture(null) : ask(peer)))
+                .toArray(CompletableFuture[]::new))
+                .thenApply(_ -> new Programs(responses.entrySet().stream().collect(
+                        Collectors.toMap(Map.Entry::getKey, one -> one.getValue().program())),
+                        true));
     }
 
     private CompletableFuture<Void> ask(MemberRow member) {

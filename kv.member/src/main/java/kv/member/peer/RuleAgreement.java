@@ -1,5 +1,6 @@
 package kv.member.peer;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import kv.member.log.Log;
 import kv.member.version.ApplyRules;
 import kv.member.version.Deviation;
 import kv.member.version.Programs;
+import kv.store.schema.MemberRow;
 
 /// Keeps the [ApplyRules] in the log equal to those of the etcd members. Every kvd member proposes
 /// them, because the leader may be etcd. Any thread.
@@ -34,6 +36,7 @@ public final class RuleAgreement {
     private final Proposer proposer;
     private final AtomicReference<String> warned = new AtomicReference<>("");
     private volatile boolean begun;
+    private volatile boolean joining;
 
     /// @param features returns the features that are on
     /// @param converted returns whether this member has converted a directory of etcd
@@ -47,6 +50,13 @@ public final class RuleAgreement {
         this.proposer = proposer;
     }
 
+    /// Makes a member with an empty log apply the cluster's earlier entries as its etcd members
+    /// do. Waits for their responses. Called on the starting thread, before the loops run.
+    public void join(List<MemberRow> peers) {
+        joining = true;
+        cluster.assume(survey.askNewPeers(peers).join().rules(ApplyRules.CURRENT, ""));
+    }
+
     /// Checks the stored state against the other members, and waits for their responses. Called on
     /// the starting thread, before the loops run.
     ///
@@ -58,7 +68,9 @@ public final class RuleAgreement {
     }
 
     private void requireCompatible(Programs programs) {
-        programs.refusal(features.get(), cluster.rules()).ifPresent(reason -> {
+        // A joining member has only assumed that its peers always ran their present releases.
+        ApplyRules followed = joining ? ApplyRules.CURRENT : cluster.rules();
+        programs.refusal(features.get(), followed).ifPresent(reason -> {
             throw RefusedStart.because("cannot run beside a member with this release of etcd",
                     reason).advise("do that, and start this member again; see docs/upgrades.md");
         });

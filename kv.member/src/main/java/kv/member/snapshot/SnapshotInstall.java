@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.member.apply.ApplyLoop;
@@ -18,6 +19,7 @@ import kv.member.peer.RaftMessageDecoder;
 import kv.member.storage.DirectoryEngines;
 import kv.member.storage.Engines;
 import kv.member.storage.LoadedSnapshot;
+import kv.member.version.ApplyRules;
 import kv.raft.model.Message;
 import kv.raft.model.SnapshotMeta;
 import kv.store.file.BrokenStore;
@@ -47,9 +49,10 @@ public final class SnapshotInstall {
     /// @param engine the loop kvd-engine
     /// @param retired closes replaced engines when their readers have finished
     /// @param raft receives the events of the installation
+    /// @param rules provides the rules of apply for a snapshot that contains none
     public record Parts(FileAccess files, Path directory, Engines engines, MvccStore store,
             ApplyLoop apply, EngineLoop engine, RetiredEngines retired,
-            Consumer<RaftEvent> raft) {
+            Consumer<RaftEvent> raft, Supplier<ApplyRules> rules) {
     }
 
     public SnapshotInstall(Parts parts) {
@@ -131,7 +134,7 @@ public final class SnapshotInstall {
     private void fill(
             StorageEngine empty, Path file, SnapshotMeta meta, Optional<Membership> members) {
         try {
-            LoadedSnapshot.load(parts.files(), file, empty, meta, members);
+            LoadedSnapshot.load(parts.files(), file, empty, meta, members, parts.rules().get());
         } catch (IOException damaged) {
             throw new UncheckedIOException(damaged);
         }

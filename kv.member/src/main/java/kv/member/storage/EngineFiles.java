@@ -9,6 +9,7 @@ import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.cluster.ConfStates;
+import kv.member.version.ApplyRules;
 import kv.raft.model.SnapshotMeta;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
@@ -70,7 +71,7 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
             WalSnapshot at = newest.get();
             LoadedSnapshot.load(files, snapshotAt(at.position()), engine,
                     new SnapshotMeta(at.index(), at.term(), ConfStates.decode(at.confState())),
-                    Optional.empty());
+                    Optional.empty(), ApplyRules.CURRENT);
         }
         return newest.map(WalSnapshot::position);
     }

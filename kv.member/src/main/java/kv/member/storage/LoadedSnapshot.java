@@ -37,15 +37,16 @@ public final class LoadedSnapshot {
     /// @param at position of the snapshot according to the message
     /// @param members the members according to the message. Without them, as when an engine that
     ///     keeps no data is loaded again, names and URLs come from the file
+    /// @param rules the rules of apply for a file that contains none, as those of etcd
     /// @throws IOException if the file cannot be read or is damaged
     public static void load(FileAccess files, Path file, StorageEngine engine, SnapshotMeta at,
-            Optional<Membership> members) throws IOException {
+            Optional<Membership> members, ApplyRules rules) throws IOException {
         try (BoltFile database = BoltFile.open(files, file)) {
             database.check();
             Membership known = members.orElseGet(() -> MemberTables
                     .listed(TableRows.load(new BoltRows(database))).reconciled(at.confState()));
-            EngineLoader.load(database, engine, contents(
-                    database, known, new WalPosition(at.index(), at.term())), loaded -> { });
+            EngineLoader.load(database, engine, contents(database, known,
+                    new WalPosition(at.index(), at.term()), rules), loaded -> { });
         } catch (BoltDamage | UnlistedMember | IllegalArgumentException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
         }
@@ -55,6 +56,11 @@ public final class LoadedSnapshot {
     /// The version in the file may be that of a later entry, or of a former cluster.
     public static EngineLoader.Contents contents(
             BoltFile database, Membership members, WalPosition at) {
+        return contents(database, members, at, ApplyRules.CURRENT);
+    }
+
+    private static EngineLoader.Contents contents(
+            BoltFile database, Membership members, WalPosition at, ApplyRules standing) {
         List<Row> rows = new ArrayList<>();
         database.root().bucket(MetaRows.key(Table.CLUSTER.bucket())).ifPresent(
                 cluster -> cluster.forEach((key, value) -> {
@@ -65,10 +71,12 @@ public final class LoadedSnapshot {
                 }));
         rows.addAll(MemberTables.rows(members));
         byte[] rules = ClusterRows.key(ClusterRows.APPLY_RULES);
-        if (ApplyRules.at(members.version()).equals(ApplyRules.ETCD_34)
+        // At 3.4, an engine without this row would count as one that kvd at level 0 has written.
+        ApplyRules initial = ApplyRules.at(members.version()).equals(ApplyRules.ETCD_34)
+                ? ApplyRules.ETCD_34 : standing;
+        if (!initial.equals(ApplyRules.CURRENT)
                 && rows.stream().noneMatch(row -> Arrays.equals(row.key(), rules))) {
-            // Without this row, the engine would count as one that kvd at level 0 has written.
-            rows.add(new Row(Table.CLUSTER, rules, ApplyRules.ETCD_34.row()));
+            rows.add(new Row(Table.CLUSTER, rules, initial.row()));
         }
         rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(at.index())));
         rows.add(meta(MetaRows.TERM, MetaRows.number(at.term())));

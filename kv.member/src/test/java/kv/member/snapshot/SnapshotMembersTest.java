@@ -14,12 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.Snapshot;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
 import kv.member.storage.LoadedSnapshot;
+import kv.member.version.ApplyRules;
+import kv.member.version.Deviation;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.raft.model.ConfState;
@@ -88,6 +93,7 @@ class SnapshotMembersTest {
     /// The database is that of another cluster, like the list in one that etcd 3.4 has restored.
     @Test
     void theMembersOfTheMessageReplaceThoseOfTheFile(@TempDir Path temp) throws IOException {
+        var standing = new ApplyRules(Set.of(Deviation.NESTED_TXN_UNCHECKED));
         Path file = temp.resolve("db");
         try (InputStream packed = new GZIPInputStream(Files.newInputStream(Path.of(
                 System.getProperty("kvd.root"),
@@ -97,11 +103,13 @@ class SnapshotMembersTest {
         try (var engine = new HeapEngine(HeapState.EMPTY)) {
             LoadedSnapshot.load(DiskFiles.INSTANCE, file, engine,
                     new SnapshotMeta(9, 2, CONFIGURATION),
-                    Optional.of(receive(3, document(MEMBERS))));
+                    Optional.of(receive(3, document(MEMBERS))), standing);
             Membership stored = MemberTables.listed(TableRows.load(engine));
             assertEquals(MEMBERS, stored.members());
             assertEquals(List.of(7L), stored.removed());
             assertEquals("3.5.0", stored.version());
+            assertEquals(standing, new Cluster(TableRows.load(engine), new LearnerLimit(1)).rules(),
+                    "a snapshot of etcd does not end the rules");
         }
     }
 }

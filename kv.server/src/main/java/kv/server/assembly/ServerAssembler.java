@@ -167,7 +167,7 @@ final class ServerAssembler {
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
                         ports.network())));
-        server.requireCompatiblePeers();
+        server.requireCompatiblePeers(founding);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }
