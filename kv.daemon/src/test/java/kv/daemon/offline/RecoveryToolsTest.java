@@ -205,6 +205,20 @@ class RecoveryToolsTest {
     }
 
     @Test
+    void verifyNamesDamageThatOpeningTheEngineDoesNotMeet() throws IOException {
+        takeOver();
+        try (Stream<Path> files = Files.list(kvd.resolve("member/rocksdb"))) {
+            for (Path table : files.filter(file -> file.toString().endsWith(".sst")).toList()) {
+                flip(table, 20);
+                String found = run(1, "verify", kvd);
+                says("storage engine: damaged", found);
+                says("log: ok", found);
+                flip(table, 20);
+            }
+        }
+    }
+
+    @Test
     void theLogOfARestoredMemberDoesNotReplaceItsEngine() throws IOException {
         Path etcd = temp.resolve("etcd");
         Fixtures.unpack("v3.7.1-full-kill9", etcd);

@@ -209,7 +209,8 @@ final class RocksEngine implements StorageEngine {
             settings.close();
         }
         if (failure != null) {
-            throw failure;
+            // A try with resources may be ending with `failure`, which cannot suppress itself.
+            throw new StorageException(failure.getMessage(), failure.getCause());
         }
     }
 
