@@ -97,6 +97,12 @@ class CheckCommandTest {
     }
 
     @Test
+    void asksForTheDirectoryOfAMissingLog() throws IOException {
+        Files.move(data.resolve("member/wal"), data.resolve("member/elsewhere"));
+        assertHas(check(ExitCode.REFUSED), "contains no log", "Next: check --wal-dir");
+    }
+
+    @Test
     void refusesADirectoryThatIsNotEtcds() throws IOException {
         EtcdGuard.write(DiskFiles.INSTANCE, data);
         assertHas(check(ExitCode.REFUSED), "is a data directory of kvd");

@@ -188,6 +188,8 @@ class RecoveryToolsTest {
         takeOver();
         Path moved = Files.move(kvd.resolve("member/wal"), temp.resolve("wal"));
         says("--wal-dir", save(1));
+        says("--wal-dir", run(1, "verify", kvd));
+        says("--wal-dir", run(1, "inspect", kvd));
         says("are missing, if there were any", save(0, "--allow-damage"));
         assertEquals(STORED_HASH, run(0, "hashkv", saved));
         assertEquals(HASH, run(0, "hashkv", kvd, "--wal-dir", moved));

@@ -132,9 +132,7 @@ public record RecoveredLog(
     private static void refuseEngineWithoutLog(WalDirectory directory, WalPosition applied) {
         if (applied.index() > 0) {
             throw new StoreRefusal(directory.path(), "contains no log, but the storage engine has"
-                    + " applied entries up to " + applied.index(),
-                    "check --wal-dir, or put the log back if it was moved. If it is lost, "
-                            + WaysOut.DAMAGE);
+                    + " applied entries up to " + applied.index(), WaysOut.MISSING_LOG);
         }
     }
 

@@ -14,6 +14,10 @@ public final class WaysOut {
     public static final String DAMAGED_ENGINE = DAMAGE + " If the log still begins at entry 1, it"
             + " is enough to move the engine's directory out of DIR/member and start again.";
 
+    /// For a directory without a log, whose most likely cause is a forgotten flag.
+    public static final String MISSING_LOG =
+            "check --wal-dir, or put the log back if it was moved. If it is lost, " + DAMAGE;
+
     private WaysOut() {
     }
 }

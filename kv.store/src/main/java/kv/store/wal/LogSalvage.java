@@ -50,7 +50,7 @@ final class LogSalvage {
 
     ReadableLog read() {
         if (segments.isEmpty()) {
-            damage.add(directory.path() + " contains no log");
+            damage.add(directory.path() + " contains no log (--wal-dir names another place)");
         }
         Optional<Piece> piece = segments.stream().findFirst()
                 .map(first -> new Piece(0, new LogScan.Start(0, 0, first.firstIndex())));

@@ -12,6 +12,7 @@ import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
+import kv.store.file.WaysOut;
 
 /// The directory of a log, which contains only its segment files.
 ///
@@ -147,7 +148,7 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
     List<SegmentName> segmentsAfter(WalPosition from) {
         List<SegmentName> all = segments();
         if (all.isEmpty()) {
-            throw new StoreRefusal(path, "contains no log", Refusals.REPLACE_MEMBER);
+            throw new StoreRefusal(path, "contains no log", WaysOut.MISSING_LOG);
         }
         Optional<SegmentName> start = all.reversed().stream()
                 .filter(segment -> segment.firstIndex() <= from.index()).findFirst();
@@ -165,7 +166,7 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
     List<SegmentName> allSegments() {
         List<SegmentName> all = segments();
         if (all.isEmpty()) {
-            throw new StoreRefusal(path, "contains no log", Refusals.REPLACE_MEMBER);
+            throw new StoreRefusal(path, "contains no log", WaysOut.MISSING_LOG);
         }
         return from(all.getFirst(), all);
     }

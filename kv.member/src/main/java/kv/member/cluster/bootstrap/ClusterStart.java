@@ -85,8 +85,9 @@ public final class ClusterStart {
         if (known) {
             throw FoundingCheck.refused("member " + Long.toHexString(id)
                     + " has already been bootstrapped")
-                    .advise("restore its data directory; or remove it from the cluster, add it"
-                            + " again, and start it with --initial-cluster-state=existing");
+                    .advise("check --data-dir and --wal-dir. If its files are lost, restore its"
+                            + " data directory; or remove it from the cluster, add it again, and"
+                            + " start it with --initial-cluster-state=existing");
         }
     }
 
