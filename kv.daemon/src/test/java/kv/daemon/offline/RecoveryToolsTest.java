@@ -259,6 +259,24 @@ class RecoveryToolsTest {
     }
 
     @Test
+    void aRestoredMemberRefusesTheLogFromBeforeTheRestore() throws IOException {
+        takeOver();
+        save(0);
+        Path old = Files.move(kvd.resolve("member/wal"), temp.resolve("wal"));
+        Files.move(kvd.resolve("member"), temp.resolve("aside"));
+        run(0, "snapshot", "restore", saved, "--data-dir", kvd);
+        says("is not the log of the restored member",
+                run(1, "defrag", "--data-dir", kvd, "--wal-dir", old));
+
+        Path own = kvd.resolve("member/wal");
+        Path copy = Files.createDirectory(temp.resolve("copy"));
+        for (Path file : WalDirectory.of(DiskFiles.INSTANCE, own).segmentFiles()) {
+            Files.copy(file, copy.resolve(file.getFileName()));
+        }
+        run(0, "defrag", "--data-dir", kvd, "--wal-dir", copy);
+    }
+
+    @Test
     void statusAndVerifyCheckTheHashOfASnapshot() throws IOException {
         takeOver();
         save(0);

@@ -15,6 +15,8 @@ import kv.member.consensus.RecoveredLog;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
+import kv.store.file.StoreRefusal;
+import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
 
@@ -61,12 +63,14 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     ///
     /// @param log the log, whose snapshot records are read; it is not changed
     /// @throws IOException if the directory cannot be read
+    /// @throws StoreRefusal if the engine was restored, and the log is from before that
     public static DirectoryEngines check(FileAccess files, DataDirectory directory,
             StorageProvider provider, StorageOptions options, WalDirectory log)
             throws IOException {
         var engines = new DirectoryEngines(files, directory, provider, options, log);
         try {
             engines.openFirst(log);
+            engines.refuseLogFromBeforeRestore(log);
             return engines;
         } catch (IOException | RuntimeException | Error failed) {
             engines.close();
@@ -104,6 +108,23 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
                 : Optional.<StorageEngine>of(new EmptyEngine()).filter(_ -> log.holdsLog());
         current = readOnly.isPresent() ? remember(new StartingEngine(readOnly.get()), first)
                 : open(first);
+    }
+
+    /// A restore without `--wal-dir` writes its log into the data directory. The former log may
+    /// have the same ids and fit the restored engine, and its entries would be applied again.
+    private void refuseLogFromBeforeRestore(WalDirectory log) {
+        WalDirectory own = WalDirectory.of(files, directory.walDirectory());
+        if (own.path().equals(log.path().toAbsolutePath().normalize()) || !own.holdsLog()) {
+            return;
+        }
+        WalPosition applied = RecoveredLog.appliedTo(current);
+        // The first election ends term 1, so neither the engine nor its own log has run yet.
+        if (applied.term() == 1 && ReadableLog.read(own).last().index() <= applied.index()
+                && ReadableLog.read(log).last().index() > applied.index()) {
+            throw new StoreRefusal(log.path(), "is not the log of the restored member",
+                    "move it away, and move " + own.path() + " to its place. Only if it began as"
+                            + " a copy of that directory, delete that one instead.");
+        }
     }
 
     @Override
