@@ -64,6 +64,11 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.plugin.protocol.gateway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.plugin.metrics.prometheus</artifactId>
       <scope>test</scope>
     </dependency>
