@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
@@ -22,7 +22,8 @@ public enum DataDirectoryKind {
     PROXY;
 
     private static final Log LOG = Log.of(DataDirectoryKind.class);
-    private static final Set<String> KNOWN = Set.of("member", "proxy", "lock", "etcd-original");
+    private static final Pattern KNOWN =
+            Pattern.compile("member|proxy|lock|etcd-original(\\.[0-9]+)?");
 
     /// Finds and logs the kind of the directory.
     ///
@@ -35,7 +36,7 @@ public enum DataDirectoryKind {
             throw RefusedStart.because("invalid datadir; both member and proxy directories exist",
                     directory.toString()).advise("choose another --data-dir");
         }
-        names.stream().filter(name -> !KNOWN.contains(name)).forEach(name ->
+        names.stream().filter(name -> !KNOWN.matcher(name).matches()).forEach(name ->
                 LOG.warn("found invalid file under data directory",
                         "filename", name, "dir", directory));
         DataDirectoryKind kind = member ? MEMBER : proxy ? PROXY : EMPTY;
