@@ -36,7 +36,6 @@ final class Drill {
     private final Programs programs;
     private Program etcd;
     private boolean moving;
-    private boolean kvdHasRun;
 
     /// The programs of a drill.
     ///
@@ -166,20 +165,18 @@ final class Drill {
     }
 
     /// Starts a member with a program. kvd must refuse to begin beside an etcd that checks fewer
-    /// rights while users are on, unless it joins and finds that etcd's rules in the log, where an
-    /// earlier kvd has written them.
+    /// rights while users are on.
     void start(Node node, Program program) throws IOException {
         Program before = node.program;
         boolean joins = Files.notExists(node.process.directory());
         node.become(program);
         if (!program.isKvd() || before.isKvd() && !joins || !usersOnBesideOldEtcd()) {
             cluster.start(node);
-        } else if (cluster.refuses(node, etcd.firstWithAllChecks())) {
-            startWithoutUsers(node, joins ? Optional.empty() : Optional.of(before));
-        } else {
-            assertTrue(joins && kvdHasRun, node + " must refuse to run beside " + oldEtcds());
+            return;
         }
-        kvdHasRun |= program.isKvd();
+        assertTrue(cluster.refuses(node, etcd.firstWithAllChecks()),
+                node + " must refuse to run beside " + oldEtcds());
+        startWithoutUsers(node, joins ? Optional.empty() : Optional.of(before));
     }
 
     /// Takes the way out of the refusal. The etcd that had the directory must still run on it.
@@ -213,7 +210,6 @@ final class Drill {
         Node source = any();
         cluster.awaitServing();
         cluster.found(members, Optional.of(cluster.save(source)));
-        kvdHasRun = members.contains(kvd());
         ledger.resume();
     }
 
