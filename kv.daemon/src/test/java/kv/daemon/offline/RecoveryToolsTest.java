@@ -56,7 +56,7 @@ class RecoveryToolsTest {
 
         @Override
         public ClientProvider client() {
-            throw new UnsupportedOperationException();
+            throw new AssertionError("a tool for a stopped member needs no client");
         }
     }
 
