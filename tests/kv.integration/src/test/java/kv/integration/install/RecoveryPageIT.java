@@ -94,13 +94,14 @@ class RecoveryPageIT {
 
     private void lostQuorum() throws IOException {
         put("fourth");
-        ask("member", "add", "lost", "--peer-urls", "http://127.0.0.1:0");
+        // Each member has another URL, because an id is derived from it and from the second.
+        ask("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
         server.destroyForcibly().onExit().join();
         page.run(QUORUM);
         start(QUORUM);
         assertKeys("first", "fourth", "second", "third");
 
-        String added = ask("member", "add", "m2", "--learner", "--peer-urls", "http://127.0.0.1:0");
+        String added = ask("member", "add", "m2", "--learner", "--peer-urls", "http://127.0.0.3:0");
         page.replace("91bc3c398fb3c146", added.split("\\s+")[1]).run(REPLACE);
         page.run(REPLACE);
     }
