@@ -117,11 +117,18 @@ public final class OldestMemberCheck implements ProposalCheck {
     /// tells the client to try again if this member has missed a change of permissions.
     private static boolean refusedByAll(TxnRequest txn, Identity caller, ReadView now) {
         try {
-            ApplyRules.ETCD_34.adapt(now.access(caller)).txn(txn);
+            // Up to 3.6, members that do not respond remove the ranges before they check anything.
+            ApplyRules.ETCD_34.adapt(now.access(caller)).txn(txn.toBuilder()
+                    .clearSuccess().addAllSuccess(withoutRanges(txn.getSuccessList()))
+                    .clearFailure().addAllFailure(withoutRanges(txn.getFailureList())).build());
             return false;
         } catch (KvException refusal) {
             return caller.authRevision() <= now.users().revision();
         }
+    }
+
+    private static List<RequestOp> withoutRanges(List<RequestOp> branch) {
+        return branch.stream().filter(operation -> !operation.hasRequestRange()).toList();
     }
 
     /// Refuses a branch that would fail because of a range, while etcd members apply its writes.

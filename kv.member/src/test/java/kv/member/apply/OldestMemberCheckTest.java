@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import java.util.Random;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -121,6 +122,16 @@ class OldestMemberCheckTest {
         admit(denied);
         denied.getHeaderBuilder().setAuthRevision(denied.getHeader().getAuthRevision() + 1);
         assertRefused("permission denied", denied);
+    }
+
+    @Test
+    void aWriteWithAForbiddenRangeStaysOutOfTheLogOfOlderMembers() {
+        world.setVersion("3.4.0");
+        addUsers(world);
+        InternalRaftRequest.Builder command = world.by("app", txn(put("w")));
+        command.getTxnBuilder().addFailure(RequestOp.newBuilder().setRequestRange(
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("other"))));
+        assertRefused("permission denied", command);
     }
 
     @Test
