@@ -51,6 +51,11 @@ final class Client {
 
     void usersOn(boolean on) {
         usersOn = on;
+        forgetTokens();
+    }
+
+    /// In a new cluster, an old token names a future entry, for which a member would wait.
+    void forgetTokens() {
         tokens.clear();
     }
 

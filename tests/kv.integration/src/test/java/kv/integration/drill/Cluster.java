@@ -76,6 +76,7 @@ final class Cluster implements AutoCloseable {
     void found(List<Program> programs, Optional<Path> snapshot) throws IOException {
         members.forEach(this::kill);
         members.clear();
+        client.forgetTokens();
         for (Program program : programs) {
             members.add(create(program));
         }
