@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.transport.peer.PeerVersion;
 
 /// The programs that the members run, as far as they have responded.
@@ -51,18 +52,21 @@ public record Programs(Map<Long, Program> known, boolean complete) {
     /// Once all have responded, the result does not depend on `standing`. So members that disagree,
     /// because one has missed the entry with the rules, come to agree again.
     ///
+    /// A silent member does not delay new deviations, or kvd would drop writes that etcd has
+    /// acknowledged. If it is kvd at level 0, it differs from etcd whatever the others do.
+    ///
     /// @param standing the rules that they follow now
     /// @param clusterVersion empty if there is none
     public ApplyRules rules(ApplyRules standing, String clusterVersion) {
-        if (!allHave(ApplyRules.LEVEL)) {
-            return someBelow(ApplyRules.LEVEL) ? ApplyRules.CURRENT : standing;
+        if (someBelow(ApplyRules.LEVEL)) {
+            return ApplyRules.CURRENT;
         }
         if (onlyKvd()) {
             return ApplyRules.at(clusterVersion);
         }
-        return new ApplyRules(etcd().stream()
-                .flatMap(release -> ApplyRules.of(release).deviations().stream())
-                .collect(Collectors.toSet()));
+        Stream<ApplyRules> kept = allHave(ApplyRules.LEVEL) ? Stream.empty() : Stream.of(standing);
+        return new ApplyRules(Stream.concat(kept, etcd().stream().map(ApplyRules::of))
+                .flatMap(rules -> rules.deviations().stream()).collect(Collectors.toSet()));
     }
 
     /// Returns [Program#refusal(Set)] of the first member that has one, with the member's id.

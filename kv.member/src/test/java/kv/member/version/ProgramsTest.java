@@ -82,10 +82,15 @@ class ProgramsTest {
         Program old = etcd("3.5.16");
         assertEquals(ApplyRules.CURRENT, all(KVD, kvd(0), old).rules(ETCD_3516, "3.5.0"));
         assertEquals(ApplyRules.CURRENT, some(KVD, kvd(0)).rules(ApplyRules.ETCD_34, "3.4.0"));
-        assertEquals(ApplyRules.CURRENT, some(KVD, old).rules(ApplyRules.CURRENT, "3.5.0"));
         assertEquals(ETCD_3516, some(KVD).rules(ETCD_3516, "3.5.0"));
         assertEquals(ETCD_3516, all(KVD, kvd(2), old).rules(ApplyRules.CURRENT, "3.5.0"));
         assertFalse(all(KVD, kvd(2)).allHave(2));
+    }
+
+    @Test
+    void aSilentMemberDelaysTheEndOfADeviationButNotItsBeginning() {
+        assertEquals(ETCD_3516, some(KVD, etcd("3.5.16")).rules(ApplyRules.CURRENT, "3.5.0"));
+        assertEquals(ETCD_3516, some(KVD, etcd("3.5.33")).rules(ETCD_3516, "3.5.0"));
     }
 
     @Test
