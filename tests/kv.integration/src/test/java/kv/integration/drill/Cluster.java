@@ -230,8 +230,20 @@ final class Cluster implements AutoCloseable {
             await(node + " follows", () -> {
                 long committed = status(leader()).getRaftIndex();
                 client.renewToken(voters().getFirst());
-                return status(node).getRaftAppliedIndex() >= committed;
+                return hasApplied(node, committed);
             });
+        }
+    }
+
+    private boolean hasApplied(Node learner, long index) {
+        try {
+            return status(learner).getRaftAppliedIndex() >= index;
+        } catch (StatusRuntimeException failure) {
+            // A snapshot has skipped the entry of the token, and a learner serves no login.
+            if (failure.getMessage().contains("not supported for learner")) {
+                return false;
+            }
+            throw failure;
         }
     }
 
