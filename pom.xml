@@ -79,6 +79,7 @@
     <netty.version>4.2.18.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
     <gson.version>2.14.0</gson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <mapdb.version>3.1.0</mapdb.version>
     <kotlin.version>2.2.20</kotlin.version>
@@ -324,6 +325,7 @@
         </exclusions>
       </dependency>
 
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>

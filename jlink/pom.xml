@@ -120,7 +120,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>rocksdbjni</excludeArtifactIds>
+              <excludeArtifactIds>rocksdbjni,bcprov-jdk18on</excludeArtifactIds>
               <outputDirectory>${mods}</outputDirectory>
             </configuration>
           </execution>
@@ -153,6 +153,12 @@
                   <outputDirectory>${project.build.directory}/native/rocksdb</outputDirectory>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>org.bouncycastle</groupId>
+                  <artifactId>bcprov-jdk18on</artifactId>
+                  <includes>org/**</includes>
+                  <outputDirectory>${project.build.directory}/native/bcprov</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-transport-native-epoll</artifactId>
                   <version>${netty.version}</version>
@@ -181,6 +187,23 @@
                 <argument>--file=${project.build.directory}/native/rocksdbjni-${rocksdb.version}.jar</argument>
                 <argument>-C</argument>
                 <argument>${project.build.directory}/native/rocksdb</argument>
+                <argument>org</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!-- Bouncy Castle's classes without the jar's signature, so that it can get another descriptor. -->
+          <execution>
+            <id>bcprov</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>jar</executable>
+              <arguments>
+                <argument>--create</argument>
+                <argument>--no-compress</argument>
+                <argument>--file=${project.build.directory}/native/bcprov-jdk18on-${bouncycastle.version}.jar</argument>
+                <argument>-C</argument>
+                <argument>${project.build.directory}/native/bcprov</argument>
                 <argument>org</argument>
               </arguments>
             </configuration>
@@ -291,6 +314,10 @@
                 <module>
                   <artifact><groupId>org.mapdb</groupId><artifactId>mapdb</artifactId><version>${mapdb.version}</version></artifact>
                   <moduleInfoFile>src/modules/mapdb/module-info.java</moduleInfoFile>
+                </module>
+                <module>
+                  <file>${project.build.directory}/native/bcprov-jdk18on-${bouncycastle.version}.jar</file>
+                  <moduleInfoFile>src/modules/org.bouncycastle.provider/module-info.java</moduleInfoFile>
                 </module>
                 <module>
                   <artifact><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></artifact>
