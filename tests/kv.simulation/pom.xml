@@ -24,6 +24,7 @@
       --add-exports kv.store/kv.store.schema=kv.simulation
       --add-exports kv.store/kv.store.wal=kv.simulation
       --add-exports kv.plugin.storage.heap/kv.plugin.storage.heap=kv.simulation
+      --add-exports kv.store/kv.store.memory=kv.simulation
       --add-exports kv.store/kv.store.mvcc=kv.simulation
       --add-exports kv.store/kv.store.auth=kv.simulation
       --add-exports kv.store/kv.store.range=kv.simulation
@@ -108,6 +109,8 @@
             <arg>kv.store/kv.store.wal=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.plugin.storage.heap/kv.plugin.storage.heap=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.store/kv.store.memory=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.mvcc=kv.simulation</arg>
             <arg>--add-exports</arg>

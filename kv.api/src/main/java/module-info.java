@@ -30,6 +30,7 @@ module kv.api {
     exports kv.api.spi.client;
     exports kv.api.spi.console;
     exports kv.api.spi.http;
+    exports kv.api.spi.memory;
     exports kv.api.spi.metrics;
     exports kv.api.spi.program;
     exports kv.api.spi.protocol;

@@ -20,6 +20,8 @@ module kv.store {
     // The member uses them on the threads that own the log and the engine.
     exports kv.store.file to kv.member, kv.server, kv.daemon;
     exports kv.store.engine to kv.member, kv.daemon;
+    // The server plans the memory, and the member hands it to its parts.
+    exports kv.store.memory to kv.member, kv.server, kv.daemon;
     // The member uses them to check permissions and passwords.
     exports kv.store.auth to kv.member;
     exports kv.store.password to kv.member, kv.server;

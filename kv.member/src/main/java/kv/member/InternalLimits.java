@@ -1,6 +1,8 @@
 package kv.member;
 
 import kv.raft.model.RaftConfig;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.wal.WalDirectory;
 
 /// Internal size limits that have no flag. Simulations lower them, so that full log segments, reads
@@ -13,7 +15,10 @@ import kv.store.wal.WalDirectory;
 public record InternalLimits(
         long segmentBytes, long tailBytes, long valueCacheBytes, RaftConfig.Limits consensus) {
 
-    /// The default limits, which every server uses.
-    public static final InternalLimits DEFAULT = new InternalLimits(
-            WalDirectory.SEGMENT_BYTES, 4L << 20, 16L << 20, RaftConfig.Limits.DEFAULT);
+    /// The limits of a server.
+    public static InternalLimits of(MemoryPlan plan) {
+        return new InternalLimits(WalDirectory.SEGMENT_BYTES,
+                Math.min(4L << 20, plan.bytes(Share.LOG) / 4), plan.bytes(Share.VALUE_CACHE),
+                RaftConfig.Limits.DEFAULT);
+    }
 }

@@ -29,6 +29,7 @@ import kv.member.service.ReadPool;
 import kv.member.storage.Engines;
 import kv.member.storage.IndexFile;
 import kv.member.upkeep.CompactionCosts;
+import kv.store.memory.Share;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.wal.WalDirectory;
@@ -39,7 +40,6 @@ import kv.transport.peer.PeerIdentity;
 public final class Member {
 
     private static final Log LOG = Log.of(Member.class);
-    private static final int HEAP_SHARE_OF_PROPOSALS = 8;
 
     private final IndexFile indexFile;
     private final MemberLoops.State state;
@@ -86,8 +86,7 @@ public final class Member {
 
     private static MemberLoops.State state(ServerConfig config, MemberEnvironment world,
             RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
-        ProposalBudget budget =
-                new ProposalBudget(Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_PROPOSALS);
+        ProposalBudget budget = new ProposalBudget(world.memory().bytes(Share.PROPOSALS));
         return new MemberLoops.State(recoveredLog, engines, store,
                 new Cluster(store.view().tables(),
                         new LearnerLimit(config.limits().maxLearners())),
@@ -193,7 +192,7 @@ public final class Member {
     }
 
     private static MvccOptions options(ServerConfig config, MemberEnvironment world) {
-        return MvccOptions.defaults()
+        return MvccOptions.defaults(world.memory())
                 .withMinLeaseTtlSeconds(config.timing().minLeaseTtlSeconds())
                 .withBatches(config.storage().commitIntervalNs(),
                         config.storage().commitOperations(), config.storage().compactionBatch())

@@ -5,6 +5,7 @@ import kv.member.loop.Clock;
 import kv.member.peer.Network;
 import kv.raft.model.RandomSource;
 import kv.store.file.FileAccess;
+import kv.store.memory.MemberMemory;
 
 /// Everything outside of a member that it uses: disk, clock, random numbers, metrics and network. A
 /// simulation passes simulated ones.
@@ -16,14 +17,16 @@ import kv.store.file.FileAccess;
 /// @param network the only access to other members
 /// @param interceptor observes the consensus
 /// @param limits internal size limits
+/// @param memory the plan of the member's memory, and its use
 public record MemberEnvironment(
         FileAccess files, Clock clock, RandomSource random, MetricRegistry metrics,
-        Network network, ConsensusInterceptor interceptor, InternalLimits limits) {
+        Network network, ConsensusInterceptor interceptor, InternalLimits limits,
+        MemberMemory memory) {
 
     /// The environment of a server: no interceptor and the default limits.
     public MemberEnvironment(FileAccess files, Clock clock, RandomSource random,
-            MetricRegistry metrics, Network network) {
+            MetricRegistry metrics, Network network, MemberMemory memory) {
         this(files, clock, random, metrics, network, ConsensusInterceptor.NONE,
-                InternalLimits.DEFAULT);
+                InternalLimits.of(memory.plan()), memory);
     }
 }

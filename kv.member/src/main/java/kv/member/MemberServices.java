@@ -245,7 +245,8 @@ public final class MemberServices {
         return new MemberWatch(member.state().store().watch(), context,
                 member.world().clock(), MemberWatch.limits(
                         member.config().limits().maxRequestBytes(),
-                        member.config().timing().watchProgressNs()));
+                        member.config().timing().watchProgressNs(),
+                        member.world().memory().plan()));
     }
 
     private MemberCluster cluster(ReconfigurationRules rules) {

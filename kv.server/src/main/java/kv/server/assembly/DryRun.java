@@ -30,6 +30,7 @@ import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
+import kv.store.memory.MemoryPlan;
 import kv.store.schema.MemberRow;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
@@ -114,7 +115,7 @@ public final class DryRun {
     private StorageProvider engine(PluginCatalog plugins) throws IOException {
         StorageProvider provider = ServerAssembler.engine(config, plugins).provider();
         provider.open(Files.createDirectory(scratch.resolve("engine")),
-                ServerAssembler.options(config)).close();
+                ServerAssembler.options(config, MemoryPlan.ofProcess())).close();
         findings.ok("plugins", "storage engine " + provider.name());
         return provider;
     }

@@ -7,6 +7,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.HttpHandlerProvider;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.member.RunningMember;
 import kv.member.config.ServerConfig;
@@ -86,7 +87,7 @@ record HttpPaths(ServerConfig config, PluginCatalog plugins, AssemblyPlan plan,
     ///
     /// @param assembly closes the handlers of plugins at shutdown
     /// @param services the measured services that also serve gRPC, for the JSON gateway
-    HttpProtocol clients(Assembly assembly, Services services) {
+    HttpProtocol clients(Assembly assembly, Services services, ClientMemory memory) {
         List<HttpHandler> handlers = new ArrayList<>(health());
         handlers.add(JsonDocument.version(() -> VersionText.of(member)));
         metrics.handler().ifPresent(handlers::add);
@@ -107,7 +108,7 @@ record HttpPaths(ServerConfig config, PluginCatalog plugins, AssemblyPlan plan,
             }
             HttpHandler handler = plugin.provider().create(
                     plugin.name().equals(GATEWAY) ? services : member.services(),
-                    metrics.registry());
+                    metrics.registry(), memory);
             plan.listens("http-handler", String.join(",", handler.prefixes()), plugin.toString());
             handlers.add(handler);
             if (handler instanceof AutoCloseable closing) {

@@ -50,6 +50,9 @@ import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.wal.WalDirectory;
 import kv.transport.Listener;
 import kv.transport.http.HttpProtocol;
@@ -66,7 +69,8 @@ final class ServerAssembler {
 
     /// The bound ports, and what serves their connections.
     private record Ports(List<Listener> peers, List<Listener> clients, List<Listener> http,
-            OpenMetrics metrics, EventLoops loops, TlsPorts tls, NettyNetwork network) {
+            OpenMetrics metrics, EventLoops loops, TlsPorts tls, NettyNetwork network,
+            MemberMemory memory) {
     }
 
     private final PluginCatalog plugins;
@@ -97,8 +101,8 @@ final class ServerAssembler {
     /// @return the bound addresses for clients
     List<URI> openListeners() {
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
-        EventLoops loops = assembly.add(Part.EVENT_LOOPS,
-                EventLoops.open(Runtime.getRuntime().availableProcessors()));
+        MemberMemory memory = MemberMemory.ofProcess();
+        EventLoops loops = assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threads()));
         var tls = new TlsPorts(config);
         tls.bind(metrics.registry());
         var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
@@ -114,7 +118,7 @@ final class ServerAssembler {
         EffectiveConfig.log(config);
         var network = new NettyNetwork(
                 loops, metrics.registry(), config.timing().electionMs(), tls::toPeers);
-        ports = new Ports(peers, clients, http, metrics, loops, tls, network);
+        ports = new Ports(peers, clients, http, metrics, loops, tls, network, memory);
         return config.listen().client();
     }
 
@@ -166,7 +170,7 @@ final class ServerAssembler {
         var chance = new SplittableRandom();
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
-                        ports.network())));
+                        ports.network(), ports.memory())));
         server.requireCompatiblePeers(founding);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
@@ -236,15 +240,15 @@ final class ServerAssembler {
         }
     }
 
-    static StorageOptions options(ServerConfig config) {
-        StorageOptions standard = StorageOptions.small();
-        return new StorageOptions(
-                standard.cacheBytes(), standard.writeBufferBytes(), config.storage().options());
+    static StorageOptions options(ServerConfig config, MemoryPlan plan) {
+        return new StorageOptions(plan.bytes(Share.ENGINE_CACHE), plan.bytes(Share.ENGINE_WRITES),
+                config.storage().options());
     }
 
     private DirectoryEngines open(StorageProvider provider, DataDirectory directory) {
         try {
-            return DirectoryEngines.check(files, directory, provider, options(config),
+            return DirectoryEngines.check(files, directory, provider,
+                    options(config, ports.memory().plan()),
                     WalDirectory.of(files, config.member().walDirectory()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the storage engine", e);
@@ -311,8 +315,10 @@ final class ServerAssembler {
                         .tracer(new SecureRandom()::nextLong)))
                 .orElse(timed);
         plugins.protocols().forEach(plugin -> protocols.add(assembly.add(Part.CLIENT_PROTOCOLS,
-                plugin.provider().create(services, limits(), registry()))));
-        protocols.add(assembly.add(Part.CLIENT_PROTOCOLS, paths().clients(assembly, services)));
+                plugin.provider().create(services, limits(), registry(),
+                        ports.memory().clients()))));
+        protocols.add(assembly.add(Part.CLIENT_PROTOCOLS,
+                paths().clients(assembly, services, ports.memory().clients())));
     }
 
     /// Opens the client port and the console, and logs the start-up plan.

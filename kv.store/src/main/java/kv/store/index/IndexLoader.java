@@ -11,17 +11,16 @@ import java.util.PriorityQueue;
 /// runs. [#finish] merges the runs and writes each leaf once.
 public final class IndexLoader {
 
-    /// The runs that were added since the last merge may take one part in this many of the heap.
-    private static final int HEAP_SHARE = 16;
-
     private final long maxUnmergedBytes;
     private final Pages pages;
     private final List<SortedRun> runs = new ArrayList<>();
     private long unmergedBytes;
 
     /// Creates a loader without versions.
-    public IndexLoader() {
-        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE, new Pages());
+    ///
+    /// @param maxUnmergedBytes memory for the runs that were added since the last merge
+    public IndexLoader(long maxUnmergedBytes) {
+        this(maxUnmergedBytes, new Pages());
     }
 
     IndexLoader(long maxUnmergedBytes, Pages pages) {

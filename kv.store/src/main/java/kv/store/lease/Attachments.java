@@ -33,8 +33,10 @@ final class Attachments {
     }
 
     /// Collects the keys of a restored key index that have a lease.
-    Attachments(KeyIndex keys) {
-        IndexLoader loader = new IndexLoader();
+    ///
+    /// @param sortBytes memory for sorting them
+    Attachments(KeyIndex keys, long sortBytes) {
+        IndexLoader loader = new IndexLoader(sortBytes);
         VersionSorter sorter = loader.sorter();
         keys.forEachLeased(key -> sorter.add(attached(key.lease(), key.key())));
         sorter.flush();

@@ -37,17 +37,18 @@ public final class Lessor {
     /// @param minTtlSeconds shortest time to live. Shorter requests are raised to it. It depends on
     ///        the election timeout, so members with different timeouts store different values
     public Lessor(long minTtlSeconds) {
-        this(minTtlSeconds, new LeaseTable(), new KeyIndex());
+        this(minTtlSeconds, new LeaseTable(), new KeyIndex(), 0);
     }
 
     /// Continues with stored leases.
     ///
     /// @param keys the stored keys; each of their leases is in the table
-    public Lessor(long minTtlSeconds, LeaseTable table, KeyIndex keys) {
+    /// @param sortBytes memory for sorting the keys by lease
+    public Lessor(long minTtlSeconds, LeaseTable table, KeyIndex keys, long sortBytes) {
         this.minTtlSeconds = minTtlSeconds;
         this.table = table;
         serial = table.restoredSerial;
-        attachments = new Attachments(keys);
+        attachments = new Attachments(keys, sortBytes);
     }
 
     /// Sets the listener for grants and revocations. Called before the first entry is applied.

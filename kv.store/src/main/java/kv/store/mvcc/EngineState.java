@@ -38,7 +38,8 @@ public final class EngineState {
         PendingBatches batches = new PendingBatches(options.sealLimits(), cache,
                 number(restored, MetaRows.CONSISTENT_INDEX), number(restored, MetaRows.TERM));
         found = restored.lessor();
-        keys = new StoreState(restored, lessor == null ? found : lessor, batches, engine, cache);
+        keys = new StoreState(restored, lessor == null ? found : lessor, batches, engine, cache,
+                options.memory());
         committer = new EngineCommitter(engine, batches, options.compactionBatchRows(),
                 options.compactionTimes());
         compactor = new Compactor(keys, committer, options.compactionTimes());
@@ -54,8 +55,9 @@ public final class EngineState {
     ///     new lessor
     static EngineState open(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
             Headers headers, Lessor lessor) {
-        return new EngineState(engine, Restored.from(engine, saved, options.minLeaseTtlSeconds()),
-                lessor, options, headers);
+        Restored restored = Restored.from(
+                engine, saved, options.minLeaseTtlSeconds(), options.memory().plan());
+        return new EngineState(engine, restored, lessor, options, headers);
     }
 
     private static long number(Restored restored, String name) {
@@ -109,7 +111,7 @@ public final class EngineState {
         txn.published();
         PendingBatch open = keys.batches.open();
         KeyReads reads = new KeyReads(keys.index.publish(), keys.revision,
-                keys.compactRevision, keys.rows(), keys.pins);
+                keys.compactRevision, keys.rows(), keys.pins, keys.responses());
         open.publish();
         return new ReadView(new ReadView.AppliedPoint(open.consistentIndex(), open.term()),
                 reads, keys.tables, keys.auth, keys.lessor, newest);

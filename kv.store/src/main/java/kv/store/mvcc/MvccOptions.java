@@ -2,6 +2,8 @@ package kv.store.mvcc;
 
 import java.util.concurrent.TimeUnit;
 import kv.store.engine.CompactionTimes;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.Share;
 import kv.store.rows.PendingBatches.SealLimits;
 
 /// Settings of the store, which are not replicated.
@@ -14,36 +16,44 @@ import kv.store.rows.PendingBatches.SealLimits;
 /// @param compactionBatchRows rows that a compaction step scans
 /// @param watchRingBytes memory for the newest events, from which watchers catch up
 /// @param compactionTimes receives the duration of compaction steps
+/// @param memory the memory of the member
 public record MvccOptions(long minLeaseTtlSeconds, long valueCacheBytes, int maxRequestBytes,
         SealLimits sealLimits, int compactionBatchRows, long watchRingBytes,
-        CompactionTimes compactionTimes) {
+        CompactionTimes compactionTimes, MemberMemory memory) {
 
-    /// Creates options without a receiver of compaction durations.
+    /// Creates options for a store that has the JVM to itself and does not time compactions.
     public MvccOptions(long minLeaseTtlSeconds, long valueCacheBytes, int maxRequestBytes,
             SealLimits sealLimits, int compactionBatchRows, long watchRingBytes) {
         this(minLeaseTtlSeconds, valueCacheBytes, maxRequestBytes, sealLimits, compactionBatchRows,
-                watchRingBytes, CompactionTimes.NONE);
+                watchRingBytes, CompactionTimes.NONE, MemberMemory.ofProcess());
+    }
+
+    /// Creates the default options for a store that has the JVM to itself.
+    public static MvccOptions defaults() {
+        return defaults(MemberMemory.ofProcess());
     }
 
     /// Creates the default options. Where etcd has such a default, it is the same.
-    public static MvccOptions defaults() {
-        return new MvccOptions(2, 16L << 20, 1_572_864,
-                new SealLimits(TimeUnit.MILLISECONDS.toNanos(100), 10_000, 16L << 20), 1000,
-                16L << 20);
+    public static MvccOptions defaults(MemberMemory memory) {
+        // One batch is open, two wait for the engine, and the engine copies one.
+        long batchBytes = memory.bytes(Share.BATCHES) / 4;
+        return new MvccOptions(2, memory.bytes(Share.VALUE_CACHE), 1_572_864,
+                new SealLimits(TimeUnit.MILLISECONDS.toNanos(100), 10_000, batchBytes), 1000,
+                Math.min(16L << 20, memory.bytes(Share.EVENTS) / 4), CompactionTimes.NONE, memory);
     }
 
     /// Returns these options with another minimum lease duration.
     public MvccOptions withMinLeaseTtlSeconds(long seconds) {
         return new MvccOptions(
                 seconds, valueCacheBytes, maxRequestBytes, sealLimits, compactionBatchRows,
-                watchRingBytes, compactionTimes);
+                watchRingBytes, compactionTimes, memory);
     }
 
     /// Returns these options with another size of the value cache.
     public MvccOptions withValueCacheBytes(long sizeBytes) {
         return new MvccOptions(
                 minLeaseTtlSeconds, sizeBytes, maxRequestBytes, sealLimits, compactionBatchRows,
-                watchRingBytes, compactionTimes);
+                watchRingBytes, compactionTimes, memory);
     }
 
     /// Returns these options with other batch sizes for the engine.
@@ -54,27 +64,27 @@ public record MvccOptions(long minLeaseTtlSeconds, long valueCacheBytes, int max
     public MvccOptions withBatches(long commitNs, int operations, int compactionRows) {
         return new MvccOptions(minLeaseTtlSeconds, valueCacheBytes, maxRequestBytes,
                 new SealLimits(commitNs, operations, sealLimits.sizeBytes()), compactionRows,
-                watchRingBytes, compactionTimes);
+                watchRingBytes, compactionTimes, memory);
     }
 
     /// Returns these options with another limit for requests.
     public MvccOptions withMaxRequestBytes(int sizeBytes) {
         return new MvccOptions(
                 minLeaseTtlSeconds, valueCacheBytes, sizeBytes, sealLimits, compactionBatchRows,
-                watchRingBytes, compactionTimes);
+                watchRingBytes, compactionTimes, memory);
     }
 
     /// Returns these options with another size of the event ring.
     public MvccOptions withWatchRingBytes(long sizeBytes) {
         return new MvccOptions(
                 minLeaseTtlSeconds, valueCacheBytes, maxRequestBytes, sealLimits,
-                compactionBatchRows, sizeBytes, compactionTimes);
+                compactionBatchRows, sizeBytes, compactionTimes, memory);
     }
 
     /// Returns these options with a receiver of compaction durations.
     public MvccOptions withCompactionTimes(CompactionTimes times) {
         return new MvccOptions(
                 minLeaseTtlSeconds, valueCacheBytes, maxRequestBytes, sealLimits,
-                compactionBatchRows, watchRingBytes, times);
+                compactionBatchRows, watchRingBytes, times, memory);
     }
 }

@@ -108,7 +108,7 @@ public final class ReadView {
     ///         response exceeds a [ReadBudget]
     public RangeResult range(RangeRequest request) {
         return read(request.getRevision(), (reads, at) -> {
-            try (ReadBudget budget = ReadBudget.ofHeap()) {
+            try (ReadBudget budget = ReadBudget.of(reads.responses())) {
                 return reads.range(request, at, budget);
             }
         });
@@ -219,7 +219,7 @@ public final class ReadView {
     }
 
     private TxnResponse txn(TxnRequest request, KeyReads pinned, Headers headers) {
-        ResponseRows rows = new ResponseRows();
+        ResponseRows rows = new ResponseRows(reads().responses());
         try {
             TxnResponse.Builder response = new TxnRunner(() -> pinned, null, lessor, rows)
                     .run(TxnPath.of(request, pinned));

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kv.api.KvException;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.spi.memory.MemoryBudget;
 import kv.store.index.Hit;
 import kv.store.range.KeyReads;
 import kv.store.range.ReadBudget;
@@ -17,9 +18,13 @@ import kv.store.range.ReadBudget;
 /// skipped, the changes are made, and the client gets [#refusal()] instead of the response.
 final class ResponseRows {
 
-    private ReadBudget budget = ReadBudget.ofHeap();
+    private ReadBudget budget;
     private boolean needed = true;
     private KvException refusal;
+
+    ResponseRows(MemoryBudget responses) {
+        budget = ReadBudget.of(responses);
+    }
 
     /// Begins the next request. The responses to the previous ones are still in memory.
     void begin() {

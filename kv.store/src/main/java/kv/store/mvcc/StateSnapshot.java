@@ -10,6 +10,7 @@ import kv.api.spi.storage.Table;
 import kv.store.engine.CompactionHashes;
 import kv.store.engine.KvHash;
 import kv.store.engine.StateHash;
+import kv.store.memory.MemoryPlan;
 import kv.store.range.Pins;
 import kv.store.restore.Restored;
 
@@ -63,7 +64,7 @@ public final class StateSnapshot implements AutoCloseable {
     /// @param revision 0 for the newest
     /// @throws KvException if the revision was compacted or does not exist yet
     public static KvHash hashKv(StorageReads rows, long revision) {
-        Restored state = Restored.sequentially(rows);
+        Restored state = Restored.sequentially(rows, MemoryPlan.ofProcess());
         requireHashable(revision, state.compactRevision(), state.revision());
         return StateHash.hashKv(rows, state.index().publish(), state.compactRevision(),
                 revision == 0 ? state.revision() : revision);

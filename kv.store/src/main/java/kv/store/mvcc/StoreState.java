@@ -1,11 +1,14 @@
 package kv.store.mvcc;
 
 import java.util.List;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.auth.AuthState;
 import kv.store.index.KeyIndex;
 import kv.store.lease.Lessor;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.Share;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
 import kv.store.restore.Restored;
@@ -22,6 +25,7 @@ final class StoreState {
     final Lessor lessor;
     final PendingBatches batches;
     final Pins pins;
+    final MemberMemory memory;
     private final StorageEngine engine;
     private final ValueCache cache;
     private List<PendingBatch> listed;
@@ -34,7 +38,8 @@ final class StoreState {
     AuthState auth;
 
     StoreState(Restored restored, Lessor lessor, PendingBatches batches, StorageEngine engine,
-            ValueCache cache) {
+            ValueCache cache, MemberMemory memory) {
+        this.memory = memory;
         index = restored.index();
         this.lessor = lessor;
         this.batches = batches;
@@ -71,6 +76,10 @@ final class StoreState {
     /// @param at the entry's revision, which is one above the store's once the entry has changed a
     ///     key
     KeyReads reads(long at) {
-        return new KeyReads(index.current(), at, compactRevision, rows(), pins);
+        return new KeyReads(index.current(), at, compactRevision, rows(), pins, responses());
+    }
+
+    MemoryBudget responses() {
+        return memory.budget(Share.RESPONSES);
     }
 }

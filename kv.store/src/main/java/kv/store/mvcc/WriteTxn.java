@@ -48,12 +48,13 @@ public final class WriteTxn {
     private final KvOps ops;
     private final TxnRunner txns;
     private final AuthEdits auth;
-    private final ResponseRows rows = new ResponseRows();
+    private final ResponseRows rows;
 
     WriteTxn(StoreState state, Compactor compactor, Headers headers) {
         this.state = state;
         this.compactor = compactor;
         this.headers = headers;
+        rows = new ResponseRows(state.responses());
         changes = new Changes(state);
         ops = new KvOps(changes, state.lessor, rows);
         txns = new TxnRunner(changes::reads, ops, state.lessor, rows);

@@ -8,6 +8,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
@@ -27,8 +28,9 @@ import kv.store.rows.RowSource;
 ///     compaction
 /// @param rows finds the rows with the values
 /// @param pins keeps compaction from removing history that is being read
-public record KeyReads(
-        IndexRoot index, long revision, long compactRevision, RowSource rows, Pins pins) {
+/// @param responses the memory of all responses of the member
+public record KeyReads(IndexRoot index, long revision, long compactRevision, RowSource rows,
+        Pins pins, MemoryBudget responses) {
 
     /// Maximum number of keys in a response that is produced on an event loop.
     private static final int LOOP_KEYS = 64;
@@ -227,7 +229,7 @@ public record KeyReads(
     ///
     /// @param newest returns the newest state, from which the parts are read
     public RangeParts parts(RangeRequest request, long at, Supplier<KeyReads> newest) {
-        ReadBudget budget = ReadBudget.ofHeap();
+        ReadBudget budget = ReadBudget.of(responses);
         try {
             return new RangeParts(newest, this,
                     RangeSelection.of(this, request, at, budget), at, budget);

@@ -109,7 +109,7 @@ public final class RangeChunks {
 
     /// The rows of the first `size` keys in the order of the request.
     private List<Slice> ordered(KeyReads reads, List<Hit> hits, int size) {
-        try (ReadBudget budget = ReadBudget.ofHeap()) {
+        try (ReadBudget budget = ReadBudget.of(reads.responses())) {
             SelectedRows rows = SelectedRows.of(request, reads, at, budget);
             hits.forEach(rows::add);
             budget.take(rows.end(reads));

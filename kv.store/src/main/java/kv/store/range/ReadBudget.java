@@ -1,21 +1,19 @@
 package kv.store.range;
 
-import java.util.concurrent.atomic.AtomicLong;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.spi.memory.MemoryBudget;
 
 /// Limits the memory for the rows of one response. Confined to one thread.
 ///
-/// The largest response may use a quarter of the heap. All responses that are read at the same time
-/// share this quarter. Closing a budget releases its part.
+/// The largest response may use the member's whole share for responses, in which all of them
+/// count. Closing a budget releases its part.
 public final class ReadBudget implements AutoCloseable {
 
     /// A budget without a limit, for reads whose size is limited in another way.
     public static final ReadBudget UNLIMITED =
-            new ReadBudget(Long.MAX_VALUE, new Shared(Long.MAX_VALUE));
+            new ReadBudget(Long.MAX_VALUE, new MemoryBudget(Long.MAX_VALUE));
 
-    private static final int HEAP_SHARE = 4;
-    private static final Shared HEAP = new Shared(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     /// Maximum size of a response, whose length must fit into an `int`.
     private static final long MAX_BYTES = Integer.MAX_VALUE - (1L << 20);
     /// Heap memory that a row takes in addition to its bytes.
@@ -25,38 +23,24 @@ public final class ReadBudget implements AutoCloseable {
     private static final long STEP_BYTES = 1 << 20;
 
     private final long bytes;
-    private final Shared shared;
+    private final MemoryBudget shared;
     private long used;
     private long taken;
     private long earlier;
 
-    /// The memory that all budgets share. Thread-safe.
-    static final class Shared {
-
-        private final long maxBytes;
-        private final AtomicLong bytes = new AtomicLong();
-
-        Shared(long maxBytes) {
-            this.maxBytes = maxBytes;
-        }
-
-        private boolean take(long more) {
-            if (bytes.addAndGet(more) <= maxBytes) {
-                return true;
-            }
-            bytes.addAndGet(-more);
-            return false;
-        }
-    }
-
-    ReadBudget(long bytes, Shared shared) {
+    ReadBudget(long bytes, MemoryBudget shared) {
         this.bytes = bytes;
         this.shared = shared;
     }
 
-    /// Creates a budget of a quarter of the heap.
-    public static ReadBudget ofHeap() {
-        return new ReadBudget(Math.min(MAX_BYTES, HEAP.maxBytes), HEAP);
+    /// Creates the budget of a response that may use all of the shared memory.
+    public static ReadBudget of(MemoryBudget shared) {
+        return new ReadBudget(Math.min(MAX_BYTES, shared.limitBytes()), shared);
+    }
+
+    /// The size of the largest response.
+    long maxBytes() {
+        return bytes;
     }
 
     /// Creates the budget of the next response, while this one is still in memory. Closing the new
@@ -80,7 +64,7 @@ public final class ReadBudget implements AutoCloseable {
                     + (bytes >> 20) + " MiB; request fewer keys, or use RangeStream");
         }
         while (used - taken > STEP_BYTES) {
-            if (!shared.take(STEP_BYTES)) {
+            if (!shared.tryTake(STEP_BYTES)) {
                 throw new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: other large responses"
                         + " need the memory; try again, request fewer keys, or use RangeStream");
             }
@@ -90,7 +74,7 @@ public final class ReadBudget implements AutoCloseable {
 
     @Override
     public void close() {
-        shared.bytes.addAndGet(-taken - earlier);
+        shared.release(taken + earlier);
         taken = 0;
         earlier = 0;
     }

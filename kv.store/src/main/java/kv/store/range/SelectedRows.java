@@ -50,7 +50,7 @@ interface SelectedRows {
     /// @param at the revision of the request
     static SelectedRows of(RangeRequest request, KeyReads reads, long at, ReadBudget budget) {
         return RangeOrder.inKeyOrder(request) ? new RowsInKeyOrder(request, at)
-                : new SortedRows(request, reads, at, budget, SortedRows.WINDOW);
+                : new SortedRows(request, reads, at, budget, SortedRows.window(budget));
     }
 
     /// The maximum number of rows in the response.

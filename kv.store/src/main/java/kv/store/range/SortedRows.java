@@ -16,10 +16,6 @@ import kv.store.schema.KeyValueCodec;
 /// pass over the selected keys.
 final class SortedRows implements SelectedRows {
 
-    /// Number of rows in a window. A larger heap holds more keys, so the window grows with the
-    /// heap, to limit the number of passes.
-    static final int WINDOW = Math.clamp(Runtime.getRuntime().maxMemory() >> 12, 1, 1 << 22);
-
     private final RangeRequest request;
     private final long at;
     private final ReadBudget budget;
@@ -42,6 +38,12 @@ final class SortedRows implements SelectedRows {
         this.budget = budget;
         windowSize = (int) Math.min(maxWindow, SelectedRows.limit(request));
         sorter = Sorter.of(request, reads::row, windowSize, null);
+    }
+
+    /// Number of rows in a window. More memory holds more keys, so the window grows with it, to
+    /// limit the number of passes.
+    static int window(ReadBudget budget) {
+        return Math.clamp(budget.maxBytes() >> 9, 1, 1 << 22);
     }
 
     @Override

@@ -8,6 +8,8 @@ import kv.api.spi.storage.Table;
 import kv.store.index.KeyIndex;
 import kv.store.lease.LeaseTable;
 import kv.store.lease.Lessor;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.rows.TableRows;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.MetaRows;
@@ -27,18 +29,18 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
     /// Reads all tables of an engine.
     ///
     /// @param saved takes the place of table `key`
-    public static Restored from(
-            StorageReads engine, Optional<SavedIndex> saved, long minLeaseTtlSeconds) {
-        return from(engine, minLeaseTtlSeconds, keys -> saved.orElseGet(
-                () -> new SavedIndex(keys.read(RestoredKeys.threads()), keys.newest())));
+    public static Restored from(StorageReads engine, Optional<SavedIndex> saved,
+            long minLeaseTtlSeconds, MemoryPlan plan) {
+        return from(engine, minLeaseTtlSeconds, plan, keys -> saved.orElseGet(
+                () -> new SavedIndex(keys.read(RestoredKeys.threads(plan)), keys.newest())));
     }
 
     /// Reads each table in one scan, on this thread, for rows in which a scan cannot seek.
-    public static Restored sequentially(StorageReads rows) {
-        return from(rows, 0, keys -> new SavedIndex(keys.readInOneScan(), keys.newest()));
+    public static Restored sequentially(StorageReads rows, MemoryPlan plan) {
+        return from(rows, 0, plan, keys -> new SavedIndex(keys.readInOneScan(), keys.newest()));
     }
 
-    private static Restored from(StorageReads engine, long minLeaseTtlSeconds,
+    private static Restored from(StorageReads engine, long minLeaseTtlSeconds, MemoryPlan plan,
             Function<RestoredKeys, SavedIndex> loadIndex) {
         TableRows tables = TableRows.load(engine);
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
@@ -49,8 +51,9 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
             leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
             return true;
         });
-        SavedIndex keys = loadIndex.apply(new RestoredKeys(engine, leases::contains));
-        Lessor lessor = new Lessor(minLeaseTtlSeconds, leases, keys.index());
+        SavedIndex keys = loadIndex.apply(new RestoredKeys(engine, leases::contains, plan));
+        Lessor lessor = new Lessor(
+                minLeaseTtlSeconds, leases, keys.index(), plan.bytes(Share.RECOVERY));
         // A compaction may have deleted the rows of the newest revisions.
         long revision = Math.max(1, Math.max(keys.revision(), compacted));
         return new Restored(keys.index(), lessor, tables, revision, compacted, finished);

@@ -9,6 +9,8 @@ import kv.store.index.Hit;
 import kv.store.index.IndexLoader;
 import kv.store.index.KeyIndex;
 import kv.store.index.VersionSorter;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.range.InconsistentStore;
 import kv.store.schema.BigEndian;
 import kv.store.schema.KeyValueCodec;
@@ -28,28 +30,26 @@ final class RestoredKeys {
     /// Keeps one slice from taking all recent history after the few rows that compactions left.
     private static final long MAX_WIDTH = 1 << 17;
     private static final int MAX_THREADS = 8;
-    private static final long HEAP_BYTES_PER_THREAD = 64L << 20;
     private static final long NO_ROW = -1;
 
     private final StorageReads engine;
     private final LongPredicate leaseExists;
-    private final IndexLoader loader = new IndexLoader();
+    private final IndexLoader loader;
     /// The first revision that no slice contains yet.
     private long next;
     private boolean ended;
     private long newest;
 
     /// @param leaseExists called by several threads
-    RestoredKeys(StorageReads engine, LongPredicate leaseExists) {
+    RestoredKeys(StorageReads engine, LongPredicate leaseExists, MemoryPlan plan) {
         this.engine = engine;
         this.leaseExists = leaseExists;
+        loader = new IndexLoader(plan.bytes(Share.RECOVERY));
     }
 
-    /// The number of threads that suits this machine.
-    static int threads() {
-        Runtime runtime = Runtime.getRuntime();
-        return Math.clamp(runtime.maxMemory() / HEAP_BYTES_PER_THREAD,
-                1, Math.min(runtime.availableProcessors(), MAX_THREADS));
+    /// The number of threads that suits a member.
+    static int threads(MemoryPlan plan) {
+        return Math.min(plan.threads(), MAX_THREADS);
     }
 
     /// Reads all rows. When it returns or fails, no helper uses the engine any more.

@@ -1,6 +1,8 @@
 package kv.store.watch;
 
 import java.util.concurrent.TimeUnit;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 
 /// Limits for watch streams.
 ///
@@ -18,19 +20,14 @@ public record WatchLimits(int fragmentBytes, int responseBytes, long revisionByt
     public static final long PROGRESS_NS = TimeUnit.MINUTES.toNanos(10);
 
     private static final int RESPONSE_BYTES = 1_500_000;
-    private static final int HEAP_SHARE = 8;
     /// Upper limit for `revisionBytes`: a response must fit into an array, and its length into an
     /// `int`.
     private static final long MAX_REVISION_BYTES = 1L << 30;
 
-    /// Creates the limits of a server. `revisionBytes` and `waitingBytes` are each an eighth of the
-    /// heap.
-    public WatchLimits(int fragmentBytes, long progressNs) {
-        this(fragmentBytes, RESPONSE_BYTES, Math.min(MAX_REVISION_BYTES, heapShare()),
-                heapShare(), progressNs);
-    }
-
-    private static long heapShare() {
-        return Runtime.getRuntime().maxMemory() / HEAP_SHARE;
+    /// Creates the limits of a server.
+    public WatchLimits(int fragmentBytes, long progressNs, MemoryPlan plan) {
+        this(fragmentBytes, RESPONSE_BYTES,
+                Math.min(MAX_REVISION_BYTES, plan.bytes(Share.EVENTS)), plan.bytes(Share.EVENTS),
+                progressNs);
     }
 }

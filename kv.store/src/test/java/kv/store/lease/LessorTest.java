@@ -84,6 +84,6 @@ class LessorTest {
     private static Lessor restored(LeaseRow row) {
         LeaseTable table = new LeaseTable();
         table.restore(row);
-        return new Lessor(2, table, new KeyIndex());
+        return new Lessor(2, table, new KeyIndex(), 0);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.spi.memory.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 class ReadBudgetTest {
@@ -13,7 +14,7 @@ class ReadBudgetTest {
 
     @Test
     void rejectsAResponseAboveTheLimit() {
-        ReadBudget budget = new ReadBudget(3 << 20, new ReadBudget.Shared(1 << 30));
+        ReadBudget budget = new ReadBudget(3 << 20, new MemoryBudget(1 << 30));
         budget.take(ROW);
         budget.take(ROW);
         KvException refusal = assertThrows(KvException.class, () -> budget.take(ROW));
@@ -24,7 +25,7 @@ class ReadBudgetTest {
 
     @Test
     void limitsAllResponsesTogether() {
-        var shared = new ReadBudget.Shared(4 << 20);
+        var shared = new MemoryBudget(4 << 20);
         var first = new ReadBudget(1 << 30, shared);
         first.take(ROW);
         first.take(ROW);
@@ -46,7 +47,7 @@ class ReadBudgetTest {
     /// The responses to several log entries are sent together.
     @Test
     void countsEarlierResponsesUntilTheLastIsSent() {
-        var shared = new ReadBudget.Shared(4 << 20);
+        var shared = new MemoryBudget(4 << 20);
         var first = new ReadBudget(1 << 30, shared);
         for (int i = 0; i < 3; i++) {
             first.take(ROW);

@@ -20,6 +20,7 @@ import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
 import kv.store.lease.LeaseTable;
 import kv.store.lease.Lessor;
+import kv.store.memory.MemoryPlan;
 import kv.store.range.InconsistentStore;
 import kv.store.schema.BigEndian;
 import kv.store.schema.KeyValueCodec;
@@ -35,6 +36,7 @@ class RestoredKeysTest {
 
     private static final int ROWS = 150_000;
     private static final int KEYS = 20_011;
+    private static final MemoryPlan PLAN = new MemoryPlan(2L << 30, 1L << 30, 1);
     private static final int THREADS = 3;
     private static final long LEASE = 77;
     private static final long MISSING_LEASE = 78;
@@ -49,7 +51,7 @@ class RestoredKeysTest {
     @CsvSource({"1, 0", "7, 1000000000000", "100000, 0"})
     void equalThoseThatWereAddedOneByOne(int rowsPerRevision, long gap) {
         long newest = fill(rowsPerRevision, gap);
-        RestoredKeys keys = new RestoredKeys(table, id -> id == LEASE);
+        RestoredKeys keys = new RestoredKeys(table, id -> id == LEASE, PLAN);
         IndexRoot restored = keys.read(THREADS).publish();
         assertEquals(newest, keys.newest());
         assertEquals(expected.publish().liveKeys(), restored.liveKeys());
@@ -69,7 +71,8 @@ class RestoredKeysTest {
         LeaseTable leases = new LeaseTable();
         leases.restore(new LeaseRow(LEASE, 100, 0));
         Lessor lessor =
-                new Lessor(1, leases, new RestoredKeys(table, leases::contains).read(THREADS));
+                new Lessor(1, leases,
+                        new RestoredKeys(table, leases::contains, PLAN).read(THREADS), 1 << 20);
         byte[][] leased = IntStream.range(0, KEYS).mapToObj(row -> expected.find(key(row)))
                 .filter(hit -> hit != null && hit.lease() == LEASE)
                 .map(Hit::key).sorted(Arrays::compareUnsigned).toArray(byte[][]::new);
@@ -84,7 +87,7 @@ class RestoredKeysTest {
         fill(1, 0);
         table.rows.put(BigEndian.of(main), new byte[0]);
         assertThrows(InconsistentStore.class,
-                () -> new RestoredKeys(table, id -> true).read(THREADS));
+                () -> new RestoredKeys(table, id -> true, PLAN).read(THREADS));
         assertEquals(table.begun.get(), table.ended.get());
     }
 
@@ -93,7 +96,7 @@ class RestoredKeysTest {
     void includeATombstoneWhosePutIsCompacted() {
         table.rows.put(RevisionKey.of(3, 0, true),
                 KeyValueCodec.encode(key(0), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY));
-        IndexRoot restored = new RestoredKeys(table, id -> true).read(THREADS).publish();
+        IndexRoot restored = new RestoredKeys(table, id -> true, PLAN).read(THREADS).publish();
         assertTrue(restored.newest(key(0), 3).keptAt(3));
         assertEquals(0, restored.liveKeys());
     }
@@ -101,7 +104,7 @@ class RestoredKeysTest {
     @Test
     void canBeReadInOneScan() {
         fill(1, 1_000_000);
-        KeyIndex restored = new RestoredKeys(table, id -> true).readInOneScan();
+        KeyIndex restored = new RestoredKeys(table, id -> true, PLAN).readInOneScan();
         assertEquals(expected.current().liveKeys(), restored.current().liveKeys());
         assertEquals(1, table.begun.get());
     }

@@ -1,6 +1,7 @@
 package kv.api.spi.http;
 
 import kv.api.service.Services;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 
 /// Adds a path handler to the client port. Found through ServiceLoader. Stateless.
@@ -15,4 +16,12 @@ public interface HttpHandlerProvider {
     /// @param services the member's services
     /// @param metrics for the handler's own metrics
     HttpHandler create(Services services, MetricRegistry metrics);
+
+    /// Creates the handler for one member; a server calls this method. A handler that counts its
+    /// requests and responses overrides it.
+    ///
+    /// @param memory shared with the member's protocols
+    default HttpHandler create(Services services, MetricRegistry metrics, ClientMemory memory) {
+        return create(services, metrics);
+    }
 }

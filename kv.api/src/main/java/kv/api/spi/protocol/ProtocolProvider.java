@@ -1,6 +1,7 @@
 package kv.api.spi.protocol;
 
 import kv.api.service.Services;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 
 /// Adds a protocol to the client port. Found through ServiceLoader. Stateless.
@@ -15,4 +16,13 @@ public interface ProtocolProvider {
     /// @param limits limits that the protocol enforces
     /// @param metrics for the protocol's own metrics
     ConnectionProtocol create(Services services, ProtocolLimits limits, MetricRegistry metrics);
+
+    /// Creates the protocol for one member; a server calls this method. A protocol that counts its
+    /// requests and responses overrides it.
+    ///
+    /// @param memory shared with the member's other protocols
+    default ConnectionProtocol create(
+            Services services, ProtocolLimits limits, MetricRegistry metrics, ClientMemory memory) {
+        return create(services, limits, metrics);
+    }
 }

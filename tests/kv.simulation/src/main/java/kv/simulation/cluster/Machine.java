@@ -32,6 +32,8 @@ import kv.simulation.world.NetworkHost;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
 import kv.store.file.DataDirectory;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
 import kv.store.schema.MemberRow;
 import kv.store.wal.WalDirectory;
 import kv.transport.peer.client.PeerAnswer;
@@ -220,8 +222,8 @@ final class Machine implements NetworkHost, Clock {
         Arrays.fill(threads, Wakeup.NONE);
         Member member = Member.open(config, bootstrap, engines, new MemberEnvironment(disk, this,
                 elections::nextInt, MetricRegistry.none(), shared.network().of(number, clock::at),
-                new PlantedInterceptor(observer, shared.plant()), shared.limits()), wakeups,
-                this::read);
+                new PlantedInterceptor(observer, shared.plant()), shared.limits(),
+                new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1))), wakeups, this::read);
         observer.opened(member);
         EventLoop loop = new EventLoop();
         List<SimulatedThread> created = threads(member, loop);

@@ -21,6 +21,8 @@ import kv.member.peer.Network;
 import kv.server.flags.Flags;
 import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeap;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
 
 /// A member in a simulated environment. The seed decides which of its loops runs next.
 final class SimulatedMember {
@@ -83,7 +85,12 @@ final class SimulatedMember {
     private MemberEnvironment environment() {
         RandomGenerator elections = new SplittableRandom(random.nextLong());
         return new MemberEnvironment(disk, clock, elections::nextInt, MetricRegistry.none(),
-                Network.NONE);
+                Network.NONE, memory());
+    }
+
+    /// Creates the memory of a simulated member. A run must not depend on the heap of its JVM.
+    static MemberMemory memory() {
+        return new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1));
     }
 
     /// Advances the clock a little and runs one turn of a random loop or one task of the event

@@ -136,7 +136,8 @@ final class SnapshotReceiver {
         ClusterBootstrap joining =
                 new ClusterBootstrap(MEMBERS.getFirst(), MEMBERS, 9, true);
         MemberEnvironment world = new MemberEnvironment(
-                disk, clock, elections::nextInt, MetricRegistry.none(), new RecordingNetwork());
+                disk, clock, elections::nextInt, MetricRegistry.none(), new RecordingNetwork(),
+                SimulatedMember.memory());
         member = Member.open(
                 config, joining, engines, world, MemberLoops.Wakeups.NONE, Runnable::run);
         MemberLoops parts = member.loops();

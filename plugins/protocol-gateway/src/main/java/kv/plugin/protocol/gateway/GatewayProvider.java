@@ -4,6 +4,7 @@ import kv.api.method.Dispatcher;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.HttpHandlerProvider;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.gateway.call.LargeResponses;
 
@@ -17,6 +18,12 @@ public final class GatewayProvider implements HttpHandlerProvider {
 
     @Override
     public HttpHandler create(Services services, MetricRegistry metrics) {
-        return new Gateway(new Dispatcher(services), LargeResponses.ofHeap());
+        return create(services, metrics, ClientMemory.small());
+    }
+
+    @Override
+    public HttpHandler create(Services services, MetricRegistry metrics, ClientMemory memory) {
+        return new Gateway(
+                new Dispatcher(services), new LargeResponses(memory.responses().limitBytes()));
     }
 }

@@ -15,15 +15,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kv.api.service.Services;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.Claim;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.plugin.protocol.http2.connection.Connection;
 import kv.plugin.protocol.http2.connection.Counts;
 import kv.plugin.protocol.http2.connection.Limits;
-import kv.plugin.protocol.http2.header.RequestHead;
 import kv.plugin.protocol.http2.connection.Stream;
 import kv.plugin.protocol.http2.grpc.GrpcCalls;
+import kv.plugin.protocol.http2.header.RequestHead;
 import kv.plugin.protocol.http2.web.WebStream;
 import kv.transport.http.HttpProtocol;
 import kv.transport.http.HttpSite;
@@ -42,12 +43,6 @@ final class Http2Protocol implements NettyProtocol, Upgrade {
     /// Time for running calls to finish when the server closes.
     private static final long GRACE_MS = 500;
 
-    /// The unfinished requests of one connection may take the heap size divided by this number.
-    private static final int REQUESTS_PART_OF_HEAP = 8;
-    /// All responses that clients have not received yet may together take the heap size divided by
-    /// this number.
-    private static final int RESPONSES_PART_OF_HEAP = 4;
-
     private final GrpcCalls calls;
     private final Connection.Port port;
     private final ChannelGroup connections =
@@ -56,20 +51,15 @@ final class Http2Protocol implements NettyProtocol, Upgrade {
     private volatile boolean closed;
     private volatile HttpSite site;
 
-    Http2Protocol(Services services, ProtocolLimits limits, MetricRegistry metrics) {
-        this(services, limits, metrics, Runtime.getRuntime().maxMemory());
-    }
-
-    /// @param heapBytes the heap size, from which the limits for requests and responses follow
     Http2Protocol(Services services, ProtocolLimits limits, MetricRegistry metrics,
-            long heapBytes) {
+            ClientMemory memory) {
         calls = new GrpcCalls(services,
                 limits.maxRequestBytes() + ProtocolLimits.GRPC_OVERHEAD_BYTES,
-                heapBytes / RESPONSES_PART_OF_HEAP, metrics);
+                memory.responses().limitBytes(), metrics);
         port = new Connection.Port(
                 new Limits(limits.maxConcurrentStreams(), limits.keepAliveMinMs(),
                         limits.keepAliveIntervalMs(), limits.keepAliveTimeoutMs(),
-                        heapBytes / REQUESTS_PART_OF_HEAP),
+                        memory.requests().limitBytes()),
                 this::open, new Counts(metrics));
     }
 

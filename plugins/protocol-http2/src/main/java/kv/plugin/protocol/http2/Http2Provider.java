@@ -1,6 +1,7 @@
 package kv.plugin.protocol.http2;
 
 import kv.api.service.Services;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolLimits;
@@ -17,6 +18,12 @@ public final class Http2Provider implements ProtocolProvider {
     @Override
     public ConnectionProtocol create(
             Services services, ProtocolLimits limits, MetricRegistry metrics) {
-        return new Http2Protocol(services, limits, metrics);
+        return create(services, limits, metrics, ClientMemory.small());
+    }
+
+    @Override
+    public ConnectionProtocol create(
+            Services services, ProtocolLimits limits, MetricRegistry metrics, ClientMemory memory) {
+        return new Http2Protocol(services, limits, metrics, memory);
     }
 }

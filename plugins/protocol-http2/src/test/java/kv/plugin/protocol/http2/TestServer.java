@@ -11,6 +11,8 @@ import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.api.spi.memory.ClientMemory;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolLimits;
@@ -55,7 +57,8 @@ final class TestServer implements ServedPort {
     /// @param heapBytes the heap size, from which the limits for requests and responses follow
     TestServer(ProtocolLimits limits, Services offered, long heapBytes) throws Exception {
         grpc = new Http2Protocol(offered == null ? services.all() : offered, limits,
-                MetricRegistry.none(), heapBytes);
+                MetricRegistry.none(), new ClientMemory(
+                        new MemoryBudget(heapBytes / 8), new MemoryBudget(heapBytes / 4)));
         http = new HttpProtocol(
                 HttpConfig.standard(AccessControl.none()).withMaxBodyBytes(MAX_BODY_BYTES),
                 List.of(version), MetricRegistry.none());

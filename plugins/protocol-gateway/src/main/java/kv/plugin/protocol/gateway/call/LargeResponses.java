@@ -10,7 +10,6 @@ public final class LargeResponses {
     /// Smaller responses are not counted.
     static final int SMALL_BYTES = 1 << 20;
 
-    private static final int HEAP_SHARE = 4;
     /// Memory that the conversion to JSON needs, as a multiple of the encoded message: the message
     /// itself, its decoded form, and the text in a buffer that grows by doubling.
     private static final int CONVERSION = 8;
@@ -21,11 +20,6 @@ public final class LargeResponses {
     /// @param maxBytes the limit
     public LargeResponses(long maxBytes) {
         this.maxBytes = maxBytes;
-    }
-
-    /// Creates a limit of a quarter of the heap.
-    public static LargeResponses ofHeap() {
-        return new LargeResponses(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
     /// Counts the memory for the conversion of a message.

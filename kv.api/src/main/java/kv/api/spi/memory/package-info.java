@@ -1,0 +1,2 @@
+/// The parts of a member's memory that plugins share with it.
+package kv.api.spi.memory;

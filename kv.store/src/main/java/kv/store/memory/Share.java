@@ -1,0 +1,54 @@
+package kv.store.memory;
+
+import java.util.Locale;
+
+/// The uses of a member's memory.
+public enum Share {
+
+    /// Stored data: the key index with its history, leases and their keys.
+    DATA(true),
+    /// Watchers with their keys.
+    WATCHERS(true),
+    /// Applied changes that the storage engine has not yet committed.
+    BATCHES(true),
+    /// Log entries in memory, and messages from and to other members.
+    LOG(true),
+    /// Proposals, until they are applied.
+    PROPOSALS(true),
+    /// Requests of clients.
+    REQUESTS(true),
+    /// Responses that are being read or sent.
+    RESPONSES(true),
+    /// Watch events: the newest ones, and those that wait for slow clients.
+    EVENTS(true),
+    /// Sorting keys while an index is rebuilt.
+    RECOVERY(true),
+    /// Free heap that the garbage collector needs, and objects that are not counted.
+    COLLECTOR(true),
+    /// Direct buffers of sockets and of the log.
+    BUFFERS(false),
+    /// The newest values.
+    VALUE_CACHE(false),
+    /// The storage engine's cache.
+    ENGINE_CACHE(false),
+    /// The storage engine's tables of writes that are not yet in files.
+    ENGINE_WRITES(false),
+    /// Java itself: classes, compiled code, tables of the collector, threads and malloc arenas.
+    RUNTIME(false);
+
+    private final boolean inHeap;
+
+    Share(boolean inHeap) {
+        this.inHeap = inHeap;
+    }
+
+    /// Whether this share is a part of the Java heap.
+    public boolean inHeap() {
+        return inHeap;
+    }
+
+    /// The name in the log and in metrics.
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
