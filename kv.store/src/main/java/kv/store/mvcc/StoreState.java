@@ -28,7 +28,6 @@ final class StoreState {
     final MemberMemory memory;
     private final StorageEngine engine;
     private final ValueCache cache;
-    private List<PendingBatch> listed;
     private RowSource rows;
     /// Revision of the last entry that has changed a key; 1 in an empty store.
     long revision;
@@ -64,8 +63,7 @@ final class StoreState {
     /// Creates the object that finds the rows of this state.
     RowSource rows() {
         List<PendingBatch> visible = batches.visible();
-        if (visible != listed) {
-            listed = visible;
+        if (rows == null || !rows.isOver(visible)) {
             rows = new RowSource(visible, cache, engine);
         }
         return rows;

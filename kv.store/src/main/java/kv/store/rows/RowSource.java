@@ -12,15 +12,22 @@ import kv.store.schema.RevisionKey;
 /// No locks are needed, because a batch stays in the list until its rows are in the engine.
 public final class RowSource {
 
+    private final List<PendingBatch> listed;
     private final PendingBatch[] batches;
     private final ValueCache cache;
     private final StorageEngine engine;
 
     /// @param batches the pending batches, oldest first
     public RowSource(List<PendingBatch> batches, ValueCache cache, StorageEngine engine) {
+        listed = batches;
         this.batches = batches.toArray(PendingBatch[]::new);
         this.cache = cache;
         this.engine = engine;
+    }
+
+    /// Whether it was created with this very list of batches.
+    public boolean isOver(List<PendingBatch> pending) {
+        return listed == pending;
     }
 
     /// Finds the encoded KeyValue of a revision; null if there is none. May read from disk.
