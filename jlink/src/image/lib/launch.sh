@@ -4,7 +4,9 @@
 # nothing if the format is wrong.
 megabytes() {
     number=${1%[kKmMgGtT]}
-    case $number in '' | *[!0-9]*) return ;; esac
+    case $number in '' | *[!0-9]* | ???????????????????*) return ;; esac
+    number=${number#"${number%%[!0]*}"} # the shell would read it as octal
+    number=${number:-0}
     case $1 in
         *[kK]) echo $((number / 1024)) ;;
         *[mM]) echo "$number" ;;
@@ -45,10 +47,43 @@ lower_limit() {
     done
 }
 
-# choose_collector OPTION...: sets $collector to the file with the options of the server's garbage
-# collector, and $sizes to further options. The size of the heap decides, unless an option selects a
-# collector.
-choose_collector() {
+# read_limit ARGUMENT...: sets $asked to the value of --memory-limit in megabytes, from the server's
+# configuration file, arguments or variable. It is empty if there is none, or if the server will
+# refuse it.
+read_limit() {
+    asked=${ETCD_MEMORY_LIMIT-} file=${ETCD_CONFIG_FILE-} before=
+    for argument in "$@"; do
+        case $before in
+            -memory-limit | --memory-limit) asked=$argument ;;
+            -config-file | --config-file) file=$argument ;;
+        esac
+        case $argument in
+            -memory-limit=* | --memory-limit=*) asked=${argument#*=} ;;
+            -config-file=* | --config-file=*) file=${argument#*=} ;;
+        esac
+        before=$argument
+    done
+    if [ -n "$file" ]; then
+        asked=
+        # A pipe can be read only once.
+        [ ! -f "$file" ] || [ ! -r "$file" ] || while read -r line || [ -n "$line" ]; do
+            line=${line%%#*}
+            case $line in *memory-limit*:*[0-9]*)
+                line=${line#*memory-limit}
+                line=${line#"${line%%[0-9]*}"}
+                asked=${line%%[!0-9a-zA-Z]*}
+            esac
+        done <"$file"
+    fi
+    asked=${asked%B}
+    asked=$(megabytes "${asked%i}")
+    [ "${asked:-0}" -ge 128 ] || asked=
+}
+
+# size_server OPTION...: sets $collector to the file with the options of the server's garbage
+# collector, and $sizes and $max_ram to further options. The size of the heap decides, unless an
+# option selects a collector.
+size_server() {
     heap= memory= percent=50 kind= minimum=-Xms160m
     for option in "$@"; do
         case $option in
@@ -63,8 +98,11 @@ choose_collector() {
             -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC) kind=other ;;
         esac
     done
-    [ -n "$heap" ] \
-        || heap=$((${memory:-$(machine_megabytes 2>/dev/null)} * ${percent%%[!0-9]*} / 100))
+    memory=${memory:-$(machine_megabytes 2>/dev/null)}
+    if [ -n "$asked" ] && { [ "${memory:-0}" -eq 0 ] || [ "$asked" -lt "$memory" ]; }; then
+        memory=$asked max_ram=-XX:MaxRAM=${asked}m
+    fi
+    [ -n "$heap" ] || heap=$((${memory:-0} * ${percent%%[!0-9]*} / 100))
     # The size is 0 if the memory of the machine is unknown.
     size=large
     [ "$heap" -eq 0 ] || [ "$heap" -ge 512 ] || size=small
@@ -74,6 +112,20 @@ choose_collector() {
     esac
     # Java has no option for a young generation that is relative to the heap.
     [ "$size" = large ] || [ "$heap" -ge 256 ] || sizes=-XX:NewSize=$((heap / 4))m
+    [ "${memory:-0}" -eq 0 ] || size_outside_heap
+}
+
+# size_outside_heap: adds the options for the rest of the process to $sizes.
+size_outside_heap() {
+    # Without --memory-limit, a heap that leaves most of the memory free stands for a small server.
+    enough=$((heap < 128 ? 256 : 2 * heap))
+    [ -n "$asked" ] || [ "$memory" -le "$enough" ] || memory=$enough
+    sizes="$sizes -Dkvd.memory.megabytes=$memory"
+    # Java and the C library size these by the processors, of which a small container may see many.
+    if [ "$memory" -lt 4096 ]; then
+        export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-$((memory / 512 + 1))}"
+    fi
+    [ "$memory" -ge 2048 ] || sizes="$sizes -XX:CICompilerCount=2"
 }
 
 # options_in FILE: the options in a file, without its comments.
@@ -110,12 +162,13 @@ launch() {
             -XX:+Use*GC) options="-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC $options" ;;
         esac
     done
-    collector= sizes=
+    collector= sizes= max_ram=
+    [ "$name" = kvsh ] || read_limit "$@"
     # In the order in which Java reads the options: the last one counts.
     # shellcheck disable=SC2046,SC2086
-    [ "$name" = kvsh ] || choose_collector ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} \
+    [ "$name" = kvsh ] || size_server ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} \
         $(options_in "$home/conf/kvd.jvm") $options ${_JAVA_OPTIONS-}
     # shellcheck disable=SC2086
     exec "$home/bin/java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
-        ${cache:+"$cache"} $options -m "$main" "$@"
+        ${cache:+"$cache"} $options $max_ram -m "$main" "$@"
 }

@@ -2,16 +2,36 @@ package kv.api.text;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Formats numbers of bytes for people. Stateless.
+/// Formats and reads numbers of bytes for people. Stateless.
 public final class SizeText {
 
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
     private static final double UNIT = 1000;
     private static final List<String> BINARY_UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
     private static final double BINARY_UNIT = 1024;
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,18})(?:([kKmMgGtT])i?B?)?");
 
     private SizeText() {
+    }
+
+    /// Reads a size: a number of bytes, or a number with a binary unit, as in `512m`, `512Mi`,
+    /// `512MB` and `512MiB`.
+    ///
+    /// @return empty if the text is no size
+    public static OptionalLong parse(String text) {
+        Matcher size = SIZE.matcher(text);
+        if (!size.matches()) {
+            return OptionalLong.empty();
+        }
+        long number = Long.parseLong(size.group(1));
+        int shift = size.group(2) == null
+                ? 0 : 10 * ("kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1);
+        return number > Long.MAX_VALUE >> shift
+                ? OptionalLong.empty() : OptionalLong.of(number << shift);
     }
 
     /// Formats a size as etcd and its tools do: decimal units, with one decimal place below ten,

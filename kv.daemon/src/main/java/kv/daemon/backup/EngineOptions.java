@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.store.memory.MemoryPlan;
 import picocli.CommandLine.Option;
 
 /// The flags for storage engines, which are the same as those of the server. There is no flag that
@@ -25,7 +26,6 @@ public final class EngineOptions {
 
     /// The settings with which the engine is opened.
     public StorageOptions options() {
-        StorageOptions standard = StorageOptions.small();
-        return new StorageOptions(standard.cacheBytes(), standard.writeBufferBytes(), settings);
+        return MemoryPlan.ofProcess().engineOptions(settings);
     }
 }

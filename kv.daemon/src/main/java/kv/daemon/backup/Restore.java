@@ -55,6 +55,7 @@ public final class Restore {
 
     private final FileAccess files;
     private final StorageProvider provider;
+    private final StorageOptions options;
     private final Plan plan;
     private final Path staging;
 
@@ -71,9 +72,16 @@ public final class Restore {
             ClusterBootstrap founding, boolean skipHashCheck, long revisionBump) {
     }
 
+    /// Prepares a restore into a storage engine without settings.
+    public Restore(FileAccess files, StorageProvider provider, Plan plan) {
+        this(files, provider, StorageOptions.small(), plan);
+    }
+
     /// @param files access to the disk
     /// @param provider creates the storage engine for the data
-    public Restore(FileAccess files, StorageProvider provider, Plan plan) {
+    /// @param options its sizes and settings
+    public Restore(FileAccess files, StorageProvider provider, StorageOptions options, Plan plan) {
+        this.options = options;
         this.files = files;
         this.provider = provider;
         this.plan = plan;
@@ -138,7 +146,7 @@ public final class Restore {
             EtcdGuard.write(files, directory.root());
             Path engineFiles = directory.engineDirectory(provider.name());
             files.createDirectories(engineFiles);
-            try (StorageEngine engine = provider.open(engineFiles, StorageOptions.small())) {
+            try (StorageEngine engine = provider.open(engineFiles, options)) {
                 EngineLoader.load(file, engine, contents(file), progress);
             }
             files.syncDirectory(engineFiles);

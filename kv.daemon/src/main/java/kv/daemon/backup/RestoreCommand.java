@@ -34,7 +34,10 @@ final class RestoreCommand implements Callable<Integer> {
     private final ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
-    private final EngineOptions engine = new EngineOptions();
+    private final NewEngine engine = new NewEngine();
+
+    @Mixin
+    private final EngineOptions settings = new EngineOptions();
 
     @Option(names = "--data-dir", paramLabel = "DIR", description = "directory to create"
             + " (default: NAME.etcd)")
@@ -61,16 +64,12 @@ final class RestoreCommand implements Callable<Integer> {
         this.err = err;
     }
 
-    /// Flags for the storage engine, and one of etcdutl that has no effect here.
-    static final class EngineOptions {
+    /// The flag that selects the storage engine, and one of etcdutl that has no effect here.
+    static final class NewEngine {
 
         @Option(names = "--storage-engine", defaultValue = StorageConfig.DEFAULT_ENGINE,
                 paramLabel = "NAME", description = "storage engine (default: ${DEFAULT-VALUE})")
         private String name = "";
-
-        @Option(names = "--plugin-dir", paramLabel = "DIR",
-                description = "directory with additional plugins")
-        private Optional<Path> plugins = Optional.empty();
 
         @Option(names = "--initial-memory-map-size", hidden = true, description = "no effect")
         private String memoryMapSize = "";
@@ -83,14 +82,14 @@ final class RestoreCommand implements Callable<Integer> {
         if (bumpRevision < 0 || bumpRevision > 0 != markCompacted) {
             throw SnapshotFailure.arguments("--mark-compacted required if --revision-bump > 0");
         }
-        StorageProvider provider = providers.storage(engine.name, engine.plugins);
+        StorageProvider provider = settings.provider(engine.name, providers);
         Path directory = dataDirectory.orElseGet(() -> Path.of(cluster.name() + ".etcd"));
         var plan = new Restore.Plan(file, directory, walDirectory, cluster.founding(),
                 skipHashCheck, bumpRevision);
         err.println("restoring snapshot " + file + " into " + directory + ", storage engine "
                 + provider.name());
         try {
-            new Restore(DiskFiles.INSTANCE, provider, plan).run(this::show)
+            new Restore(DiskFiles.INSTANCE, provider, settings.options(), plan).run(this::show)
                     .forEach(warning -> err.println("warning: " + warning));
         } catch (BrokenStore broken) {
             throw SnapshotFailure.because(broken.getMessage());

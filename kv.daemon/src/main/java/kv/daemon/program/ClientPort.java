@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpHandler;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolProvider;
 import kv.server.plugin.ProgramPlugins;
+import kv.store.memory.MemberMemory;
 import kv.transport.ConnectionLimits;
 import kv.transport.Listener;
 import kv.transport.ListenerConfig;
@@ -40,8 +42,9 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
         Listener listener = bind(port, loops);
         host.add(() -> listener.close(GRACE));
         List<ConnectionProtocol> protocols = new ArrayList<>();
+        ClientMemory memory = MemberMemory.ofProcess().clients();
         for (ProtocolProvider protocol : plugins.protocols().get()) {
-            protocols.add(host.add(protocol.create(services, port.limits(), registry)));
+            protocols.add(host.add(protocol.create(services, port.limits(), registry, memory)));
         }
         protocols.add(host.add(new HttpProtocol(
                 HttpConfig.standard(AccessControl.none()), pages, registry)));

@@ -21,6 +21,7 @@ import kv.api.spi.program.ServiceRecord;
 import kv.member.config.Discovery;
 import kv.member.log.Log;
 import kv.server.plugin.ProgramPlugins;
+import kv.store.memory.MemoryPlan;
 import kv.transport.netty.EventLoops;
 import kv.transport.tls.TlsPort;
 
@@ -99,7 +100,7 @@ final class HostedProgram implements ProgramHost, AutoCloseable {
 
     private synchronized EventLoops loops() {
         if (loops == null) {
-            loops = add(EventLoops.open(Runtime.getRuntime().availableProcessors()));
+            loops = add(EventLoops.open(MemoryPlan.ofProcess().threads()));
         }
         return loops;
     }

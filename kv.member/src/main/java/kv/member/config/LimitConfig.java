@@ -3,6 +3,7 @@ package kv.member.config;
 /// Limits for client requests and for the cluster.
 ///
 /// @param quotaBytes database size at which writes are rejected; 0 or negative for no limit
+/// @param memoryBytes the memory that the member may use; `Long.MAX_VALUE` for that of its process
 /// @param maxRequestBytes maximum size of a replicated request
 /// @param maxTxnOps maximum number of operations in a transaction
 /// @param maxConcurrentStreams maximum number of streams on an HTTP/2 connection, unsigned 32 bits
@@ -11,6 +12,7 @@ package kv.member.config;
 /// @param keepAlive pings on client connections
 public record LimitConfig(
         long quotaBytes,
+        long memoryBytes,
         int maxRequestBytes,
         int maxTxnOps,
         long maxConcurrentStreams,

@@ -39,7 +39,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     private final EngineFiles found;
     private final Path first;
     private final List<Opened> open = new ArrayList<>();
-    private StorageEngine current;
+    private volatile StorageEngine current;
     /// The snapshot from which an engine without files was loaded.
     private Optional<WalPosition> source = Optional.empty();
     private boolean writing;

@@ -81,6 +81,11 @@ final class StartingEngine implements StorageEngine {
     }
 
     @Override
+    public Memory memory() {
+        return engine.memory();
+    }
+
+    @Override
     public void defragment() {
         engine.defragment();
     }

@@ -30,7 +30,6 @@ import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
-import kv.store.memory.MemoryPlan;
 import kv.store.schema.MemberRow;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
@@ -115,7 +114,8 @@ public final class DryRun {
     private StorageProvider engine(PluginCatalog plugins) throws IOException {
         StorageProvider provider = ServerAssembler.engine(config, plugins).provider();
         provider.open(Files.createDirectory(scratch.resolve("engine")),
-                ServerAssembler.options(config, MemoryPlan.ofProcess())).close();
+                ServerAssembler.memoryPlan(config).engineOptions(config.storage().options()))
+                .close();
         findings.ok("plugins", "storage engine " + provider.name());
         return provider;
     }

@@ -39,7 +39,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         LOG.info("v2 API proxy starting");
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
-                EventLoops.open(Runtime.getRuntime().availableProcessors()));
+                EventLoops.open(ServerAssembler.memoryPlan(config).threads()));
         var tls = new TlsPorts(config);
         List<Listener> listeners = new PortBinding(
                 config, plugins, assembly, loops, tls, metrics.registry())

@@ -42,6 +42,7 @@ import kv.server.port.BoundPorts;
 import kv.server.port.NettyNetwork;
 import kv.server.port.TlsPorts;
 import kv.server.port.WarmUp;
+import kv.server.telemetry.MemoryReport;
 import kv.server.telemetry.ServerMetrics;
 import kv.server.telemetry.SpanExport;
 import kv.server.telemetry.TimedServices;
@@ -52,7 +53,6 @@ import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
 import kv.store.wal.WalDirectory;
 import kv.transport.Listener;
 import kv.transport.http.HttpProtocol;
@@ -101,7 +101,7 @@ final class ServerAssembler {
     /// @return the bound addresses for clients
     List<URI> openListeners() {
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
-        MemberMemory memory = MemberMemory.ofProcess();
+        var memory = new MemberMemory(memoryPlan(config));
         EventLoops loops = assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threads()));
         var tls = new TlsPorts(config);
         tls.bind(metrics.registry());
@@ -116,6 +116,7 @@ final class ServerAssembler {
                 urls(config.listen().peer(), peers),
                 urls(config.listen().client(), clients));
         EffectiveConfig.log(config);
+        new MemoryReport(memory, config.storage().options()).log();
         var network = new NettyNetwork(
                 loops, metrics.registry(), config.timing().electionMs(), tls::toPeers);
         ports = new Ports(peers, clients, http, metrics, loops, tls, network, memory);
@@ -161,8 +162,8 @@ final class ServerAssembler {
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
         ReturnToEtcd.refuse(files, directory);
-        takeover = assembly.add(Part.DATA_DIRECTORY,
-                EtcdTakeover.prepare(files, directory, wal, engine.provider(), working));
+        takeover = assembly.add(Part.DATA_DIRECTORY, EtcdTakeover.prepare(
+                files, directory, wal, engine.provider(), engineOptions(), working));
         engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
         if (converts && directory.engine().isPresent() && !forced) {
             StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
@@ -177,6 +178,8 @@ final class ServerAssembler {
         }
         member = server;
         ServerMetrics.bind(registry(), config, member);
+        new MemoryReport(ports.memory(), config.storage().options())
+                .bind(registry(), engines::current);
         return member;
     }
 
@@ -240,15 +243,17 @@ final class ServerAssembler {
         }
     }
 
-    static StorageOptions options(ServerConfig config, MemoryPlan plan) {
-        return new StorageOptions(plan.bytes(Share.ENGINE_CACHE), plan.bytes(Share.ENGINE_WRITES),
-                config.storage().options());
+    static MemoryPlan memoryPlan(ServerConfig config) {
+        return MemoryPlan.ofProcess().within(config.limits().memoryBytes());
+    }
+
+    private StorageOptions engineOptions() {
+        return ports.memory().plan().engineOptions(config.storage().options());
     }
 
     private DirectoryEngines open(StorageProvider provider, DataDirectory directory) {
         try {
-            return DirectoryEngines.check(files, directory, provider,
-                    options(config, ports.memory().plan()),
+            return DirectoryEngines.check(files, directory, provider, engineOptions(),
                     WalDirectory.of(files, config.member().walDirectory()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the storage engine", e);

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import kv.api.text.SizeText;
 import kv.member.config.AuthConfig;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
@@ -53,6 +54,7 @@ final class ConfigBuilder {
     private static final int DEFAULT_COMPACTION_BATCH = 1_000;
     private static final long DEFAULT_TOKEN_TTL_SECONDS = 300;
     private static final long MAX_REQUEST_BYTES = 1L << 30;
+    private static final long MIN_MEMORY_BYTES = 128L << 20;
     private static final long MAX_MEGABYTES = Long.MAX_VALUE >> 20;
     private static final long NS_PER_MS = 1_000_000;
 
@@ -226,12 +228,23 @@ final class ConfigBuilder {
         }
         return new LimitConfig(
                 quota == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : quota,
+                memoryLimit(),
                 (int) request,
                 (int) Math.min(Integer.MAX_VALUE, values.number("max-txn-ops")),
                 values.number("max-concurrent-streams"),
                 maxLearners(),
                 values.durationNs("warning-apply-duration"),
                 keepAlive());
+    }
+
+    private long memoryLimit() {
+        String text = values.text("memory-limit");
+        long bytes = text.isEmpty() ? Long.MAX_VALUE : SizeText.parse(text).orElse(0);
+        if (bytes < MIN_MEMORY_BYTES) {
+            throw RefusedStart.because(BadValue.REFUSAL, "--memory-limit " + text
+                    + " is not a size of at least 128m; use a value such as 512m or 4g");
+        }
+        return bytes;
     }
 
     /// Reads `--max-learners`.

@@ -241,6 +241,16 @@ class FlagsTest {
     }
 
     @Test
+    void theMemoryLimitIsASize() {
+        for (String size : List.of("512m", "512Mi", "512MB", "512MiB", "524288k", "536870912")) {
+            assertEquals(512L << 20, config("--memory-limit=" + size).limits().memoryBytes());
+        }
+        for (String wrong : List.of("512", "0.5g", "much", "99999999999t")) {
+            refusal("--memory-limit=" + wrong);
+        }
+    }
+
+    @Test
     void engineOptionsAreNamesWithValues() {
         ServerConfig config = config("--storage-option=a=1,b=2", "--cors=http://a.example:80");
         assertEquals(Map.of("a", "1", "b", "2"), config.storage().options());

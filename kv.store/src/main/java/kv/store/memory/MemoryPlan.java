@@ -1,6 +1,8 @@
 package kv.store.memory;
 
 import java.util.Arrays;
+import java.util.Map;
+import kv.api.spi.storage.StorageOptions;
 
 /// Divides the memory of one member into shares. Immutable.
 ///
@@ -16,13 +18,35 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
     /// Each thread of a pool has buffers, a stack and a malloc arena, so a pool gets at most one
     /// thread for this much memory.
     private static final long BYTES_PER_THREAD = 128 * MB;
+    /// The system property in which `bin/kvd` passes the memory that it has found for the process.
+    private static final String PROCESS_MEGABYTES = "kvd.memory.megabytes";
 
-    /// The plan for a member that has this JVM to itself, with as much memory outside the heap as
-    /// inside.
+    /// The plan for a member that has this JVM to itself. Without the launcher, it takes as much
+    /// memory outside the heap as inside.
     public static MemoryPlan ofProcess() {
         Runtime runtime = Runtime.getRuntime();
-        return new MemoryPlan(
-                2 * runtime.maxMemory(), runtime.maxMemory(), runtime.availableProcessors());
+        long heap = runtime.maxMemory();
+        return new MemoryPlan(Long.getLong(PROCESS_MEGABYTES, 2 * heap / MB) * MB, heap,
+                runtime.availableProcessors());
+    }
+
+    /// The plan for a member that may use only a part of this plan's memory. It keeps the heap if
+    /// that leaves a quarter of the part, and otherwise gets half of the part as its heap.
+    public MemoryPlan within(long limitBytes) {
+        if (limitBytes >= totalBytes) {
+            return this;
+        }
+        return new MemoryPlan(limitBytes,
+                heapBytes <= limitBytes / 4 * 3 ? heapBytes : limitBytes / 2, processors);
+    }
+
+    /// The options of the storage engine.
+    ///
+    /// @param settings from `--storage-option`; they may replace the sizes
+    public StorageOptions engineOptions(Map<String, String> settings) {
+        // While the disk is slow, an engine holds two more tables that wait to be written.
+        return new StorageOptions(
+                bytes(Share.ENGINE_CACHE), bytes(Share.ENGINE_WRITES) / 2, settings);
     }
 
     /// The size of a share.
@@ -42,8 +66,8 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
             case COLLECTOR -> ofHeap(18, Long.MAX_VALUE);
             case BUFFERS -> ofRest(40, 1024 * MB);
             case VALUE_CACHE -> ofRest(10, 16 * MB);
-            case ENGINE_CACHE -> ofRest(25, 32 * MB);
-            case ENGINE_WRITES -> ofRest(25, 16 * MB);
+            case ENGINE_CACHE -> ofRest(25, 8192 * MB);
+            case ENGINE_WRITES -> ofRest(25, 32 * MB);
             case RUNTIME -> 56 * MB + heapBytes / 20 + threads() * 2 * MB;
         };
     }

@@ -25,7 +25,7 @@ public enum Share {
     RECOVERY(true),
     /// Free heap that the garbage collector needs, and objects that are not counted.
     COLLECTOR(true),
-    /// Direct buffers of sockets and of the log.
+    /// Direct buffers of sockets.
     BUFFERS(false),
     /// The newest values.
     VALUE_CACHE(false),

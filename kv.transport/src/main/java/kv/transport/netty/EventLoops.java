@@ -1,5 +1,7 @@
 package kv.transport.netty;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
@@ -45,6 +47,12 @@ public final class EventLoops implements AutoCloseable {
     private static EventLoops open(int threads, IoHandlerFactory io, boolean epoll) {
         var names = new DefaultThreadFactory("kvd-net", true);
         return new EventLoops(new MultiThreadIoEventLoopGroup(threads, names, io), epoll);
+    }
+
+    /// The direct memory that Netty holds for the buffers of all loops of the process.
+    public static long bufferBytes() {
+        return ByteBufAllocator.DEFAULT instanceof ByteBufAllocatorMetricProvider pool
+                ? pool.metric().usedDirectMemory() : 0;
     }
 
     /// Netty's group of these event loops.

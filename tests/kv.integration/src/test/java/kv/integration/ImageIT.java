@@ -67,6 +67,24 @@ class ImageIT {
                 version("kvd", options + " -Xlog:gc:stdout:none").getFirst());
     }
 
+    @ParameterizedTest
+    @CsvSource({"--memory-limit=300m, , 150, 300", "-memory-limit 1GiB, , 512, 1024",
+        "--name=a, 400Mi, 200, 400", "--config-file FILE, 400m, 256, 512",
+        "--memory-limit=3g, , 1024, 2048"})
+    void sizesJavaByTheMemoryLimit(String flags, String variable, int heap, int memory)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("kvd.yml"),
+                "# memory-limit: 1g\nmemory-limit: '512m' # 2g\n");
+        List<String> output = lines(Map.of("ETCD_MEMORY_LIMIT", variable == null ? "" : variable,
+                "KVD_JVM_OPTS", "-XX:MaxRAM=2g -XshowSettings:properties -Xlog:gc+init:stdout:none"
+                        + " --dry-run"),
+                "sh", "-c", "\"$0\" $1 2>&1", RunningServer.image().resolve("bin/kvd").toString(),
+                flags.replace("FILE", file.toString())).stream().map(String::strip).toList();
+        assertTrue(output.contains("kvd.memory.megabytes = " + memory), output::toString);
+        assertTrue(output.contains("Heap Max Capacity: " + (heap < 1024 ? heap + "M" : "1G")),
+                output::toString);
+    }
+
     @Test
     void runsThroughASymbolicLink() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("shell"),

@@ -44,6 +44,12 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// The sizes of the data on disk.
     Sizes sizes();
 
+    /// The memory that the engine uses now, for metrics. Any thread; must not wait for the disk.
+    /// The default reports none.
+    default Memory memory() {
+        return new Memory(0, 0);
+    }
+
     /// Releases unused disk space and returns when it is done. An engine that cannot do this in
     /// parallel delays commits and syncs. [#close] interrupts it.
     ///
@@ -84,5 +90,12 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// @param inUseBytes the part that contains live rows; an estimate unless the engine has
     ///         [Capability#EXACT_SIZES]
     record Sizes(long totalBytes, long inUseBytes) {
+    }
+
+    /// The memory that an engine uses.
+    ///
+    /// @param cacheBytes for what it has read from its files
+    /// @param writeBytes for writes that are not yet in files
+    record Memory(long cacheBytes, long writeBytes) {
     }
 }

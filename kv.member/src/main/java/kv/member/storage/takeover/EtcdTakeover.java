@@ -43,6 +43,7 @@ public final class EtcdTakeover implements AutoCloseable {
     private final FileAccess files;
     private final DataDirectory directory;
     private final StorageProvider provider;
+    private final StorageOptions options;
     private final Runnable working;
     private final OriginalFiles original;
     /// Whether the directory belonged to etcd at the start.
@@ -52,10 +53,11 @@ public final class EtcdTakeover implements AutoCloseable {
     private boolean closed;
 
     private EtcdTakeover(FileAccess files, DataDirectory directory, StorageProvider provider,
-            Runnable working) {
+            StorageOptions options, Runnable working) {
         this.files = files;
         this.directory = directory;
         this.provider = provider;
+        this.options = options;
         this.working = working;
         this.original = new OriginalFiles(files, directory.root());
     }
@@ -63,7 +65,8 @@ public final class EtcdTakeover implements AutoCloseable {
     /// Runs both phases, for a caller that has nothing to check between them.
     public static void run(FileAccess files, DataDirectory directory, WalDirectory log,
             StorageProvider provider, Runnable working) {
-        try (EtcdTakeover takeover = prepare(files, directory, log, provider, working)) {
+        try (EtcdTakeover takeover =
+                prepare(files, directory, log, provider, StorageOptions.small(), working)) {
             takeover.commit();
         }
     }
@@ -72,11 +75,12 @@ public final class EtcdTakeover implements AutoCloseable {
     ///
     /// @param log the log, which may be outside of the data directory
     /// @param provider opens the storage engine that kvd will use
+    /// @param options its sizes and settings
     /// @param working called from time to time, since large data takes minutes
     /// @throws StoreRefusal if kvd cannot use the directory; etcd's files are unchanged
     public static EtcdTakeover prepare(FileAccess files, DataDirectory directory, WalDirectory log,
-            StorageProvider provider, Runnable working) {
-        EtcdTakeover takeover = new EtcdTakeover(files, directory, provider, working);
+            StorageProvider provider, StorageOptions options, Runnable working) {
+        EtcdTakeover takeover = new EtcdTakeover(files, directory, provider, options, working);
         try {
             takeover.prepare(log);
             return takeover;
@@ -121,7 +125,7 @@ public final class EtcdTakeover implements AutoCloseable {
             Progress progress = new Progress(file.databaseBytes());
             file.check();
             files.createDurably(place);
-            try (StorageEngine engine = provider.open(place, StorageOptions.small())) {
+            try (StorageEngine engine = provider.open(place, options)) {
                 EngineLoader.load(file, engine,
                         LoadedSnapshot.contents(file, member.members(), member.at()),
                         progress::loaded);

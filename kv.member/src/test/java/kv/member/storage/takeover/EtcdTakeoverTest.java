@@ -188,7 +188,7 @@ class EtcdTakeoverTest {
         FileAccess files = CrashingFiles.never();
         try (DataDirectory directory = DataDirectory.open(files, path)) {
             EtcdTakeover.prepare(files, directory, WalDirectory.of(files, directory.walDirectory()),
-                    HEAP, () -> { }).close();
+                    HEAP, StorageOptions.small(), () -> { }).close();
         }
         assertEquals(before, GoldenMember.tree(path));
     }
@@ -200,7 +200,8 @@ class EtcdTakeoverTest {
         FileAccess files = CrashingFiles.never();
         try (DataDirectory directory = DataDirectory.open(files, path);
                 EtcdTakeover takeover = EtcdTakeover.prepare(files, directory,
-                        WalDirectory.of(files, directory.walDirectory()), HEAP, () -> { })) {
+                        WalDirectory.of(files, directory.walDirectory()), HEAP,
+                        StorageOptions.small(), () -> { })) {
             var version = new KeptVersion(files, path, new PeerVersion(3, 7));
             takeover.commit();
             assertEquals(new PeerVersion(3, 4), version.get());

@@ -84,6 +84,8 @@ final class OperationFlags {
                     "Storage engine; fixed when the data directory is created."),
             served("storage-option", TEXT, "",
                     "Settings of the storage engine: name=value, separated by commas."),
+            served("memory-limit", TEXT, "", "Memory that the member may use, such as 512m or 4g;"
+                    + " that of the machine or container if empty."),
             served("plugin-dir", TEXT, "", "Directory with plugins: jars, or directories of jars; "
                     + "the directory plugins/ of the installation if empty."),
             served("listen-admin-urls", URLS, "", "Addresses for the browser console; no console if"

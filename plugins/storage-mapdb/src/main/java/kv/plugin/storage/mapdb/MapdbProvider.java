@@ -33,7 +33,8 @@ public final class MapdbProvider implements StorageProvider {
     }
 
     @Override
-    public StorageEngine open(Path directory, StorageOptions options) {
+    public StorageEngine open(Path directory, StorageOptions given) {
+        StorageOptions options = given.withSizeSettings();
         options.requireNoSettings(name());
         PageFiles files = PageFiles.in(directory);
         return opened(directory, () -> new MapdbEngine(directory, options,
@@ -43,7 +44,8 @@ public final class MapdbProvider implements StorageProvider {
     }
 
     @Override
-    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
+    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions given) {
+        StorageOptions options = given.withSizeSettings();
         options.requireNoSettings(name());
         PageFiles files = PageFiles.in(directory);
         if (!files.exists()) {

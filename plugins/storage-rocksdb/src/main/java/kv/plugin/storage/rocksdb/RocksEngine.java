@@ -154,6 +154,13 @@ final class RocksEngine implements StorageEngine {
     }
 
     @Override
+    public Memory memory() {
+        long cache = property("rocksdb.block-cache-usage");
+        return new Memory(cache + property("rocksdb.estimate-table-readers-mem"),
+                property("rocksdb.size-all-mem-tables"));
+    }
+
+    @Override
     public void defragment() {
         requireWritable();
         Lock passage = enter();

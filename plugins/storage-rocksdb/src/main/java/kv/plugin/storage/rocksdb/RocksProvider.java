@@ -41,7 +41,8 @@ public final class RocksProvider implements StorageProvider {
     }
 
     @Override
-    public StorageEngine open(Path directory, StorageOptions options) {
+    public StorageEngine open(Path directory, StorageOptions given) {
+        StorageOptions options = given.withSizeSettings();
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
@@ -49,7 +50,8 @@ public final class RocksProvider implements StorageProvider {
     }
 
     @Override
-    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
+    public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions given) {
+        StorageOptions options = given.withSizeSettings();
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();

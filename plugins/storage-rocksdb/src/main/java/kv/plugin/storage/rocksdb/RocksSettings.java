@@ -3,6 +3,7 @@ package kv.plugin.storage.rocksdb;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.Table;
 import org.rocksdb.BlockBasedTableConfig;
@@ -41,6 +42,8 @@ final class RocksSettings implements AutoCloseable {
     private static final int DELETIONS = 8 << 10;
     private static final int NEIGHBOURS = 16 << 10;
     private static final double DELETIONS_SHARE = 0.5;
+    /// So high that all blocks of a file are looked up, even if few of them are in the cache.
+    private static final String UNCACHE_AGGRESSIVENESS = "1000000";
 
     private final Cache cache;
     private final DBOptions database;
@@ -125,11 +128,17 @@ final class RocksSettings implements AutoCloseable {
                         .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash));
     }
 
-    /// Returns column family options with the compaction of deletions. The Java API has this
-    /// setting only in [Options], from which they are copied.
+    /// Returns column family options with the two settings for which their class has no method: the
+    /// compaction of deletions, and the removal of a deleted file's blocks from the cache, without
+    /// which the cache would grow with the writes and not with the data.
     private static ColumnFamilyOptions compactingDeletions(
             TablePropertiesCollectorFactory deletions) {
-        try (Options carrier = new Options()) {
+        Properties named = new Properties();
+        named.setProperty("uncache_aggressiveness", UNCACHE_AGGRESSIVENESS);
+        try (DBOptions none = new DBOptions();
+                ColumnFamilyOptions uncaching =
+                        ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named);
+                Options carrier = new Options(none, uncaching)) {
             carrier.setTablePropertiesCollectorFactory(List.of(deletions));
             return new ColumnFamilyOptions(carrier);
         }

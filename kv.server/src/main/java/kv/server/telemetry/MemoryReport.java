@@ -1,0 +1,101 @@
+package kv.server.telemetry;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageException;
+import kv.api.spi.storage.StorageOptions;
+import kv.api.text.SizeText;
+import kv.member.log.Log;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
+import kv.transport.netty.EventLoops;
+
+/// Shows the memory plan of a member in the log, and its use in metrics. Any thread.
+///
+/// @param memory the plan and its use
+/// @param settings from `--storage-option`, which may replace the engine's shares
+public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
+
+    private static final Log LOG = Log.of(MemoryReport.class);
+
+    /// Logs the plan, with a warning if it does not fit into the member's memory.
+    public void log() {
+        MemoryPlan plan = memory.plan();
+        List<Object> fields = new ArrayList<>(List.of("limit", SizeText.binary(plan.totalBytes()),
+                "heap", SizeText.binary(plan.heapBytes()), "threads", plan.threads()));
+        long sum = 0;
+        for (Share share : Share.values()) {
+            fields.addAll(List.of(share.label(), SizeText.binary(planned(share))));
+            sum += planned(share);
+        }
+        LOG.info("memory plan", fields.toArray());
+        if (sum > plan.totalBytes()) {
+            LOG.warn("under load, this member may need more memory than it has",
+                    "needed", SizeText.binary(sum), "limit", SizeText.binary(plan.totalBytes()),
+                    "next-step", "give it more, or lower -Xmx or the sizes in --storage-option");
+        }
+    }
+
+    /// Registers the metrics.
+    ///
+    /// @param engine returns the member's current engine
+    public void bind(MetricRegistry registry, Supplier<StorageEngine> engine) {
+        registry.gauge("kvd_memory_limit_bytes", "The memory that this member may use.", Map.of(),
+                memory.plan()::totalBytes);
+        for (Share share : Share.values()) {
+            Map<String, String> labels = Map.of("share", share.label());
+            registry.gauge("kvd_memory_planned_bytes", "The size of a share of the memory plan.",
+                    labels, () -> planned(share));
+            registry.gauge("kvd_memory_used_bytes", "The used part of a share of the memory plan.",
+                    labels, () -> used(share, engine.get()));
+        }
+    }
+
+    private long planned(Share share) {
+        return switch (share) {
+            case ENGINE_CACHE -> setting(StorageOptions.CACHE_SIZE, memory.bytes(share));
+            case ENGINE_WRITES ->
+                    2 * setting(StorageOptions.WRITE_BUFFER_SIZE, memory.bytes(share) / 2);
+            default -> memory.bytes(share);
+        };
+    }
+
+    private long setting(String name, long standard) {
+        return SizeText.parse(settings.getOrDefault(name, "")).orElse(standard);
+    }
+
+    /// Java counts the heap, the buffers and itself only for the whole process.
+    private long used(Share share, StorageEngine engine) {
+        return switch (share) {
+            case COLLECTOR -> uncountedHeap();
+            case BUFFERS -> EventLoops.bufferBytes();
+            case VALUE_CACHE -> memory.bytes(share);
+            case ENGINE_CACHE -> memoryOf(engine).cacheBytes();
+            case ENGINE_WRITES -> memoryOf(engine).writeBytes();
+            case RUNTIME -> ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed();
+            default -> memory.usedBytes(share);
+        };
+    }
+
+    private long uncountedHeap() {
+        long counted = Arrays.stream(Share.values())
+                .filter(Share::inHeap).mapToLong(memory::usedBytes).sum();
+        Runtime runtime = Runtime.getRuntime();
+        return Math.max(0, runtime.totalMemory() - runtime.freeMemory() - counted);
+    }
+
+    private static StorageEngine.Memory memoryOf(StorageEngine engine) {
+        try {
+            return engine.memory();
+        } catch (IllegalStateException | StorageException closedOrFailed) {
+            return new StorageEngine.Memory(0, 0);
+        }
+    }
+}

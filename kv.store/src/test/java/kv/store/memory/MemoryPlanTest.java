@@ -1,0 +1,63 @@
+package kv.store.memory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Arrays;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MemoryPlanTest {
+
+    private static final long MB = 1 << 20;
+
+    private static MemoryPlan plan(long megabytes) {
+        return new MemoryPlan(megabytes * MB, Math.min(megabytes / 2, 32 << 10) * MB, 64);
+    }
+
+    private static long sum(MemoryPlan plan, Predicate<Share> shares) {
+        return Arrays.stream(Share.values()).filter(shares).mapToLong(plan::bytes).sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {256, 300, 512, 1024, 2048, 16 << 10, 1 << 20})
+    void theSharesLeaveATenthOfTheMemory(long megabytes) {
+        MemoryPlan plan = plan(megabytes);
+        assertEquals(plan.heapBytes(), sum(plan, Share::inHeap));
+        assertTrue(sum(plan, share -> true) <= plan.totalBytes() * 0.9);
+        assertTrue(Arrays.stream(Share.values()).allMatch(share -> plan.bytes(share) >= MB));
+    }
+
+    @Test
+    void threadsFollowTheMemoryAndTheProcessors() {
+        assertEquals(2, plan(256).threads());
+        assertEquals(64, plan(1 << 20).threads());
+    }
+
+    @Test
+    void largeMachinesAllowALargeCache() {
+        assertTrue(plan(16 << 10).bytes(Share.ENGINE_CACHE) > 1024 * MB);
+    }
+
+    @Test
+    void aLimitKeepsTheHeapOnlyIfItFits() {
+        assertEquals(plan(512), plan(4096).within(512 * MB));
+        assertEquals(2048 * MB, plan(4096).within(3000 * MB).heapBytes());
+        assertEquals(plan(4096), plan(4096).within(Long.MAX_VALUE));
+    }
+
+    @Test
+    void membersDoNotShareTheirBudgets() {
+        var one = new MemberMemory(plan(256));
+        long all = one.bytes(Share.RESPONSES);
+        assertTrue(one.clients().responses().tryTake(all));
+        assertFalse(one.budget(Share.RESPONSES).tryTake(1));
+        one.measure(Share.RESPONSES, () -> 7);
+
+        assertEquals(all + 7, one.usedBytes(Share.RESPONSES));
+        assertEquals(0, new MemberMemory(one.plan()).usedBytes(Share.RESPONSES));
+    }
+}
