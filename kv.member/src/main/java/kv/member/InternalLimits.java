@@ -10,15 +10,31 @@ import kv.store.wal.WalDirectory;
 ///
 /// @param segmentBytes size of a log segment
 /// @param tailBytes size of the applied log entries that are kept in memory
+/// @param backlogBytes size of all log entries in memory, above which committed ones are removed
+///     before they are applied
 /// @param valueCacheBytes size of the cache for values, outside of the heap
 /// @param consensus limits of the raft core
-public record InternalLimits(
-        long segmentBytes, long tailBytes, long valueCacheBytes, RaftConfig.Limits consensus) {
+public record InternalLimits(long segmentBytes, long tailBytes, long backlogBytes,
+        long valueCacheBytes, RaftConfig.Limits consensus) {
+
+    private static final long MAX_TAIL_BYTES = 4L << 20;
+    /// The proposals of this many members fit into a leader's log before they are committed.
+    private static final int PROPOSING_MEMBERS = 5;
 
     /// The limits of a server.
     public static InternalLimits of(MemoryPlan plan) {
-        return new InternalLimits(WalDirectory.SEGMENT_BYTES,
-                Math.min(4L << 20, plan.bytes(Share.LOG) / 4), plan.bytes(Share.VALUE_CACHE),
-                RaftConfig.Limits.DEFAULT);
+        long log = plan.bytes(Share.LOG);
+        long proposals = plan.bytes(Share.PROPOSALS);
+        RaftConfig.Limits etcd = RaftConfig.Limits.DEFAULT;
+        // The entries of this member's proposals are in memory anyway.
+        return new InternalLimits(WalDirectory.SEGMENT_BYTES, Math.min(MAX_TAIL_BYTES, log / 4),
+                log / 2 + proposals, plan.bytes(Share.VALUE_CACHE),
+                new RaftConfig.Limits(etcd.messageBytes(), etcd.inflightMessages(), linkBytes(plan),
+                        etcd.applyingBytes(), PROPOSING_MEMBERS * proposals));
+    }
+
+    /// The size of the entries that may be on their way from or to one other member.
+    public static long linkBytes(MemoryPlan plan) {
+        return Math.max(2 * RaftConfig.Limits.DEFAULT.messageBytes(), plan.bytes(Share.LOG) / 4);
     }
 }

@@ -39,6 +39,7 @@ import kv.raft.model.Message;
 import kv.raft.model.RaftConfig;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
+import kv.store.memory.Share;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
@@ -110,7 +111,7 @@ public final class MemberLoops {
         long catchUpEntries = config.member().catchUpEntries();
         Outputs outputs = new Outputs();
         RecoveredLog recoveredLog = state.recoveredLog();
-        LogTail tail = recoveredLog.tail(world.limits().tailBytes());
+        LogTail tail = tail(recoveredLog, world);
         RaftNode node = new RaftNode(raftConfig(recoveredLog.memberId(), timing, world), tail,
                 recoveredLog.applied().index());
         raft = new RaftLoop(node, tail, raftTiming(state, timing, catchUpEntries, world),
@@ -145,6 +146,13 @@ public final class MemberLoops {
         peers.open(links, snapshots(install, links, state));
         outputs.timeouts = new TimeoutReason(recoveredLog.memberId(), state.cluster()::membership,
                 links, TimeUnit.MILLISECONDS.toNanos(timing.electionMs()));
+    }
+
+    private static LogTail tail(RecoveredLog recoveredLog, MemberEnvironment world) {
+        LogTail tail = recoveredLog.tail(world.limits().tailBytes());
+        tail.limitBacklog(world.limits().backlogBytes());
+        world.memory().measure(Share.LOG, tail::heldBytes);
+        return tail;
     }
 
     private Peers.Snapshots snapshots(

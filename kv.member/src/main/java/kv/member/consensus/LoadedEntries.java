@@ -11,14 +11,58 @@ final class LoadedEntries {
 
     private static final int MAX_SLICES = 8;
 
+    private final long maxBytes;
     private final ArrayDeque<List<Entry>> slices = new ArrayDeque<>();
+    private volatile long heldBytes;
+    private LogTail.Missing missing;
+    private boolean reading;
 
-    /// Adds consecutive entries.
-    void add(List<Entry> entries) {
-        slices.addFirst(entries);
-        if (slices.size() > MAX_SLICES) {
-            slices.removeLast();
+    /// @param maxBytes limit for all slices; the newest one may exceed it
+    LoadedEntries(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /// Notes that a range must be read, unless a read is under way.
+    void want(LogTail.Missing range) {
+        if (!reading) {
+            missing = range;
         }
+    }
+
+    /// Returns the range to read now; null if there is none.
+    LogTail.Missing takeWanted() {
+        LogTail.Missing taken = missing;
+        reading |= taken != null;
+        missing = null;
+        return taken;
+    }
+
+    void forgetWanted() {
+        missing = null;
+    }
+
+    /// Size of all slices. Any thread.
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    /// Ends a read.
+    ///
+    /// @param entries consecutive entries; empty if they no longer exist
+    void add(List<Entry> entries) {
+        reading = false;
+        if (entries.isEmpty()) {
+            return;
+        }
+        slices.addFirst(entries);
+        heldBytes += sizeBytes(entries);
+        while (slices.size() > MAX_SLICES || slices.size() > 1 && heldBytes > maxBytes) {
+            heldBytes -= sizeBytes(slices.removeLast());
+        }
+    }
+
+    private static long sizeBytes(List<Entry> entries) {
+        return entries.stream().mapToLong(Entry::sizeBytes).sum();
     }
 
     /// Finds consecutive entries, beginning with `from`: as many as are cached and fit into

@@ -17,8 +17,9 @@ import kv.store.wal.WalPosition;
 ///              terms only     |  terms and entries
 /// ```
 ///
-/// The oldest applied entries are removed from memory when the limit in bytes is exceeded. Confined
-/// to kvd-raft.
+/// The oldest applied entries are removed from memory when the limit in bytes is exceeded. So are
+/// committed entries, above a higher limit, if they arrive faster than they are applied. Confined to
+/// kvd-raft.
 public final class LogTail implements LogStorage {
 
     private static final int FIRST_CAPACITY = 1024;
@@ -30,11 +31,11 @@ public final class LogTail implements LogStorage {
     private Entry[] ring = new Entry[FIRST_CAPACITY];
     private int head;
     private int held;
-    private long heldBytes;
+    private volatile long heldBytes;
     private SnapshotMeta snapshot;
-    private final LoadedEntries loaded = new LoadedEntries();
-    private Missing missing;
-    private boolean reading;
+    private final LoadedEntries loaded;
+    private long applied;
+    private long backlogBytes = Long.MAX_VALUE;
 
     /// Creates the log of a starting member.
     ///
@@ -49,6 +50,8 @@ public final class LogTail implements LogStorage {
         this.terms = new TermRuns(base.index(), base.term());
         this.floor = base.index() + 1;
         this.snapshot = base;
+        this.applied = base.index();
+        this.loaded = new LoadedEntries(limitBytes);
         entries.forEach(this::append);
     }
 
@@ -96,19 +99,15 @@ public final class LogTail implements LogStorage {
     /// Returns the range that [#entries(long, long, long)] did not find in memory since the last
     /// call; null if there is none.
     public Missing takeMissing() {
-        Missing taken = missing;
-        reading |= taken != null;
-        missing = null;
-        return taken;
+        return loaded.takeWanted();
     }
 
     /// Called with the entries that were read from the segments; empty if they no longer exist.
     public void loaded(List<Entry> entries) {
-        reading = false;
+        loaded.add(entries);
         if (entries.isEmpty()) {
-            terms.compact(floor - 1);
-        } else {
-            loaded.add(entries);
+            // Entries that are not yet applied are still in the segments.
+            terms.compact(Math.clamp(applied, terms.base(), floor - 1));
         }
     }
 
@@ -160,9 +159,7 @@ public final class LogTail implements LogStorage {
         if (!found.isEmpty()) {
             return new Loaded(found);
         }
-        if (!reading) {
-            missing = new Missing(from, to, maxBytes);
-        }
+        loaded.want(new Missing(from, to, maxBytes));
         return new NotLoaded();
     }
 
@@ -180,7 +177,23 @@ public final class LogTail implements LogStorage {
 
     /// Removes applied entries from memory while the limit is exceeded.
     public void applied(long index) {
-        while (heldBytes > limitBytes && held > 0 && floor <= index) {
+        applied = Math.max(applied, index);
+        evict(index, limitBytes);
+    }
+
+    /// Sets the size above which [#committed] removes entries. There is no limit by default.
+    public void limitBacklog(long bytes) {
+        backlogBytes = bytes;
+    }
+
+    /// Removes committed entries from memory while too many wait to be applied. They are read from
+    /// the segments when it is their turn.
+    public void committed(long index) {
+        evict(index, backlogBytes);
+    }
+
+    private void evict(long index, long maxBytes) {
+        while (heldBytes > maxBytes && held > 0 && floor <= index) {
             dropFirst();
         }
     }
@@ -206,12 +219,13 @@ public final class LogTail implements LogStorage {
         terms.beginAt(at.index(), at.term());
         floor = at.index() + 1;
         snapshot = at;
-        missing = null;
+        applied = at.index();
+        loaded.forgetWanted();
     }
 
-    /// Size of the entries in memory, in bytes.
+    /// Size of the entries in memory, in bytes. Any thread.
     public long heldBytes() {
-        return heldBytes;
+        return heldBytes + loaded.heldBytes();
     }
 
     private void append(Entry entry) {

@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.raft.model.Ready.HardStateChange;
@@ -23,12 +24,18 @@ import kv.raft.model.SnapshotMeta;
 final class LogWrites {
 
     private final ArrayDeque<Persist> underWay = new ArrayDeque<>();
+    private final List<Runnable> received = new ArrayList<>();
+    private final ArrayDeque<Receipt> receipts = new ArrayDeque<>();
     private final Consumer<Persist> disk;
     private Persist heldCommit;
     private long handedOn;
     private long durable;
     private boolean installing;
     private int ticksWithoutProgress;
+
+    /// Reports that a message's entries are durable once the write `sequence` is.
+    private record Receipt(long sequence, Runnable taken) {
+    }
 
     /// @param disk receives the writes in order; [#durable] reports their completion
     LogWrites(Consumer<Persist> disk) {
@@ -83,6 +90,24 @@ final class LogWrites {
         if (sequence > durable) {
             durable = sequence;
             ticksWithoutProgress = 0;
+        }
+    }
+
+    /// Called when the core has got entries from a leader. They count against the limit of their
+    /// connection until they are durable, so that a slow disk holds the leader back.
+    ///
+    /// @param taken run by [#acknowledge] when they are durable
+    void received(Runnable taken) {
+        received.add(taken);
+    }
+
+    /// Runs the callbacks of [#received] whose entries are durable. Called when all writes that the
+    /// core has requested are added.
+    void acknowledge() {
+        received.forEach(taken -> receipts.add(new Receipt(handedOn, taken)));
+        received.clear();
+        while (!receipts.isEmpty() && receipts.peek().sequence() <= durable) {
+            receipts.poll().taken().run();
         }
     }
 

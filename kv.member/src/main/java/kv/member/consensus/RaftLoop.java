@@ -158,6 +158,8 @@ public final class RaftLoop implements Loop {
             state.readAskedAgain();
         }
         work += drainReady();
+        writes.acknowledge();
+        log.committed(state.commitIndex());
         readBack();
         if (state.takeNewLeader(nowNs)) {
             readIndex.askAgain(nowNs);
@@ -260,6 +262,10 @@ public final class RaftLoop implements Loop {
             }
             case RaftEvent.ProposeConfChange change -> confChanges.add(change);
             case RaftEvent.Synced(SnapshotMeta at) -> cutLog(at);
+            case RaftEvent.Received(Message.Append append, Runnable taken) -> {
+                node.step(append);
+                writes.received(taken);
+            }
             case RaftEvent.Received(Message message, Runnable taken) -> {
                 node.step(message);
                 taken.run();

@@ -76,6 +76,22 @@ class LogTailTest {
     }
 
     @Test
+    void evictsCommittedEntriesThatWaitAndNeverForgetsThem() {
+        LogTail log = tail(0, entry(4, 1), entry(5, 2), entry(6, 2), entry(7, 2));
+        log.limitBacklog(0);
+        log.applied(4);
+        log.committed(6);
+        assertEquals(entry(7, 2).sizeBytes(), log.heldBytes());
+
+        log.entries(4, 8, NO_LIMIT);
+        log.takeMissing();
+        log.loaded(List.of());
+        assertInstanceOf(LogStorage.Compacted.class, log.entries(4, 8, NO_LIMIT));
+        assertInstanceOf(LogStorage.NotLoaded.class, log.entries(5, 8, NO_LIMIT));
+        assertEquals(new LogTail.Missing(5, 7, NO_LIMIT), log.takeMissing());
+    }
+
+    @Test
     void compactedEntriesAreGone() {
         LogTail log = tail(NO_LIMIT, entry(4, 1), entry(5, 2), entry(6, 2));
         log.compact(new SnapshotMeta(5, 2, ConfState.EMPTY));

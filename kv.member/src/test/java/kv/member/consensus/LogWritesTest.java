@@ -35,6 +35,18 @@ class LogWritesTest {
     }
 
     @Test
+    void receivedEntriesHoldTheirConnectionUntilTheyAreDurable() {
+        List<String> taken = new ArrayList<>();
+        writes.received(() -> taken.add("entries"));
+        writes.add(entry(1, 8));
+        writes.acknowledge();
+        assertEquals(List.of(), taken);
+        writes.durable(1);
+        writes.acknowledge();
+        assertEquals(List.of("entries"), taken);
+    }
+
+    @Test
     void aNewCommitIndexIsStoredOnRequest() {
         writes.add(commit(1, 7));
         writes.handOnHeldCommit();

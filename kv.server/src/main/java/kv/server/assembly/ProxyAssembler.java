@@ -45,7 +45,8 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
                 config, plugins, assembly, loops, tls, metrics.registry())
                 .clients("listen-client-urls", config.listen().client());
         var network = new NettyNetwork(
-                loops, metrics.registry(), config.process().proxy().connectMs(), tls::toPeers);
+                loops, metrics.registry(), config.process().proxy().connectMs(), tls::toPeers,
+                ServerAssembler.memoryPlan(config));
         var discovery = new ClusterDiscovery(
                 () -> plugins.clients().getFirst().provider(), Clock.SYSTEM::delay);
         HttpProxy proxy = assembly.add(Part.MEMBER, HttpProxy.open(

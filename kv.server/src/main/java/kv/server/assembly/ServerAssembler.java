@@ -118,7 +118,8 @@ final class ServerAssembler {
         EffectiveConfig.log(config);
         new MemoryReport(memory, config.storage().options()).log();
         var network = new NettyNetwork(
-                loops, metrics.registry(), config.timing().electionMs(), tls::toPeers);
+                loops, metrics.registry(), config.timing().electionMs(), tls::toPeers,
+                memory.plan());
         ports = new Ports(peers, clients, http, metrics, loops, tls, network, memory);
         return config.listen().client();
     }

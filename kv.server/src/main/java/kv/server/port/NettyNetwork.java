@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.InternalLimits;
 import kv.member.peer.Network;
+import kv.store.memory.MemoryPlan;
 import kv.transport.netty.EventLoops;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
@@ -26,12 +28,14 @@ public final class NettyNetwork implements Network {
     private final MetricRegistry metrics;
     private final Dialer dialer;
     private final PeerClient client;
+    private final long linkBytes;
     private NettyPeerLinks opened;
 
     /// @param electionMs the election timeout; connecting may take this long plus one second
     /// @param tls TLS settings for connections to `https` and `unixs` URLs
     public NettyNetwork(EventLoops loops, MetricRegistry metrics, long electionMs,
-            Supplier<TlsContext> tls) {
+            Supplier<TlsContext> tls, MemoryPlan plan) {
+        this.linkBytes = InternalLimits.linkBytes(plan);
         this.loops = loops;
         this.metrics = metrics;
         this.dialer = new Dialer(loops, DIAL_BASE_MS + (int) electionMs, tls);
@@ -40,7 +44,7 @@ public final class NettyNetwork implements Network {
 
     @Override
     public PeerLinks links(PeerIdentity self, PeerEvents events) {
-        opened = new NettyPeerLinks(self, loops, dialer, events, metrics);
+        opened = new NettyPeerLinks(self, loops, dialer, events, metrics, linkBytes);
         return opened;
     }
 

@@ -25,13 +25,12 @@ import kv.transport.peer.codec.StreamKind;
 /// A stream of messages that this member has requested from a peer: checks the response, then
 /// decodes the messages. Confined to the connection's event loop.
 ///
-/// Backpressure: reading stops while more than 32 MiB of the peer's messages wait to be processed.
+/// Backpressure: reading stops while too many bytes of the peer's messages wait to be processed.
 /// The connection is closed when the peer has sent nothing for five seconds.
 final class IncomingStream extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(IncomingStream.class.getName());
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long WAITING_BYTES = 32L << 20;
     private static final int MAX_REFUSAL_BYTES = 1024;
     private static final int OK = 200;
     private static final int GONE = 410;
@@ -155,7 +154,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
             peer.status().activate();
             return;
         }
-        if (waitingBytes.addAndGet(size) > WAITING_BYTES) {
+        if (waitingBytes.addAndGet(size) > peer.links().linkBytes()) {
             ctx.channel().config().setAutoRead(false);
         }
         peer.links().events().received(message, () -> taken(size));
@@ -165,7 +164,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
     /// towards the limit. Any thread.
     private void taken(int size) {
         long waiting = waitingBytes.addAndGet(-size);
-        if (waiting <= WAITING_BYTES / 2 && !ctx.channel().config().isAutoRead()) {
+        if (waiting <= peer.links().linkBytes() / 2 && !ctx.channel().config().isAutoRead()) {
             ctx.channel().config().setAutoRead(true);
         }
     }

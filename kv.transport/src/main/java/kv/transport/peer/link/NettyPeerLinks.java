@@ -39,13 +39,14 @@ public final class NettyPeerLinks implements PeerLinks {
     /// @param self identifies this member to its peers
     /// @param dialer opens the connections
     /// @param events receives messages and failures
+    /// @param linkBytes size of the messages from one stream at which reading pauses
     public NettyPeerLinks(PeerIdentity self, EventLoops loops, Dialer dialer, PeerEvents events,
-            MetricRegistry metrics) {
+            MetricRegistry metrics, long linkBytes) {
         this.self = self;
         this.loops = loops;
         this.metrics = metrics;
         this.snapshotCounts = new SnapshotCounts.Table(metrics);
-        this.shared = new PeerContext.Shared(events, dialer, new PeerClient(dialer));
+        this.shared = new PeerContext.Shared(events, dialer, new PeerClient(dialer), linkBytes);
     }
 
     /// The handlers of the peer port for streams, posts and snapshots.

@@ -30,7 +30,14 @@ record PeerContext(
     /// @param events receives messages and failures
     /// @param dialer opens connections
     /// @param client sends requests
-    record Shared(PeerEvents events, Dialer dialer, PeerClient client) {
+    /// @param linkBytes size of the received messages of one stream that may wait to be processed
+    record Shared(PeerEvents events, Dialer dialer, PeerClient client, long linkBytes) {
+
+        /// The limit of a queue of messages to send. A leader sends no more than `linkBytes` ahead,
+        /// so only forwarded proposals fill it.
+        long queueBytes() {
+            return 4 * linkBytes;
+        }
     }
 
     /// Called when a message did not reach the peer. Counts it and reports the loss to raft.

@@ -15,18 +15,18 @@ final class PostLane {
     private static final String PATH = "/raft";
     private static final int CONNECTIONS = 4;
     private static final int MAX_MESSAGES = 64;
-    private static final long MAX_BYTES = 32L << 20;
     private static final long TIMEOUT_MS = 5_000;
     private static final int NO_CONTENT = 204;
     private static final int FORBIDDEN = 403;
 
     private final PeerContext peer;
-    private final MessageQueue queue = new MessageQueue(MAX_MESSAGES, MAX_BYTES);
+    private final MessageQueue queue;
     private int posting;
     private volatile boolean stopped;
 
     PostLane(PeerContext peer) {
         this.peer = peer;
+        this.queue = new MessageQueue(MAX_MESSAGES, peer.links().queueBytes());
     }
 
     /// Enqueues a message.

@@ -17,7 +17,6 @@ import kv.transport.peer.codec.StreamKind;
 final class StreamWriter {
 
     private static final int MAX_MESSAGES = 4096;
-    private static final long MAX_BYTES = 64L << 20;
     private static final int PIECE_BYTES = 64 << 10;
     /// Interval between keepalive frames on a stream without messages, in milliseconds. A member
     /// closes a stream that was silent for three times as long.
@@ -25,7 +24,7 @@ final class StreamWriter {
 
     private final PeerContext peer;
     private final StreamKind kind;
-    private final MessageQueue queue = new MessageQueue(MAX_MESSAGES, MAX_BYTES);
+    private final MessageQueue queue;
     private volatile Outgoing attached;
     private boolean stopped;
 
@@ -35,6 +34,7 @@ final class StreamWriter {
 
     StreamWriter(PeerContext peer, StreamKind kind) {
         this.peer = peer;
+        this.queue = new MessageQueue(MAX_MESSAGES, peer.links().queueBytes());
         this.kind = kind;
     }
 

@@ -62,7 +62,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
                 ConnectionLimits.standard()), TestPort.LOOPS, metrics);
         var self = new PeerIdentity(cluster, id, "3.7.1", List.of(listener.url().toString()));
         links = new NettyPeerLinks(
-                self, TestPort.LOOPS, new Dialer(TestPort.LOOPS, 2_000), this, metrics);
+                self, TestPort.LOOPS, new Dialer(TestPort.LOOPS, 2_000), this, metrics, 16 << 20);
         List<HttpHandler> handlers = new ArrayList<>(links.handlers());
         handlers.add(new ProbingHandler(InstantSource.system()));
         http = new HttpProtocol(HttpConfig.standard(AccessControl.none())

@@ -76,8 +76,9 @@ final class Cluster {
     /// Returns small random limits, so that new log segments, split messages and reads of old log
     /// entries occur often.
     private static InternalLimits limits(SplittableRandom random) {
-        return new InternalLimits(
-                16_000L << random.nextInt(8), 2_000L << random.nextInt(6), 1 << 16,
+        long segmentBytes = 16_000L << random.nextInt(8);
+        long tailBytes = 2_000L << random.nextInt(6);
+        return new InternalLimits(segmentBytes, tailBytes, tailBytes, 1 << 16,
                 new RaftConfig.Limits(1_000L << random.nextInt(11), 1 + random.nextInt(64),
                         1_000L << random.nextInt(11), 1_000L << random.nextInt(11),
                         Long.MAX_VALUE));
