@@ -67,6 +67,7 @@ public final class KvServer implements RunningMember {
         member = Member.check(config, bootstrap, engines, world,
                 new MemberLoops.Wakeups(raftThread, walCall, applyCall, engine), reads);
         services = member.services();
+        member.state().store().awaitEngineBy(engine::await);
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
         member.loops().peers().expulsion().thenRunAsync(
@@ -121,9 +122,9 @@ public final class KvServer implements RunningMember {
                 loops.engine(), services.snapshots(), loops.retired()));
         behind.addAll(member.tasks().loops());
         engine.start(behind);
+        separateThreads(membership()); // before the first round, which may apply a large entry
         raftThread.start(
                 List.of(loops.raft(), loops.wal(), loops.apply(), services.leases()));
-        separateThreads(membership());
         member.tasks().publication().begin(ready);
     }
 

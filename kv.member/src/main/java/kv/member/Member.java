@@ -196,6 +196,7 @@ public final class Member {
                 .withMinLeaseTtlSeconds(config.timing().minLeaseTtlSeconds())
                 .withBatches(config.storage().commitIntervalNs(),
                         config.storage().commitOperations(), config.storage().compactionBatch())
+                .withBatchBytes(world.limits().batchBytes())
                 .withValueCacheBytes(world.limits().valueCacheBytes())
                 .withMaxRequestBytes(config.limits().maxRequestBytes())
                 .withCompactionTimes(new CompactionCosts(world.metrics(), world.clock()));

@@ -3,6 +3,7 @@ package kv.member;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import kv.api.ErrorCode;
 import kv.member.apply.Alarms;
 import kv.member.apply.ApplyLoop;
@@ -24,6 +25,7 @@ import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.ReadBatch;
 import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.WalLoop;
+import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.peer.Peers;
 import kv.member.peer.TimeoutReason;
@@ -129,6 +131,7 @@ public final class MemberLoops {
                         config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES, UNSYNCED_NS),
                 wal::durableIndex, at -> raft.tell(new RaftEvent.Synced(at)),
                 wakeups.apply(), wakeups.engine());
+        state.store().awaitEngineBy(condition -> runEngineUntil(condition, world.clock()));
         retired = new RetiredEngines(
                 state.engines()::retire, world.clock(), wakeups.engine());
         SnapshotInstall install = new SnapshotInstall(new SnapshotInstall.Parts(world.files(),
@@ -153,6 +156,13 @@ public final class MemberLoops {
         tail.limitBacklog(world.limits().backlogBytes());
         world.memory().measure(Share.LOG, tail::heldBytes);
         return tail;
+    }
+
+    /// How a large entry waits for the engine if one thread runs all loops.
+    private void runEngineUntil(BooleanSupplier condition, Clock clock) {
+        while (!condition.getAsBoolean()) {
+            engine.doWork(clock.nowNs());
+        }
     }
 
     private Peers.Snapshots snapshots(

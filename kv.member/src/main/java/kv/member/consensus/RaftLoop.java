@@ -353,10 +353,12 @@ public final class RaftLoop implements Loop {
     }
 
     private void cutLog(SnapshotMeta at) {
-        if (at.index() < log.firstIndex()) {
+        Status status = node.status();
+        // A large entry reaches the engine before it is reported as applied. The next sync cuts.
+        if (at.index() < log.firstIndex() || at.index() > status.indexes().applied()) {
             return;
         }
-        long keepAfter = catchUp.keepAfter(at.index(), node.status());
+        long keepAfter = catchUp.keepAfter(at.index(), status);
         outputs.mark(at, keepAfter);
         if (keepAfter >= log.firstIndex()) {
             log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));

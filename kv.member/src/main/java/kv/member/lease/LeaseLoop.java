@@ -27,6 +27,9 @@ import kv.store.lease.Lessor;
 /// earlier leaders are applied too. Each lease starts with at least the time that the previous
 /// leader has promised. Proposals are valid only in this term, so a leader that was replaced
 /// without noticing cannot revoke a lease.
+///
+/// The loop shares its thread with kvd-apply. While a large entry holds the thread, no lease can be
+/// renewed, so that time is not counted.
 public final class LeaseLoop implements Loop, LeaseListener {
 
     /// etcd's error for a lease request that another member sends to a follower. It must not reach
@@ -35,10 +38,11 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     private static final int MAX_TASKS = 4096;
     private static final long TERM_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /// The shortest delay of a turn that is not counted.
+    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Lessor lessor;
     private final LongSupplier leadingTerm;
-    private final Timing timing;
     private final LongConsumer grantedSeconds;
     private final Mailbox<Runnable> tasks;
     private final Outbox outbox = new Outbox();
@@ -49,6 +53,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
     private final Map<Long, List<Renewal>> late = new LinkedHashMap<>();
     private long term;
     private long nowNs;
+    private volatile Timing timing;
     private volatile long renewedTotal;
 
     /// The time scale of the loop.
@@ -61,6 +66,10 @@ public final class LeaseLoop implements Loop, LeaseListener {
         /// Creates a time scale that starts now.
         public static Timing from(Clock clock, long extensionNs) {
             return new Timing(clock, clock.nowNs(), extensionNs);
+        }
+
+        long nowNs() {
+            return clock.nowNs() - originNs;
         }
     }
 
@@ -93,8 +102,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
     /// [Long#MAX_VALUE] if this member does not count its time. Any thread.
     public long remainingNs(Lease lease) {
         long deadlineNs = timers.deadlineNs(lease);
-        return deadlineNs == DeadlineQueue.NEVER
-                ? Long.MAX_VALUE : deadlineNs - (timing.clock().nowNs() - timing.originNs());
+        return deadlineNs == DeadlineQueue.NEVER ? Long.MAX_VALUE : deadlineNs - timing.nowNs();
     }
 
     /// Number of renewals since the start of the member. Any thread.
@@ -137,6 +145,9 @@ public final class LeaseLoop implements Loop, LeaseListener {
     @Override
     public int doWork(long turnNs) {
         nowNs = turnNs - timing.originNs();
+        if (timers.firstExpiryNs() != DeadlineQueue.NEVER) {
+            skipStall();
+        }
         int work = followLeadership();
         work += tasks.drain(MAX_TASKS, Runnable::run);
         if (term != 0) {
@@ -160,6 +171,14 @@ public final class LeaseLoop implements Loop, LeaseListener {
         tasks.drain(Integer.MAX_VALUE, Runnable::run);
         stop(new KvException(ErrorCode.STOPPED));
         outbox.flush();
+    }
+
+    /// Takes the time since the start of this round out of the time scale, if it is long.
+    private void skipStall() {
+        long lateNs = timing.nowNs() - nowNs;
+        if (lateNs >= STALL_NS) {
+            timing = new Timing(timing.clock(), timing.originNs() + lateNs, timing.extensionNs());
+        }
     }
 
     private int followLeadership() {
@@ -188,7 +207,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
     /// have arrived later than that, while the turn was waiting for the disk. With the earlier
     /// time, its lease would expire too early.
     private void readClock() {
-        nowNs = timing.clock().nowNs() - timing.originNs();
+        nowNs = timing.nowNs();
     }
 
     private void take(Renewal renewal) {

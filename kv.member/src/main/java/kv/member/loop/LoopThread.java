@@ -1,7 +1,9 @@
 package kv.member.loop;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// A platform thread that runs one or more loops until it is closed.
@@ -15,6 +17,7 @@ public final class LoopThread implements Wakeup, AutoCloseable {
     /// they are decoded and applied recursively. The memory is reserved but only committed when
     /// used.
     public static final long STACK_BYTES = 64L << 20;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Thread thread;
     private final Clock clock;
@@ -59,6 +62,20 @@ public final class LoopThread implements Wakeup, AutoCloseable {
     public void part(Consumer<List<? extends Loop>> takers) {
         parting = takers;
         wake();
+    }
+
+    /// Blocks another thread until the loops of this one have made a condition true. It polls, so
+    /// it is for waits that are rare and long.
+    ///
+    /// @throws IllegalStateException if this thread has ended
+    public void await(BooleanSupplier condition) {
+        wake();
+        while (!condition.getAsBoolean()) {
+            if (!thread.isAlive()) {
+                throw new IllegalStateException(thread.getName() + " has ended");
+            }
+            LockSupport.parkNanos(this, POLL_NS);
+        }
     }
 
     @Override

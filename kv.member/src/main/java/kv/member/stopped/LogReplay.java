@@ -48,11 +48,14 @@ final class LogReplay {
     /// @throws kv.raft.model.InvariantError if this version cannot apply one of them
     void apply(List<EncodedEntry> entries) {
         for (int i = 0; i < entries.size(); i += BATCH_ENTRIES) {
-            loop.apply(WalLoop.decode(
-                    entries.subList(i, Math.min(entries.size(), i + BATCH_ENTRIES))));
-            loop.doWork(0);
-            store.seal();
-            store.committer().finishBatches(() -> Long.MAX_VALUE);
+            List<EncodedEntry> some =
+                    entries.subList(i, Math.min(entries.size(), i + BATCH_ENTRIES));
+            loop.apply(WalLoop.decode(some));
+            while (store.appliedIndex() < some.getLast().index()) { // a full batch ends a turn
+                loop.doWork(0);
+                store.seal();
+                store.committer().finishBatches(() -> Long.MAX_VALUE);
+            }
         }
     }
 

@@ -11,15 +11,18 @@ import java.util.TreeMap;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
+import kv.store.rows.UnfinishedRevision;
 
-/// An engine that keeps its commits in memory, on top of another one that is only read. Nobody may
-/// read during a commit.
+/// An engine that keeps its commits in memory, on top of another one that is only read. It hides an
+/// unfinished revision of that one. Nobody may read during a commit.
 final class OverlayEngine implements StorageEngine, StorageSnapshot {
 
     private final StorageEngine base;
+    private final StorageReads baseRows;
     /// The changed rows of each table. The value of a deleted row is null.
     private final Map<Table, NavigableMap<byte[], byte[]>> changes = new EnumMap<>(Table.class);
     private CommitPoint last;
@@ -27,6 +30,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
     /// @param base must not change; the caller closes it
     OverlayEngine(StorageEngine base) {
         this.base = base;
+        baseRows = UnfinishedRevision.hiddenIn(base);
         last = base.lastCommit();
         for (Table table : Table.values()) {
             changes.put(table, new TreeMap<>(Arrays::compareUnsigned));
@@ -36,7 +40,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
     @Override
     public byte[] get(Table table, byte[] key) {
         if (!changes.get(table).containsKey(key)) {
-            return base.get(table, key);
+            return baseRows.get(table, key);
         }
         byte[] value = changes.get(table).get(key);
         return value == null ? null : value.clone();
@@ -49,7 +53,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
         }
         NavigableMap<byte[], byte[]> wanted = changes.get(table).tailMap(from, true);
         Merge merge = new Merge(to == null ? wanted : wanted.headMap(to, false), visitor);
-        base.scan(table, from, to, merge::row);
+        baseRows.scan(table, from, to, merge::row);
         merge.changesBefore(null);
     }
 

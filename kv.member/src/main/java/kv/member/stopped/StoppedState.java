@@ -14,6 +14,7 @@ import kv.member.loop.LoopThread;
 import kv.raft.model.EntryKind;
 import kv.raft.model.InvariantError;
 import kv.store.file.StoreRefusal;
+import kv.store.rows.UnfinishedRevision;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
@@ -47,7 +48,7 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
             StorageEngine engine, WalDirectory directory, boolean uncommitted) {
         WalPosition stored = RecoveredLog.appliedTo(engine);
         ReadableLog log = ReadableLog.read(directory, stored);
-        if (log.tail().entries().isEmpty()) {
+        if (log.tail().entries().isEmpty() && !UnfinishedRevision.isIn(engine)) {
             return new StoppedState(engine, stored, log, List.of());
         }
         // Commands may be nested too deeply for an ordinary stack.

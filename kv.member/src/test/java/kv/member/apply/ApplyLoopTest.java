@@ -34,7 +34,8 @@ class ApplyLoopTest {
 
     private final MetricRegistry metrics = MetricRegistry.none();
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
+            MvccOptions.defaults().withBatchBytes(16L << 20),
+            revision -> ResponseHeader.getDefaultInstance());
     private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
             new Cluster(store.view().tables(), new LearnerLimit(1)),
             new Alarms(store.view().tables()),

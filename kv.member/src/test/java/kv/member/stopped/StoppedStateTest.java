@@ -44,11 +44,14 @@ class StoppedStateTest {
 
     private void put(int count) {
         for (int i = 0; i < count; i++) {
-            entries.add(EncodedEntry.of(entries.size() + 1, 1, 0, InternalRaftRequest.newBuilder()
-                    .setPut(PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("key-" + (entries.size() + 1))))
-                    .build().toByteArray()));
+            add(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("key-" + (entries.size() + 1))));
         }
+    }
+
+    private void add(PutRequest.Builder put) {
+        entries.add(EncodedEntry.of(entries.size() + 1, 1, 0,
+                InternalRaftRequest.newBuilder().setPut(put).build().toByteArray()));
     }
 
     private WalDirectory log(long commit) {
@@ -72,6 +75,18 @@ class StoppedStateTest {
         assertEquals(3001, revision(state));
         assertEquals(List.of(), state.undecided());
         assertEquals(Optional.empty(), state.loss());
+    }
+
+    @Test
+    void appliesEntriesWhoseChangesFillSeveralBatches() {
+        addVoter(1);
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"));
+        add(put.clone().setValue(ByteString.copyFrom(new byte[500_000])));
+        for (int i = 0; i < 50; i++) {
+            add(put.setIgnoreValue(true));
+        }
+        StoppedState state = StoppedState.read(new EmptyEngine(), log(52), false);
+        assertEquals(new WalPosition(52, 1), state.applied());
     }
 
     @Test

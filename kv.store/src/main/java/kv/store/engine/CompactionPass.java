@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.index.IndexRoot;
@@ -48,8 +49,9 @@ public final class CompactionPass {
     }
 
     /// @param order the compaction to run
-    /// @param index an index from which the compacted history was already removed
-    public CompactionPass(Order order, IndexRoot index) {
+    /// @param index returns the newest published index. A pass takes long, and a fixed one would
+    ///     keep all leaves in memory that are replaced meanwhile
+    public CompactionPass(Order order, Supplier<IndexRoot> index) {
         this.order = order;
         kept = new ReachableRows(index, order.revision(), true);
         hasher = new KvHasher(kept, order.previous());

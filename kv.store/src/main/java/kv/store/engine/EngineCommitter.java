@@ -10,6 +10,7 @@ import kv.store.range.InconsistentStore;
 import kv.store.rows.EngineBatch;
 import kv.store.rows.PendingBatch;
 import kv.store.rows.PendingBatches;
+import kv.store.rows.UnfinishedRevision;
 
 /// Changes the storage engine: commits the completed batches in order, takes snapshots
 /// between them, and runs compactions. Confined to kvd-engine, except where a method says
@@ -93,6 +94,10 @@ public final class EngineCommitter {
                     + ", but the log is durable only up to " + durableLogIndex
                     + ". Next: report it; the directory is intact.");
         }
+        if (batch.sequence() == 1) {
+            // Not earlier, because a start reads and checks the engine before it may change it.
+            UnfinishedRevision.deleteFrom(engine, compactionBatchRows);
+        }
         engine.commit(EngineBatch.of(batch, engine.lastCommit()));
         batches.committed(batch);
         unsyncedBytes += batch.sizeBytes();
@@ -169,8 +174,7 @@ public final class EngineCommitter {
     /// Whether there is no work. A compaction that waits until its changes are committed counts as
     /// work.
     public boolean idle() {
-        return pass == null && passes.isEmpty() && orders.isEmpty()
-                && batches.committedSequence() == batches.sealedSequence();
+        return pass == null && passes.isEmpty() && orders.isEmpty() && batches.drained();
     }
 
     /// Requests a snapshot that contains all batches up to the one sealed last and no later one.

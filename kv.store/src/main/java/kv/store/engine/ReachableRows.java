@@ -1,5 +1,6 @@
 package kv.store.engine;
 
+import java.util.function.Supplier;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexRoot;
@@ -12,15 +13,15 @@ import kv.store.schema.RevisionKey;
 /// Each lookup uses the index, so no set of revisions is built in memory. Any thread, as long as no
 /// compaction removes history at the revision.
 ///
-/// @param index an index published at that revision or later
+/// @param index returns an index published at that revision or later
 /// @param revision the revision
 /// @param tombstones true for the rows that a compaction keeps, which include tombstones written at
 ///        exactly that revision; false for those that a hash counts, which are existing keys only
-record ReachableRows(IndexRoot index, long revision, boolean tombstones) {
+record ReachableRows(Supplier<IndexRoot> index, long revision, boolean tombstones) {
 
     /// Whether no row is reachable. etcd's hash then includes every row.
     boolean empty() {
-        IndexCursor cursor = index.cursor(new byte[0], null);
+        IndexCursor cursor = index.get().cursor(new byte[0], null);
         while (cursor.next()) {
             if (counts(cursor.newest(revision))) {
                 return false;
@@ -31,7 +32,7 @@ record ReachableRows(IndexRoot index, long revision, boolean tombstones) {
 
     /// Whether the row is still reachable.
     boolean contains(byte[] rowKey, byte[] rowValue) {
-        Hit newest = index.newest(KeyValueCodec.key(rowValue), revision);
+        Hit newest = index.get().newest(KeyValueCodec.key(rowValue), revision);
         return counts(newest) && newest.main() == RevisionKey.main(rowKey)
                 && newest.sub() == RevisionKey.sub(rowKey);
     }

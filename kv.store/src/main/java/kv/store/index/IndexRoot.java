@@ -6,10 +6,28 @@ public final class IndexRoot {
 
     private final Node root;
     private final int live;
+    /// The earlier number of keys if this tree takes the place of another; otherwise -1.
+    private final int earlierLive;
 
     IndexRoot(Node root, int live) {
+        this(root, live, -1);
+    }
+
+    private IndexRoot(Node root, int live, int earlierLive) {
         this.root = root;
         this.live = live;
+        this.earlierLive = earlierLive;
+    }
+
+    /// Returns this tree for the readers of an earlier one. They find the same keys in it, but its
+    /// branches count those of a later revision.
+    public IndexRoot insteadOf(IndexRoot earlier) {
+        return new IndexRoot(root, live, earlier.liveKeys());
+    }
+
+    /// Whether [#count] is exact. After [#insteadOf] it is only an estimate.
+    public boolean counts() {
+        return earlierLive < 0;
     }
 
     /// Finds a key. Returns its version at a revision, or null if the key does not exist at that
@@ -63,6 +81,6 @@ public final class IndexRoot {
 
     /// Number of keys that exist at the revision of this tree.
     public int liveKeys() {
-        return live;
+        return counts() ? live : earlierLive;
     }
 }

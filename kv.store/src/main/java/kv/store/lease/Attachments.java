@@ -22,6 +22,7 @@ final class Attachments {
     private static final int MAX_LEAVES = 4;
     /// The size of an entry with its two versions, apart from the key.
     private static final int ENTRY_BYTES = 40;
+    private static final int DRAINED_AT_ONCE = 1024;
 
     private final KeyIndex index;
     private long revision;
@@ -58,16 +59,36 @@ final class Attachments {
         }
     }
 
-    /// Passes the keys that a lease has now to `action`, in byte order. It may detach them.
+    /// Passes the keys that a lease has now to `action`, in byte order.
     void forEachKey(long lease, Consumer<byte[]> action) {
+        forEachKey(lease, new byte[0], Long.MAX_VALUE, action);
+    }
+
+    /// Passes the keys of a lease to `action`, which must detach each. Looks them up a few at a
+    /// time, because a cursor would keep the replaced leaves in memory.
+    void drain(long lease, Consumer<byte[]> action) {
+        byte[] from = new byte[0];
+        while (from != null) {
+            from = forEachKey(lease, from, DRAINED_AT_ONCE, action);
+        }
+    }
+
+    /// @return the last key if there were `limit` of them, otherwise null
+    private byte[] forEachKey(long lease, byte[] from, long limit, Consumer<byte[]> action) {
         State state = state();
-        IndexCursor cursor = state.root.cursor(BigEndian.of(lease), end(lease));
+        IndexCursor cursor = state.root.cursor(entry(lease, from), end(lease));
+        long passed = 0;
         while (cursor.next()) {
             Hit hit = cursor.at(state.revision);
             if (hit != null) {
-                action.accept(Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length));
+                byte[] key = Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length);
+                action.accept(key);
+                if (++passed == limit) {
+                    return key;
+                }
             }
         }
+        return null;
     }
 
     /// Number of keys that are attached to a lease.

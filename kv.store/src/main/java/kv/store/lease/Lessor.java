@@ -92,6 +92,11 @@ public final class Lessor {
         attachments.forEachKey(id, action);
     }
 
+    /// Passes the keys of a lease to `deletion` in byte order, which must detach each of them.
+    public void drainKeys(long id, Consumer<byte[]> deletion) {
+        attachments.drain(id, deletion);
+    }
+
     /// Number of grants applied since the start.
     public long grantedTotal() {
         return grantedTotal;

@@ -7,24 +7,34 @@ import kv.store.index.Hit;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.rows.PendingBatch;
+import kv.store.rows.RevisionParts;
 import kv.store.schema.KeyValueCodec;
 
 /// The key changes of one log entry. They share a main revision and have sub revisions in the order
 /// of the changes. Confined to kvd-apply.
+///
+/// An entry whose rows are more than a batch passes them to kvd-engine in parts, and waits for it.
+/// The size of a batch differs between members, but changes nothing in the result.
 final class Changes {
 
     private static final int DELETED_AT_ONCE = 256;
+    private static final int CHANGES_PER_VIEW = 4096;
 
     private final StoreState state;
+    private final RevisionParts parts;
+    private LongEntry store;
     private long main;
     private long subs;
 
     Changes(StoreState state) {
         this.state = state;
+        parts = new RevisionParts(state.batches);
     }
 
     /// Begins the changes of a log entry.
-    void begin() {
+    void begin(long index, long term, LongEntry ifLong) {
+        parts.begin(index, term);
+        store = ifLong;
         main = state.revision + 1;
         subs = 0;
     }
@@ -32,6 +42,9 @@ final class Changes {
     /// Ends the changes of a log entry. The store's revision increases if the entry has changed a
     /// key.
     void end() {
+        if (parts.end()) {
+            store.awaitEngine(state.batches::drained);
+        }
         state.revision = revision();
     }
 
@@ -92,11 +105,25 @@ final class Changes {
     /// @return its size in bytes
     private int write(
             byte[] key, KeyValueCodec.Stamp stamp, ByteString value, boolean tombstone) {
+        if (subs > 0) {
+            releaseMemory();
+        }
         PendingBatch batch = state.batches.open();
         int size = KeyValueCodec.sizeOf(key, stamp, value.size());
         int room = batch.reserve(main, subs, tombstone, size);
         KeyValueCodec.write(batch.chunk(), room, key, stamp, value);
         return size;
+    }
+
+    /// Limits the memory of the changes so far. Called between two of them.
+    private void releaseMemory() {
+        if (parts.full()) {
+            parts.sealPart(main, subs - 1);
+            store.awaitEngine(() -> !state.batches.backlogged());
+            store.renewView();
+        } else if (subs % CHANGES_PER_VIEW == 0) {
+            store.renewView();
+        }
     }
 
     /// Adds a version of a key to the key index, and attaches the key to the lease of this version.

@@ -3,10 +3,12 @@ package kv.store.mvcc;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import kv.store.engine.CompactionPass;
 import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
+import kv.store.index.IndexRoot;
 
 /// Removes compacted history, one compaction after the other: first from the index, in short slices
 /// between apply batches, then from the engine with a [CompactionPass]. Confined to kvd-apply.
@@ -78,17 +80,17 @@ final class Compactor {
 
     /// Removes compacted history from some leaves of the index.
     ///
-    /// @param publishedRevision compact revision of the newest view
+    /// @param views returns the newest view, on any thread
     /// @return whether there may be more to do, here or on kvd-engine
-    boolean slice(long publishedRevision, int leaves) {
-        if (current == null && !begin(publishedRevision)) {
+    boolean slice(Supplier<ReadView> views, int leaves) {
+        if (current == null && !begin(views.get().compactRevision())) {
             return false;
         }
         if (pruned) {
             return ended();
         }
         long startNs = times.nowNs();
-        prune(leaves);
+        prune(leaves, () -> views.get().reads().index());
         times.pruned(startNs);
         return true;
     }
@@ -124,14 +126,14 @@ final class Compactor {
         return !waiting.isEmpty();
     }
 
-    private void prune(int leaves) {
+    private void prune(int leaves, Supplier<IndexRoot> published) {
         for (int i = 0; i < leaves && next != null; i++) {
             next = state.index.compact(next, current.revision());
         }
         pruned = next == null;
         if (pruned) {
             sealBatch();
-            committer.add(new CompactionPass(current, state.index.publish()));
+            committer.add(new CompactionPass(current, published));
         }
     }
 

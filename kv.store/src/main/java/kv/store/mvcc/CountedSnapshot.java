@@ -2,18 +2,23 @@ package kv.store.mvcc;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
+import kv.store.rows.UnfinishedRevision;
 
-/// A snapshot of the engine that calls back once when it is closed. Any thread.
+/// A snapshot of the engine that calls back once when it is closed. It hides the rows of a revision
+/// that a crash has left unfinished. Any thread.
 final class CountedSnapshot implements StorageSnapshot {
 
     private final StorageSnapshot snapshot;
+    private final StorageReads rows;
     private final Runnable onClose;
     private final AtomicBoolean open = new AtomicBoolean(true);
 
     CountedSnapshot(StorageSnapshot snapshot, Runnable onClose) {
         this.snapshot = snapshot;
+        rows = UnfinishedRevision.hiddenIn(snapshot);
         this.onClose = onClose;
     }
 
@@ -24,17 +29,17 @@ final class CountedSnapshot implements StorageSnapshot {
 
     @Override
     public byte[] get(Table table, byte[] key) {
-        return snapshot.get(table, key);
+        return rows.get(table, key);
     }
 
     @Override
     public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-        snapshot.scan(table, from, to, visitor);
+        rows.scan(table, from, to, visitor);
     }
 
     @Override
     public void scanSizes(Table table, byte[] from, SizeVisitor visitor) {
-        snapshot.scanSizes(table, from, visitor);
+        rows.scanSizes(table, from, visitor);
     }
 
     @Override

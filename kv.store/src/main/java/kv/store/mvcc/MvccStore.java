@@ -3,14 +3,19 @@ package kv.store.mvcc;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
 import kv.store.file.CheckedFile;
 import kv.store.lease.Lessor;
+import kv.store.memory.Share;
 import kv.store.range.InconsistentStore;
 import kv.store.restore.SavedIndex;
+import kv.store.rows.PendingBatch;
+import kv.store.rows.UnfinishedRevision;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MetaRows;
 import kv.store.watch.WatchFeed;
@@ -31,7 +36,8 @@ import kv.store.watch.WatchFeed;
 /// runs [EngineCommitter#doWork]; every other thread reads [#view()].
 ///
 /// Invariants: the revisions of changes have no gaps; a published view never changes; the engine
-/// contains exactly the effects of the entries up to its consistent index.
+/// contains exactly the effects of the entries up to its consistent index, apart from an
+/// [UnfinishedRevision].
 public final class MvccStore {
 
     private static final int SLICE_LEAVES = 4;
@@ -39,6 +45,9 @@ public final class MvccStore {
     private final MvccOptions options;
     private final Headers headers;
     private final WatchFeed watch;
+    private final Supplier<ReadView> newest = this::view;
+    private final LongEntry longEntry = new InLongEntry();
+    private Consumer<BooleanSupplier> engineWait = this::commitUntil;
     private volatile EngineState state;
     private volatile ReadView view;
 
@@ -50,6 +59,9 @@ public final class MvccStore {
         watch = new WatchFeed(state.keys().revision, () -> view().reads(), headers::at,
                 options.watchRingBytes());
         publish();
+        options.memory().measure(Share.BATCHES, () -> view.reads().rows().batches().stream()
+                .mapToLong(PendingBatch::heldBytes).sum());
+        options.memory().measure(Share.EVENTS, watch::heldBytes);
     }
 
     /// Loads the state from the engine's tables. A compaction that was accepted but not finished
@@ -70,7 +82,8 @@ public final class MvccStore {
     /// Saves the key index for the next start, if the engine contains every applied entry. Called
     /// after kvd-apply and kvd-engine have ended.
     public void saveIndex(CheckedFile file) throws IOException {
-        if (state.engine().lastCommit().consistentIndex() == appliedIndex()) {
+        if (state.engine().lastCommit().consistentIndex() == appliedIndex()
+                && !UnfinishedRevision.isIn(state.engine())) {
             new SavedIndex(state.keys().index, state.keys().revision).write(file, state.engine());
         }
     }
@@ -95,7 +108,7 @@ public final class MvccStore {
         }
         prepared.takeLeases();
         state = prepared;
-        view = prepared.publish(this::view);
+        view = prepared.publish(newest);
         watch.replaced(view.reads());
         old.retire();
         return old;
@@ -129,6 +142,20 @@ public final class MvccStore {
                 .map(ConfStateRow::decode);
     }
 
+    /// Sets how an entry that is larger than a batch waits for kvd-engine. By default the caller
+    /// commits the batches itself, which is right only if no other thread does.
+    ///
+    /// @param until returns when the condition is true; throws if kvd-engine has ended
+    public void awaitEngineBy(Consumer<BooleanSupplier> until) {
+        engineWait = until;
+    }
+
+    private void commitUntil(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            committer().doWork(() -> Long.MAX_VALUE);
+        }
+    }
+
     /// Begins an entry. The previous one must have ended.
     ///
     /// @param index above [#appliedIndex()]
@@ -138,13 +165,13 @@ public final class MvccStore {
                     "entry " + index + " comes after entry " + appliedIndex());
         }
         WriteTxn txn = state.txn();
-        txn.begin(index, term);
+        txn.begin(index, term, longEntry);
         return txn;
     }
 
     /// Makes everything applied so far visible to readers with one volatile write.
     public ReadView publish() {
-        view = state.publish(this::view);
+        view = state.publish(newest);
         watch.published(view.reads());
         return view;
     }
@@ -199,7 +226,7 @@ public final class MvccStore {
     ///
     /// @return whether there may be more to do, here or on kvd-engine
     public boolean compactSlice() {
-        return state.compactor().slice(view.compactRevision(), SLICE_LEAVES);
+        return state.compactor().slice(newest, SLICE_LEAVES);
     }
 
     /// Whether a compaction cannot begin yet, usually because a reader needs its history.
@@ -228,5 +255,19 @@ public final class MvccStore {
     /// Bytes that the engine has allocated. Any thread.
     public long sizeBytes() {
         return state.engine().sizes().totalBytes();
+    }
+
+    private final class InLongEntry implements LongEntry {
+
+        @Override
+        public void renewView() {
+            StoreState keys = state.keys();
+            view = view.over(keys.index.publish().insteadOf(view.reads().index()), keys.rows());
+        }
+
+        @Override
+        public void awaitEngine(BooleanSupplier condition) {
+            engineWait.accept(condition);
+        }
     }
 }

@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
+import kv.store.index.IndexRoot;
 import kv.store.lease.Lessor;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
@@ -22,6 +23,7 @@ import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
 import kv.store.range.RangeSize;
 import kv.store.range.ReadBudget;
+import kv.store.rows.RowSource;
 import kv.store.rows.TableRows;
 
 /// A published state, from which all requests read. Immutable; any thread. A request takes one view
@@ -230,6 +232,12 @@ public final class ReadView {
         } finally {
             rows.end();
         }
+    }
+
+    /// Returns a view of the same state that reads from another index and other batches.
+    ReadView over(IndexRoot index, RowSource rows) {
+        return new ReadView(applied, new KeyReads(index, reads.revision(), reads.compactRevision(),
+                rows, reads.pins(), reads.responses()), tables, users, lessor, newest);
     }
 
     KeyReads reads() {

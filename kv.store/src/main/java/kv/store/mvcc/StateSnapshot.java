@@ -10,6 +10,8 @@ import kv.api.spi.storage.Table;
 import kv.store.engine.CompactionHashes;
 import kv.store.engine.KvHash;
 import kv.store.engine.StateHash;
+import kv.store.index.IndexRoot;
+import kv.store.index.KeyIndex;
 import kv.store.memory.MemoryPlan;
 import kv.store.range.Pins;
 import kv.store.restore.Restored;
@@ -19,11 +21,13 @@ import kv.store.restore.Restored;
 /// [#releaseHistory()] first.
 public final class StateSnapshot implements AutoCloseable {
 
-    private final ReadView view;
+    private static final IndexRoot NO_KEYS = new KeyIndex().publish();
+
     private final StorageSnapshot rows;
     private final CompactionHashes hashes;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final AtomicBoolean pinned = new AtomicBoolean(true);
+    private volatile ReadView view;
 
     StateSnapshot(ReadView view, StorageSnapshot rows, CompactionHashes hashes) {
         this.view = view;
@@ -102,11 +106,12 @@ public final class StateSnapshot implements AutoCloseable {
         };
     }
 
-    /// Lets compaction remove history from the index. From now on only [#rows()] and the metadata
-    /// of the view may be read, but no keys.
+    /// Lets compaction remove history from the index, and releases the memory of the view's index.
+    /// From now on only [#rows()] and the metadata of the view may be read, but no keys.
     public void releaseHistory() {
         if (pinned.compareAndSet(true, false)) {
             view.reads().pins().unpin(view.compactRevision());
+            view = view.over(NO_KEYS, view.reads().rows().withoutBatches());
         }
     }
 

@@ -61,9 +61,8 @@ public final class WriteTxn {
         auth = new AuthEdits(() -> state.auth, state::change);
     }
 
-    void begin(long index, long term) {
-        state.batches.open().begin(index, term);
-        changes.begin();
+    void begin(long index, long term, LongEntry ifLong) {
+        changes.begin(index, term, ifLong);
         auth.storeFirstRevision();
         rows.begin();
     }
@@ -217,7 +216,7 @@ public final class WriteTxn {
     /// @throws KvException if the lease does not exist
     public LeaseRevokeResponse leaseRevoke(long id) {
         Lease lease = state.lessor.require(id);
-        state.lessor.forEachKey(id, key -> changes.delete(new Interval(key, null, true), _ -> { }));
+        state.lessor.drainKeys(id, key -> changes.delete(new Interval(key, null, true), _ -> { }));
         state.lessor.remove(lease);
         state.batches.open().change(Table.LEASE, LeaseRow.key(id), null);
         return LeaseRevokeResponse.newBuilder()

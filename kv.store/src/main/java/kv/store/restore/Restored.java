@@ -11,6 +11,7 @@ import kv.store.lease.Lessor;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.Share;
 import kv.store.rows.TableRows;
+import kv.store.rows.UnfinishedRevision;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.MetaRows;
 
@@ -40,8 +41,9 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
         return from(rows, 0, plan, keys -> new SavedIndex(keys.readInOneScan(), keys.newest()));
     }
 
-    private static Restored from(StorageReads engine, long minLeaseTtlSeconds, MemoryPlan plan,
+    private static Restored from(StorageReads stored, long minLeaseTtlSeconds, MemoryPlan plan,
             Function<RestoredKeys, SavedIndex> loadIndex) {
+        StorageReads engine = UnfinishedRevision.hiddenIn(stored);
         TableRows tables = TableRows.load(engine);
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
         long finished = mark(tables, MetaRows.FINISHED_COMPACT_REVISION);

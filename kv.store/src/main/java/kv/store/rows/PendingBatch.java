@@ -15,7 +15,8 @@ import kv.store.schema.RevisionKey;
 /// kvd-engine commits it.
 ///
 /// Main revisions in a batch have no gaps and sub revisions start at 0. So the position of a row is
-/// the first row of its main revision plus its sub revision.
+/// the first row of its main revision plus its sub revision. If a batch continues a revision (see
+/// [RevisionParts]), that first row is negative.
 ///
 /// ```
 /// revisions 7.0  7.1  8.0  9.0      firstMain 7, firstRow [0, 2, 3]
@@ -29,6 +30,9 @@ public final class PendingBatch {
     private static final int FIRST_CHUNK_BYTES = 16 << 10;
     private static final int MAX_CHUNK_BYTES = 1 << 20;
     private static final int FIRST_ROWS = 64;
+    /// Heap memory that a row and a [RowChange] take in addition to their bytes.
+    private static final int ROW_BYTES = 24;
+    private static final int CHANGE_BYTES = 64;
 
     private final long sequence;
     private long firstMain = Long.MAX_VALUE;
@@ -63,6 +67,10 @@ public final class PendingBatch {
     ///
     /// @param value the new value; null deletes the row
     record RowChange(Table table, byte[] key, byte[] value) {
+
+        int sizeBytes() {
+            return key.length + (value == null ? 0 : value.length);
+        }
     }
 
     /// Number of this batch; ascending.
@@ -83,6 +91,16 @@ public final class PendingBatch {
     /// Size of all rows and changes in bytes.
     public long sizeBytes() {
         return sizeBytes;
+    }
+
+    /// Heap memory that all rows and changes take. Other threads get a recent value.
+    public long heldBytes() {
+        return sizeBytes + (long) ROW_BYTES * rowCount + (long) CHANGE_BYTES * changes.size();
+    }
+
+    /// Number of calls of [#change].
+    int changeCount() {
+        return changes.size();
     }
 
     /// Number of changes, to all tables.
@@ -111,7 +129,24 @@ public final class PendingBatch {
     /// @param value the new value; null deletes the row
     public void change(Table table, byte[] key, byte[] value) {
         changes.add(new RowChange(table, key, value));
-        sizeBytes += key.length + (value == null ? 0 : value.length);
+        sizeBytes += changes.getLast().sizeBytes();
+    }
+
+    /// Moves all changes of other tables except the first `kept` ones to another batch.
+    void moveChanges(int kept, PendingBatch to) {
+        List<RowChange> moved = changes.subList(kept, changes.size());
+        for (RowChange change : moved) {
+            to.change(change.table, change.key, change.value);
+            sizeBytes -= change.sizeBytes();
+        }
+        moved.clear();
+    }
+
+    /// Creates the empty batch that follows this one, at the same log position.
+    PendingBatch successor() {
+        PendingBatch next = new PendingBatch(sequence + 1);
+        next.begin(consistentIndex, term);
+        return next;
     }
 
     /// Adds a row: writes its key and reserves space for its value. The caller must write the value
@@ -139,10 +174,12 @@ public final class PendingBatch {
 
     /// Finds the value of a revision's row. May be called on any thread, but only for published
     /// revisions.
+    ///
+    /// @return null if the row is in an earlier part of the revision
     public Slice find(long main, long sub) {
         Places at = places;
         int row = at.firstRow[(int) (main - firstMain)] + (int) sub;
-        return value(at, row);
+        return row < 0 ? null : value(at, row);
     }
 
     /// Passes the first `rows` rows to `visitor`, in order. May be called on any thread, but only
@@ -243,9 +280,9 @@ public final class PendingBatch {
             firstMain = main;
         }
         Places at = placesWithRoom();
-        if (sub == 0) {
+        if (sub == 0 || rowCount == 0) {
             checkConsecutive(main);
-            at.firstRow[mainCount++] = rowCount;
+            at.firstRow[mainCount++] = rowCount - (int) sub;
         }
         at.chunkAndOffset[rowCount] =
                 (long) (chunks.size() - 1) << Integer.SIZE | chunkUsed;

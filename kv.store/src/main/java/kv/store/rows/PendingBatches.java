@@ -32,7 +32,7 @@ public final class PendingBatches {
     ///
     /// @param ageNs time since the batch was first seen to be non-empty
     /// @param operations number of changes
-    /// @param sizeBytes size of the rows in bytes
+    /// @param sizeBytes memory of the rows in bytes
     public record SealLimits(long ageNs, int operations, long sizeBytes) {
     }
 
@@ -76,7 +76,16 @@ public final class PendingBatches {
 
     /// Whether the open batch has reached its limit in bytes.
     public boolean full() {
-        return open.sizeBytes() >= limits.sizeBytes;
+        return open.heldBytes() >= limits.sizeBytes;
+    }
+
+    long limitBytes() {
+        return limits.sizeBytes;
+    }
+
+    /// Whether the storage engine has committed all sealed batches.
+    public boolean drained() {
+        return committedSequence == sealedSequence;
     }
 
     /// Whether there are changes that were not yet passed to the storage engine.
@@ -96,7 +105,7 @@ public final class PendingBatches {
             openedNs = nowNs;
         }
         boolean due = open.operations() >= limits.operations
-                || open.sizeBytes() >= limits.sizeBytes || nowNs - openedNs >= limits.ageNs;
+                || full() || nowNs - openedNs >= limits.ageNs;
         return due && !backlogged() && seal();
     }
 
@@ -108,8 +117,12 @@ public final class PendingBatches {
         if (!dirty()) {
             return false;
         }
-        PendingBatch next = new PendingBatch(open.sequence() + 1);
-        next.begin(open.consistentIndex(), open.term());
+        seal(open.successor());
+        return true;
+    }
+
+    /// Passes the open batch to the storage engine, and opens another.
+    void seal(PendingBatch next) {
         open.publish();
         sealed.addLast(open);
         sealedSequence = open.sequence();
@@ -117,7 +130,6 @@ public final class PendingBatches {
         sealedIndex = open.consistentIndex();
         open = next;
         openedNs = 0;
-        return true;
     }
 
     /// Removes and returns the oldest batch that waits for the storage engine; null if

@@ -53,6 +53,21 @@ public final class RowSource {
         return List.of(batches);
     }
 
+    /// Returns a source for the time when all its batches are committed.
+    public RowSource withoutBatches() {
+        return new RowSource(List.of(), cache, engine);
+    }
+
+    /// Whether the pending batches begin at or before a revision.
+    public boolean pendingSince(long main) {
+        for (PendingBatch batch : batches) {
+            if (batch.firstMain() <= main) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// The storage engine.
     public StorageEngine engine() {
         return engine;
@@ -60,8 +75,9 @@ public final class RowSource {
 
     private Slice findInMemory(long main, long sub) {
         for (int i = batches.length - 1; i >= 0; i--) {
-            if (main >= batches[i].firstMain()) {
-                return batches[i].find(main, sub);
+            Slice row = main >= batches[i].firstMain() ? batches[i].find(main, sub) : null;
+            if (row != null) {
+                return row;
             }
         }
         byte[] cached = cache.get(main, sub);

@@ -31,14 +31,12 @@ public final class WatchFeed {
     private static final int BATCH_BYTES = 1 << 20;
     private static final int USUAL_EVENT_BYTES = 512;
 
-    /// If the events of one revision are larger than this many times the ring, they are not
-    /// encoded, and watchers read the events of their keys from storage. Such a revision may delete
-    /// millions of keys, of which only a few are watched.
-    private static final int MAX_RINGS = 16;
-
     private final Supplier<KeyReads> newest;
     private final LongFunction<ResponseHeader> headers;
     private final EventRing ring;
+    /// If the events of one revision are larger than this, they are not encoded, and watchers read
+    /// the events of their keys from storage. Such a revision may delete millions of keys, of which
+    /// only a few are watched.
     private final long maxRevisionBytes;
     private final AtomicReference<WatchHub[]> hubs = new AtomicReference<>(NO_HUBS);
     private final WatchCounts counts = new WatchCounts();
@@ -57,7 +55,7 @@ public final class WatchFeed {
         this.headers = headers;
         published = revision;
         ring = new EventRing(RING_BATCHES, ringBytes, revision);
-        maxRevisionBytes = Math.max(BATCH_BYTES, MAX_RINGS * ringBytes);
+        maxRevisionBytes = BATCH_BYTES + ringBytes;
     }
 
     /// Encodes the changes of a newly published state if there are watchers. Called on kvd-apply.
@@ -124,7 +122,16 @@ public final class WatchFeed {
         return counts;
     }
 
+    /// Memory of the events in the ring. Any thread.
+    public long heldBytes() {
+        return ring.heldBytes();
+    }
+
     private void encode(KeyReads state) {
+        if (!state.rows().pendingSince(published + 1)) {
+            ring.skipTo(state.revision()); // a revision was committed in parts
+            return;
+        }
         if (ring.lastRevision() != published) {
             ring.skipTo(published);
         }

@@ -44,8 +44,7 @@ class RandomHistoryTest {
     @TempDir
     private static Path directory;
 
-    private final LiveStore live = new LiveStore(new MvccOptions(2, 1 << 16, 4_000,
-            new SealLimits(TimeUnit.SECONDS.toNanos(1), 40, 8_000), 7, 1 << 16));
+    private LiveStore live;
     private final NaiveStore naive = new NaiveStore();
     private Random random;
     private String where;
@@ -54,6 +53,9 @@ class RandomHistoryTest {
     @MethodSource("seeds")
     void agreesWithNaiveStore(long seed) {
         random = new Random(seed);
+        // With the small batches, most entries with several changes are committed in parts.
+        live = new LiveStore(new MvccOptions(2, 1 << 16, 4_000, new SealLimits(
+                TimeUnit.SECONDS.toNanos(1), 40, seed % 2 == 0 ? 8_000 : 120), 7, 1 << 16));
         for (int step = 0; step < STEPS; step++) {
             where = "seed " + seed + " step " + step;
             turn();

@@ -17,6 +17,7 @@ import kv.api.spi.storage.WriteBatch;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.Headers;
+import kv.store.mvcc.MvccOptions;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.schema.MetaRows;
@@ -310,6 +311,20 @@ class WatchHubTest {
         assertNull(small.store.watch().ring().find(2));
         small.run();
         assertEquals(List.of("k2@2", "k2@3"), client.events(0));
+    }
+
+    @Test
+    void sendsARevisionInPartsWholeAndAfterTheEntriesOfTheSameTurn() {
+        WatchedStore small = new WatchedStore(
+                MvccOptions.defaults().withBatchBytes(1), new HeapEngine(HeapState.EMPTY));
+        small.hub().open(client).create(0, TestClient.options("k", "l", 0));
+        small.run();
+        small.apply(txn -> txn.put(WatchedStore.put("k", "before", 0)));
+        small.apply(txn -> IntStream.range(0, 3).forEach(
+                n -> txn.put(WatchedStore.put("k" + n, "x", 0))));
+        small.put("k", "after");
+        small.run();
+        assertEquals(List.of("k@2", "k0@3", "k1@3", "k2@3", "k@4"), client.events(0));
     }
 
     @Test

@@ -35,11 +35,13 @@ final class WatchedStore {
     }
 
     WatchedStore(long ringBytes, HeapEngine engine) {
+        this(MvccOptions.defaults().withWatchRingBytes(ringBytes), engine);
+    }
+
+    WatchedStore(MvccOptions options, HeapEngine engine) {
         this.engine = engine;
-        store = MvccStore.open(engine,
-                MvccOptions.defaults().withValueCacheBytes(1 << 16)
-                        .withWatchRingBytes(ringBytes),
-                Headers.REVISION_ONLY);
+        store = MvccStore.open(
+                engine, options.withValueCacheBytes(1 << 16), Headers.REVISION_ONLY);
     }
 
     WatchedStore() {

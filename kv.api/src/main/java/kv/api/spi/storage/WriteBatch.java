@@ -20,8 +20,8 @@ public interface WriteBatch {
     /// Receives the changes. The slices are only valid during the call.
     interface Visitor {
 
-        /// Sets a row. Keys of [Table#KEY] arrive in ascending order, each higher than all previous
-        /// ones.
+        /// Sets a row. Keys of [Table#KEY] arrive in ascending order, each higher than all that
+        /// the table contains.
         void put(Table table, Slice key, Slice value);
 
         /// Deletes a row. Does nothing if it does not exist.

@@ -28,6 +28,11 @@ public final class EventRing {
         return lastRevision;
     }
 
+    /// Memory of all batches. Other threads than kvd-apply get a recent value.
+    public long heldBytes() {
+        return bytes;
+    }
+
     /// Adds the batch that follows the last one. Called on kvd-apply.
     public void add(EventBatch batch) {
         bytes += batch.heldBytes();

@@ -73,12 +73,12 @@ final class Cluster {
         machines.subList(0, settings.members()).forEach(machine -> machine.restore(backup));
     }
 
-    /// Returns small random limits, so that new log segments, split messages and reads of old log
-    /// entries occur often.
+    /// Returns small random limits, so that new log segments, split messages, reads of old log
+    /// entries and revisions in parts occur often.
     private static InternalLimits limits(SplittableRandom random) {
-        long segmentBytes = 16_000L << random.nextInt(8);
+        int scale = random.nextInt(8);
         long tailBytes = 2_000L << random.nextInt(6);
-        return new InternalLimits(segmentBytes, tailBytes, tailBytes, 1 << 16,
+        return new InternalLimits(16_000L << scale, tailBytes, tailBytes, 1 << 16, 1L << 3 * scale,
                 new RaftConfig.Limits(1_000L << random.nextInt(11), 1 + random.nextInt(64),
                         1_000L << random.nextInt(11), 1_000L << random.nextInt(11),
                         Long.MAX_VALUE));

@@ -7,9 +7,9 @@ import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import org.rocksdb.RocksDBException;
 
-/// Copies a commit into native memory one change at a time. A request may delete any number of
-/// keys, so a commit can exceed the size of a Java array. It needs a JNI call for each change, so
-/// ordinary commits use [BatchBytes].
+/// Copies a commit into native memory one change at a time. The storage interface allows commits
+/// that exceed the size of a Java array. It needs a JNI call for each change, so ordinary commits
+/// use [BatchBytes].
 final class LargeBatch implements WriteBatch.Visitor {
 
     private final RocksReads reads;

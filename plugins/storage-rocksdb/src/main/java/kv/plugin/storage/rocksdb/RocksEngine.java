@@ -24,7 +24,7 @@ import org.rocksdb.WriteOptions;
 /// (`kvd-engine`), reads from any.
 ///
 /// - A commit is one native write, which includes a row with the commit point.
-/// - All changes of a request are in one commit, even if it is larger than a Java array.
+/// - A commit may be larger than a Java array.
 /// - Commits become durable with [#sync()], or earlier if RocksDB flushes its memory tables.
 /// - After a failure every call throws it again.
 final class RocksEngine implements StorageEngine {

@@ -1,0 +1,131 @@
+package kv.store.rows;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
+import kv.store.schema.MetaRows;
+import kv.store.schema.RevisionKey;
+
+/// The rows that an engine has of a revision which is committed in parts, before the last part.
+/// They are not part of the state: the engine's consistent index is that of the entry before, so
+/// after a crash the log applies the entry again.
+///
+/// The first part writes two rows, and the last one deletes them:
+///
+/// - The *guard* in table `key`, whose key is not a revision. Releases that know no parts refuse
+///   to start when they read it. Otherwise they would apply the entry to its own first half.
+/// - The *mark* in table `meta`. Its value is the guard's key, which begins with the revision.
+public final class UnfinishedRevision {
+
+    private static final String MARK = "kvdUnfinishedRevision";
+    private static final byte GUARD_SUFFIX = 'u';
+
+    private UnfinishedRevision() {
+    }
+
+    /// Whether there are rows of an unfinished revision.
+    public static boolean isIn(StorageReads rows) {
+        return guard(rows) != null;
+    }
+
+    /// Returns the rows without an unfinished revision.
+    ///
+    /// @param rows must not change
+    public static StorageReads hiddenIn(StorageReads rows) {
+        byte[] guard = guard(rows);
+        return guard == null ? rows : new Hiding(rows, firstKey(guard));
+    }
+
+    /// Deletes the rows of an unfinished revision, if there are any. Guard and mark go last, so a
+    /// crash may interrupt it.
+    ///
+    /// @param commitRows number of rows to delete in one commit
+    public static void deleteFrom(StorageEngine engine, int commitRows) {
+        byte[] guard = guard(engine);
+        if (guard == null) {
+            return;
+        }
+        List<byte[]> keys = rowsFrom(engine, firstKey(guard), commitRows);
+        while (!keys.isEmpty()) {
+            engine.commit(EngineBatch.deleting(keys, null, engine.lastCommit()));
+            keys = rowsFrom(engine, keys.getLast(), commitRows);
+        }
+        engine.commit(EngineBatch.deleting(
+                List.of(guard), new byte[][] {MetaRows.key(MARK), null}, engine.lastCommit()));
+    }
+
+    /// Adds guard and mark to the first part.
+    ///
+    /// @param sub of the part's last row. The guard sorts between it and the next one, because
+    ///     engines get the keys of table `key` in ascending order
+    /// @return the guard's key
+    static byte[] begin(PendingBatch first, long main, long sub) {
+        byte[] guard = RevisionKey.of(main, sub, true);
+        guard[RevisionKey.SIZE] = GUARD_SUFFIX;
+        first.change(Table.KEY, guard, new byte[0]);
+        first.change(Table.META, MetaRows.key(MARK), guard);
+        return guard;
+    }
+
+    /// Makes the last part delete guard and mark.
+    static void finish(PendingBatch last, byte[] guard) {
+        last.change(Table.KEY, guard, null);
+        last.change(Table.META, MetaRows.key(MARK), null);
+    }
+
+    private static byte[] guard(StorageReads rows) {
+        return rows.get(Table.META, MetaRows.key(MARK));
+    }
+
+    private static byte[] firstKey(byte[] guard) {
+        return RevisionKey.of(RevisionKey.main(guard), 0);
+    }
+
+    private static List<byte[]> rowsFrom(StorageReads rows, byte[] from, int limit) {
+        List<byte[]> keys = new ArrayList<>();
+        rows.scanSizes(Table.KEY, from, (key, _) -> {
+            if (RevisionKey.valid(key)) {
+                keys.add(key);
+            }
+            return keys.size() < limit;
+        });
+        return keys;
+    }
+
+    /// Hides the mark, and table `key` from `end` on.
+    private record Hiding(StorageReads rows, byte[] end) implements StorageReads {
+
+        @Override
+        public byte[] get(Table table, byte[] key) {
+            return beyond(table, key, key.length) || mark(table, key, key.length)
+                    ? null : rows.get(table, key);
+        }
+
+        @Override
+        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+            rows.scan(table, from, to, (key, value) -> !beyond(table, key, key.length)
+                    && (mark(table, key, key.length) || visitor.row(key, value)));
+        }
+
+        @Override
+        public void scanBriefly(Table table, byte[] from, byte[] to, BriefVisitor visitor) {
+            rows.scanBriefly(table, from, to,
+                    (key, keySize, value, valueSize) -> !beyond(table, key, keySize)
+                            && (mark(table, key, keySize)
+                                    || visitor.row(key, keySize, value, valueSize)));
+        }
+
+        private boolean beyond(Table table, byte[] key, int size) {
+            return table == Table.KEY
+                    && Arrays.compareUnsigned(key, 0, size, end, 0, end.length) >= 0;
+        }
+
+        private static boolean mark(Table table, byte[] key, int size) {
+            return table == Table.META
+                    && Arrays.equals(key, 0, size, MetaRows.key(MARK), 0, MARK.length());
+        }
+    }
+}
