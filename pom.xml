@@ -24,6 +24,7 @@
   <modules>
     <module>kv.api</module>
     <module>kv.manual</module>
+    <module>kv.net</module>
     <module>kv.raft</module>
     <module>kv.store</module>
     <module>kv.transport</module>
@@ -78,6 +79,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <netty.version>4.2.18.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.14.0</gson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -179,6 +181,7 @@
       <!-- The modules of this repository. -->
       <dependency><groupId>kvd</groupId><artifactId>kv.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.manual</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.net</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.transport</artifactId><version>${project.version}</version></dependency>
@@ -336,6 +339,7 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>${simpleclient.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId><version>${simpleclient.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId><version>${simpleclient.version}</version></dependency>
+      <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>

@@ -20,6 +20,10 @@
       <artifactId>kv.api</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.member</artifactId>
     </dependency>
     <dependency>

@@ -19,5 +19,9 @@
       <groupId>kvd</groupId>
       <artifactId>kv.api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.net</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -8,6 +8,7 @@
 module kv.admin {
     requires kv.api;
     requires kv.client;
+    requires kv.net;
     requires com.google.gson;
     requires com.google.protobuf;
     requires io.javalin;

@@ -10,6 +10,7 @@
 /// and console.
 module kv.client {
     requires transitive kv.api;
+    requires kv.net;
     requires com.google.gson;
     requires com.google.protobuf;
     requires org.snakeyaml.engine;

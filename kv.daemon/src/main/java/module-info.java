@@ -7,6 +7,7 @@ module kv.daemon {
     requires kv.client;
     requires kv.manual;
     requires kv.member;
+    requires kv.net;
     requires kv.raft;
     requires kv.server;
     requires kv.store;

@@ -5,13 +5,13 @@
 /// the network and the storage engine are passed in, so a simulation can run the same code.
 module kv.member {
     requires kv.api;
+    requires kv.net;
     requires transitive kv.raft;
     requires kv.store;
     requires kv.transport;
     requires com.google.gson;
     requires com.google.protobuf;
     requires java.logging;
-    requires java.naming;
 
     // None of this is public API. The server starts a member, and the program's tools work on the
     // files of a stopped one.

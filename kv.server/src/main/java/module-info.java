@@ -6,6 +6,7 @@
 module kv.server {
     requires kv.api;
     requires kv.member;
+    requires kv.net;
     requires kv.store;
     requires kv.transport;
     requires com.google.gson;

@@ -10,12 +10,12 @@ module kv.shell {
     requires kv.api;
     requires kv.client;
     requires kv.manual;
+    requires kv.net;
     requires ascii.table;
     requires com.google.gson;
     requires com.google.protobuf;
     requires info.picocli;
     requires java.logging;
-    requires java.naming;
     requires org.jline.reader;
     requires org.jline.terminal;
 

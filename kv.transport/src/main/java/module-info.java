@@ -12,6 +12,7 @@
 /// Not here: gRPC (a plugin), services, the store and consensus.
 module kv.transport {
     requires transitive kv.api;
+    requires kv.net;
     // Netty types are in the public signatures of kv.transport.netty.
     requires transitive io.netty.buffer;
     requires transitive io.netty.transport;
@@ -25,6 +26,7 @@ module kv.transport {
     requires java.naming;
 
     exports kv.transport;
+    exports kv.transport.forward to kv.server;
     exports kv.transport.http;
     exports kv.transport.netty;
     exports kv.transport.peer;

@@ -4,6 +4,7 @@
 /// which the keys are stored.
 module kv.plugin.api.v2 {
     requires kv.api;
+    requires kv.net;
     requires com.google.gson;
     requires com.google.protobuf;
 

@@ -6,6 +6,7 @@
 /// Not here: generated stubs, and the server (`kv.plugin.protocol.http2`).
 module kv.plugin.protocol.grpc {
     requires kv.api;
+    requires kv.net;
     requires kv.transport;
     requires com.google.protobuf;
     requires io.grpc;

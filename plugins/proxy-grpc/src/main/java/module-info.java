@@ -5,9 +5,9 @@
 /// session provide.
 module kv.plugin.proxy.grpc {
     requires kv.api;
+    requires kv.net;
     requires com.google.gson;
     requires com.google.protobuf;
-    requires java.net.http;
 
     // The server finds the program through ServiceLoader when the first argument is `grpc-proxy`.
     provides kv.api.spi.program.ProgramProvider

@@ -5,6 +5,7 @@
 /// the same way as without it.
 module kv.plugin.proxy.tcp {
     requires kv.api;
+    requires kv.net;
 
     // The server finds the program through ServiceLoader when the first argument is `gateway`.
     provides kv.api.spi.program.ProgramProvider

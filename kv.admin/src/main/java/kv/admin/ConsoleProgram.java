@@ -21,6 +21,7 @@ import kv.api.spi.program.ProgramLog;
 import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
+import kv.net.Url;
 
 /// The program `kvd console start`: the console for any cluster of kvd or etcd. Stateless.
 public final class ConsoleProgram implements ProgramProvider {
@@ -91,7 +92,7 @@ public final class ConsoleProgram implements ProgramProvider {
 
     private static URI url(String text) {
         try {
-            return URI.create(text);
+            return Url.parse(text).toUri();
         } catch (IllegalArgumentException e) {
             throw new ProgramRefusal(
                     "--listen-url: " + text + " is not a URL such as http://127.0.0.1:2390");

@@ -11,6 +11,9 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import kv.net.HostPort;
+import kv.net.Url;
+import kv.net.dns.Resolver;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -37,13 +40,16 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
     ///
     /// @throws UncheckedIOException if it is in use or not allowed; the message says why
     public static Port bind(URI address, Optional<Supplier<SSLEngine>> tls) {
+        Url url = Url.of(address);
         InetAddress host = host(address, tls.isPresent());
         try {
             ServerSocketChannel socket = ServerSocketChannel.open();
             try {
-                socket.bind(new InetSocketAddress(host, address.getPort()));
-                return new Port(URI.create(address.getScheme() + "://" + address.getHost() + ":"
-                        + socket.socket().getLocalPort()), host.isLoopbackAddress(), tls, socket);
+                socket.bind(new InetSocketAddress(host, url.port()));
+                var bound = new HostPort(
+                        url.host().replace("%", "%25"), socket.socket().getLocalPort());
+                return new Port(Url.parse(url.scheme() + "://" + bound).toUri(),
+                        host.isLoopbackAddress(), tls, socket);
             } catch (IOException e) {
                 socket.close();
                 throw e;
@@ -54,13 +60,14 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
     }
 
     private static InetAddress host(URI address, boolean secure) {
-        if (!(secure ? "https" : "http").equals(address.getScheme()) || address.getHost() == null
-                || address.getPort() < 0) {
+        Url url = Url.of(address);
+        if (!(secure ? "https" : "http").equals(url.scheme()) || url.host().isEmpty()
+                || url.port() < 0) {
             throw refusal(address, "the console is served on http://HOST:PORT, or with a"
                     + " certificate on https://HOST:PORT", null);
         }
         try {
-            InetAddress host = InetAddress.getByName(address.getHost());
+            InetAddress host = Resolver.SYSTEM.addresses(url.host()).getFirst();
             if (secure || host.isLoopbackAddress()) {
                 return host;
             }
@@ -68,7 +75,7 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
             throw refusal(address, "unknown host", e);
         }
         throw refusal(address, "without TLS, the console only listens on loopback addresses, such"
-                + " as http://127.0.0.1:" + address.getPort() + "; use https, or reach it from"
+                + " as http://127.0.0.1:" + url.port() + "; use https, or reach it from"
                 + " elsewhere through an SSH tunnel", null);
     }
 

@@ -12,6 +12,7 @@ import kv.admin.guard.Cookies;
 import kv.admin.guard.Gatekeeper;
 import kv.admin.guard.Users;
 import kv.api.spi.console.ConsoleOptions;
+import kv.net.Url;
 
 /// All paths of the console: pages, their files and the calls under `/api/v1`. Thread-safe.
 public final class Routes implements AutoCloseable {
@@ -29,7 +30,7 @@ public final class Routes implements AutoCloseable {
         gatekeeper = new Gatekeeper(port.loopback());
         frame = new PageFrame(options, areas);
         users = new Users(options.session(), port.loopback(), options.showsKeys(),
-                Cookies.of(port.address().getPort(), port.tls().isPresent()));
+                Cookies.of(Url.of(port.address()).port(), port.tls().isPresent()));
         List<Call> declared = areas.stream().flatMap(area -> area.calls().stream()).toList();
         var calls = new Calls(options, users, declared);
         new FrameCalls(users, calls).all().forEach(own ->

@@ -1,6 +1,5 @@
 package kv.client.advice;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +9,12 @@ import kv.client.advice.Advice.Level;
 import kv.client.cluster.MemberView;
 import kv.client.members.MemberFigures;
 import kv.client.metrics.Scrape;
+import kv.net.Url;
 
 /// Rules about certificates and open doors. Stateless.
 final class SecurityRules {
 
     private static final Duration MONTH = Duration.ofDays(30);
-    private static final String LOOPBACK = "localhost|127\\.[0-9.]+|\\[::1]";
-
     private SecurityRules() {
     }
 
@@ -64,15 +62,14 @@ final class SecurityRules {
 
     private static boolean isPublic(MemberView member, String scheme) {
         return member.clientUrls().stream().map(SecurityRules::url).flatMap(Optional::stream)
-                .anyMatch(url -> url.getScheme().matches(scheme)
-                        && !url.getHost().matches(LOOPBACK));
+                .anyMatch(url -> url.scheme().matches(scheme) && !url.isLoopback());
     }
 
     /// Parses a client URL. Addresses without a host, such as Unix sockets, are empty.
-    private static Optional<URI> url(String text) {
+    private static Optional<Url> url(String text) {
         try {
-            return Optional.of(URI.create(text))
-                    .filter(url -> url.getScheme() != null && url.getHost() != null);
+            return Optional.of(Url.parse(text))
+                    .filter(url -> url.scheme().startsWith("http") && !url.host().isEmpty());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

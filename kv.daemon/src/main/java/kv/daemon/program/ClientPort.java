@@ -14,6 +14,7 @@ import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolProvider;
+import kv.net.Url;
 import kv.server.plugin.ProgramPlugins;
 import kv.store.memory.MemberMemory;
 import kv.transport.ConnectionLimits;
@@ -61,10 +62,11 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
                     loops, registry);
         } catch (BindException e) {
             boolean used = String.valueOf(e.getMessage()).contains("in use");
-            throw new ProgramRefusal("listen tcp " + url.getAuthority() + ": bind: "
+            throw new ProgramRefusal("listen tcp " + Url.of(url).authority() + ": bind: "
                     + (used ? "address already in use" : e.getMessage()));
         } catch (IOException | IllegalArgumentException e) {
-            throw new ProgramRefusal("listen tcp " + url.getAuthority() + ": " + e.getMessage());
+            throw new ProgramRefusal(
+                    "listen tcp " + Url.of(url).authority() + ": " + e.getMessage());
         }
     }
 

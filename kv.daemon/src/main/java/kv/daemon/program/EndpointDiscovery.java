@@ -1,7 +1,6 @@
 package kv.daemon.program;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,9 +8,10 @@ import java.util.Optional;
 import kv.api.spi.program.ProgramHost.Discovery;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.program.ServiceRecord;
-import kv.member.cluster.dns.LookupFailure;
-import kv.member.cluster.dns.ServiceRecords;
 import kv.member.log.Log;
+import kv.net.HostPort;
+import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
 
 /// Finds the client endpoints of a cluster in DNS and checks them, with etcd's log records.
 /// Stateless.
@@ -59,7 +59,7 @@ final class EndpointDiscovery {
             String service = SERVICE + (secure ? "-ssl" : "")
                     + (discovery.service().isEmpty() ? "" : "-" + discovery.service());
             try {
-                ServiceRecords.find(service, discovery.domain()).forEach(target ->
+                Resolver.SYSTEM.services(service, discovery.domain()).forEach(target ->
                         found.add(new ServiceRecord(secure, target.host(), target.port(),
                                 target.priority(), target.weight())));
             } catch (LookupFailure e) {
@@ -98,10 +98,9 @@ final class EndpointDiscovery {
 
     /// Opens a connection to an endpoint, without TLS.
     static Socket connect(ServiceRecord record) throws IOException {
-        var socket = new Socket();
+        Socket socket = Resolver.SYSTEM.connect(
+                new HostPort(record.host(), record.port()), CertificateCheck.TIMEOUT_MS);
         try {
-            socket.connect(new InetSocketAddress(record.host(), record.port()),
-                    CertificateCheck.TIMEOUT_MS);
             socket.setSoTimeout(CertificateCheck.TIMEOUT_MS);
             return socket;
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import kv.api.spi.client.ClientTls;
 import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
+import kv.net.Url;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsPort;
 import kv.transport.tls.TlsProtocols;
@@ -50,7 +51,8 @@ final class PortCertificates {
         Optional<TlsFile> key = file("--key-file", tls.key());
         if (certificate.isEmpty() && key.isEmpty() && tls.own().isPresent()) {
             List<TlsFile> own = OwnCertificate.files(
-                    "--auto-tls", tls.own().get(), List.of(url.getHost()), tls.ownYears());
+                    "--auto-tls", tls.own().get(), List.of(Url.of(url).host()),
+                    tls.ownYears());
             certificate = Optional.of(own.getFirst());
             key = Optional.of(own.getLast());
         }

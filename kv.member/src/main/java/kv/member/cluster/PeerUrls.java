@@ -2,12 +2,13 @@ package kv.member.cluster;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import kv.net.Url;
 
 /// Checks peer URLs, which consist of scheme, host and port only. Stateless.
 public final class PeerUrls {
 
     private static final Pattern FORM =
-            Pattern.compile("https?://([^/\\s:@?#\\[\\]]*|\\[[0-9a-fA-F:.]+])"
+            Pattern.compile("https?://([^/\\s:@?#\\[\\]]*|\\[[^]]+])"
                     + ":([0-9]{1,5})|unixs?://[^\\s?#]+");
 
     private PeerUrls() {
@@ -15,7 +16,16 @@ public final class PeerUrls {
 
     /// Whether there is at least one URL and each is well-formed.
     public static boolean valid(List<String> urls) {
-        return !urls.isEmpty() && urls.stream().allMatch(url -> FORM.matcher(url).matches());
+        return !urls.isEmpty() && urls.stream().allMatch(PeerUrls::valid);
+    }
+
+    private static boolean valid(String url) {
+        try {
+            Url.parse(url).toUri();
+            return FORM.matcher(url).matches();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 
     /// Returns the URLs trimmed and sorted, as they are stored.

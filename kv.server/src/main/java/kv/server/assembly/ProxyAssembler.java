@@ -13,6 +13,7 @@ import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.peer.RemoteCluster;
+import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
 import kv.server.http.proxy.HttpProxy;
 import kv.server.plugin.PluginCatalog;
@@ -20,10 +21,13 @@ import kv.server.port.NettyNetwork;
 import kv.server.port.TlsPorts;
 import kv.store.file.DiskFiles;
 import kv.transport.Listener;
+import kv.transport.forward.Forwarder;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
 import kv.transport.http.HttpProtocol;
 import kv.transport.netty.EventLoops;
+import kv.transport.peer.client.Dialer;
+import kv.transport.tls.TlsContext;
 
 /// Starts the HTTP proxy on the client port, in place of a member.
 ///
@@ -49,10 +53,13 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
                 ServerAssembler.memoryPlan(config));
         var discovery = new ClusterDiscovery(
                 () -> plugins.clients().getFirst().provider(), Clock.SYSTEM::delay);
+        TlsContext toMembers = tls.toClientPorts();
+        var forwarder = new Forwarder(new Dialer(loops,
+                Math.clamp(config.process().proxy().connectMs(), 0, Integer.MAX_VALUE),
+                () -> toMembers));
         HttpProxy proxy = assembly.add(Part.MEMBER, HttpProxy.open(
                 config.process().proxy(), directory(), () -> discovery.peerUrls(config),
-                new RemoteCluster(network, MEMBERS_TIMEOUT_MS), tls.toClientPorts().renewed(),
-                metrics.registry()));
+                new RemoteCluster(network, MEMBERS_TIMEOUT_MS), forwarder, metrics.registry()));
         List<HttpHandler> handlers = new ArrayList<>(proxy.handlers());
         metrics.handler().ifPresent(handlers::add);
         var access = new AccessControl(true, config.listen().corsOrigins(), Set.of());
@@ -61,7 +68,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         for (Listener listener : listeners) {
             listener.serve(List.of(http));
             LOG.info("proxy started listening on client requests", "host", listener.url(),
-                    "address", listener.url().getAuthority());
+                    "address", Url.of(listener.url()).authority());
         }
         return listeners.stream().map(Listener::url).toList();
     }

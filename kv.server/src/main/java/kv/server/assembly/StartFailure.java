@@ -6,6 +6,7 @@ import java.net.URI;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.UnlistedMember;
 import kv.member.config.RefusedStart;
+import kv.net.Url;
 import kv.server.port.PortHolder;
 import kv.store.file.BrokenStore;
 import kv.store.file.StoreRefusal;
@@ -54,16 +55,17 @@ final class StartFailure {
     static RefusedStart listening(String flag, URI url, Exception failure) {
         boolean inUse = failure instanceof BindException
                 && String.valueOf(failure.getMessage()).contains("in use");
-        if (url.getPort() > LAST_PORT) {
+        int port = Url.of(url).port();
+        if (port > LAST_PORT) {
             return RefusedStart.because("cannot listen on " + url,
-                    "listen tcp: address " + url.getPort() + ": invalid port")
+                    "listen tcp: address " + port + ": invalid port")
                     .advise("set a port up to " + LAST_PORT + " with --" + flag);
         }
         if (!inUse || !url.getScheme().startsWith("http")) {
             return RefusedStart.because("cannot listen on " + url, failure)
                     .advise("set an address of this machine with --" + flag);
         }
-        String holder = PortHolder.of(url.getPort())
+        String holder = PortHolder.of(port)
                 .map(who -> "; it is used by " + who).orElse("");
         return RefusedStart.because("cannot listen on " + url,
                 "listen tcp " + address(url) + ": bind: address already in use" + holder)
@@ -73,6 +75,6 @@ final class StartFailure {
     /// Returns host and port of a URL, with `localhost` replaced by the address that the listener
     /// uses.
     private static String address(URI url) {
-        return url.getRawAuthority().replaceFirst("^localhost:", "127.0.0.1:");
+        return Url.of(url).authority().replaceFirst("^localhost:", "127.0.0.1:");
     }
 }

@@ -8,12 +8,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kv.api.spi.client.ClientProvider;
 import kv.member.cluster.MemberIds;
-import kv.member.cluster.dns.HostAddresses;
-import kv.member.cluster.dns.ServiceRecords;
 import kv.member.config.ClusterConfig;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
+import kv.net.dns.Resolver;
 import kv.server.flags.text.InitialCluster;
 
 /// Finds the initial members of the cluster in the way that the flags name. Confined to the
@@ -66,7 +65,7 @@ public final class ClusterDiscovery {
 
     private static SrvMembers inDns(String name, List<URI> advertised) {
         return new SrvMembers(
-                ServiceRecords::find, HostAddresses.SYSTEM.lookUp(), name, advertised);
+                Resolver.SYSTEM::services, Resolver.SYSTEM::addresses, name, advertised);
     }
 
     private SortedMap<String, List<URI>> registered(Registry registry) {

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import kv.member.cluster.dns.HostAddresses;
-import kv.member.cluster.dns.LookupFailure;
-import kv.member.cluster.dns.ServiceRecords.Target;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
+import kv.net.HostPort;
+import kv.net.Url;
+import kv.net.dns.LookupFailure;
+import kv.net.dns.ServiceTarget;
 
 /// Reads the initial members from SRV records: `_etcd-server-ssl._tcp.DOMAIN` for https URLs and
 /// `_etcd-server._tcp.DOMAIN` for http URLs. The record with this member's address gets its name,
@@ -27,11 +27,8 @@ import kv.member.log.Log;
 final class SrvMembers {
 
     private static final Log LOG = Log.of(SrvMembers.class);
-    /// Java tells a missing answer from a missing host only by the text of the C library.
-    private static final Pattern NO_ANSWER =
-            Pattern.compile("(?i)temporary failure|try again|non-recoverable|system error");
 
-    private final BiFunction<String, String, List<Target>> records;
+    private final Records records;
     private final String name;
     private final List<URI> advertised;
     private final HostAddresses.LookUp hosts;
@@ -39,11 +36,16 @@ final class SrvMembers {
     private final List<String> skipped = new ArrayList<>();
     private boolean unanswered;
 
+    /// Finds the records of a service in a domain.
+    interface Records {
+        List<ServiceTarget> find(String service, String domain) throws LookupFailure;
+    }
+
     /// @param records finds the records of a service in a domain
     /// @param hosts finds the addresses of their hosts
     /// @param name the name of this member
     /// @param advertised the peer URLs of this member
-    SrvMembers(BiFunction<String, String, List<Target>> records, HostAddresses.LookUp hosts,
+    SrvMembers(Records records, HostAddresses.LookUp hosts,
             String name, List<URI> advertised) {
         this.hosts = hosts;
         this.records = records;
@@ -60,8 +62,8 @@ final class SrvMembers {
             throw RefusedStart.because("discovery failed", "error setting up initial cluster: "
                     + "DNS has given only a part of the members (" + members + "): "
                     + String.join("; ", failures))
-                    .advise("start again when all hosts have addresses, or remove the SRV records "
-                            + "of those that no longer exist");
+                    .advise("start again when DNS answers and all hosts have addresses, or remove "
+                            + "the SRV records of those that no longer exist");
         }
         if (!("," + members).contains("," + name + "=")) {
             throw RefusedStart.because("discovery failed", "error setting up initial cluster: "
@@ -76,9 +78,10 @@ final class SrvMembers {
     /// @throws RefusedStart if there are none
     String all(Discovery.Srv settings) {
         String suffix = settings.service().isEmpty() ? "" : "-" + settings.service();
+        Set<InetSocketAddress> own = ownAddresses();
         List<String> members = new ArrayList<>();
-        members.addAll(lookUp("https", "etcd-server-ssl" + suffix, settings.domain()));
-        members.addAll(lookUp("http", "etcd-server" + suffix, settings.domain()));
+        members.addAll(lookUp("https", "etcd-server-ssl" + suffix, settings.domain(), own));
+        members.addAll(lookUp("http", "etcd-server" + suffix, settings.domain(), own));
         if (members.isEmpty()) {
             throw RefusedStart.because("discovery failed",
                     "error setting up initial cluster: " + String.join("; ", failures))
@@ -87,12 +90,12 @@ final class SrvMembers {
         return String.join(",", members);
     }
 
-    private List<String> lookUp(String scheme, String service, String domain) {
+    private List<String> lookUp(String scheme, String service, String domain,
+            Set<InetSocketAddress> own) {
         List<String> members = new ArrayList<>();
         try {
-            Set<InetSocketAddress> own = addresses();
             int number = 0;
-            for (Target target : records.apply(service, domain)) {
+            for (ServiceTarget target : records.find(service, domain)) {
                 List<InetAddress> addresses = resolve(target);
                 boolean self = addresses.stream().anyMatch(
                         host -> own.contains(new InetSocketAddress(host, target.port())));
@@ -101,8 +104,8 @@ final class SrvMembers {
                             + ":" + target.port());
                 }
             }
-        } catch (LookupFailure | UnknownHostException e) {
-            unanswered |= !(e instanceof LookupFailure failure && failure.isAbsent());
+        } catch (UnknownHostException e) {
+            unanswered |= !isAbsent(e);
             failures.add("error querying DNS SRV records for _" + service + " " + e.getMessage());
         }
         LOG.info("get cluster for " + (scheme.equals("https") ? "etcd-server-ssl" : "etcd-server")
@@ -113,24 +116,34 @@ final class SrvMembers {
     }
 
     /// The addresses of a record's host; none if the record is skipped.
-    private List<InetAddress> resolve(Target target) {
+    private List<InetAddress> resolve(ServiceTarget target) {
         try {
             return hosts.of(target.host());
         } catch (UnknownHostException e) {
             LOG.warn("skipping an SRV record whose host has no address", "error", e);
-            unanswered |= NO_ANSWER.matcher(String.valueOf(e.getMessage())).find();
+            unanswered |= !isAbsent(e);
             failures.add(e.getMessage());
             skipped.add(target.host());
             return List.of();
         }
     }
 
-    private Set<InetSocketAddress> addresses() throws UnknownHostException {
+    private static boolean isAbsent(UnknownHostException failure) {
+        return failure instanceof LookupFailure known && known.isAbsent();
+    }
+
+    private Set<InetSocketAddress> ownAddresses() {
         Set<InetSocketAddress> addresses = new HashSet<>();
-        for (URI url : advertised) {
-            for (InetAddress host : hosts.of(url.getHost())) {
-                addresses.add(new InetSocketAddress(host, url.getPort()));
+        try {
+            for (URI url : advertised) {
+                HostPort own = Url.of(url).address();
+                hosts.of(own.host()).forEach(
+                        host -> addresses.add(new InetSocketAddress(host, own.port())));
             }
+        } catch (UnknownHostException e) {
+            throw RefusedStart.because("discovery failed",
+                    "error setting up initial cluster: " + e.getMessage())
+                    .advise("check the hosts of --initial-advertise-peer-urls");
         }
         return addresses;
     }

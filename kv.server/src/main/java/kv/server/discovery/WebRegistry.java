@@ -4,43 +4,32 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import kv.member.config.Discovery;
+import kv.net.Url;
 
 /// A registry at a URL, with the discovery protocol of etcd 2 (`--discovery`). Each member is a key
 /// of etcd's v2 API below that URL.
 final class WebRegistry implements Registry {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int KEY_NOT_FOUND = 100;
     private static final int KEY_EXISTS = 105;
 
     private final String url;
-    private final HttpClient client;
+    private final WebClient client;
 
     WebRegistry(Discovery.Web settings) {
         this.url = settings.url().toString().replaceFirst("/+$", "");
-        HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT)
-                .followRedirects(HttpClient.Redirect.NORMAL);
-        settings.proxy().ifPresent(proxy -> builder.proxy(ProxySelector.of(
-                new InetSocketAddress(proxy.getHost(), proxy.getPort()))));
-        this.client = builder.build();
+        this.client = new WebClient(settings.proxy());
     }
 
     @Override
     public int size() {
-        JsonObject answer = ask(HttpRequest.newBuilder(URI.create(url + "/_config/size")));
+        JsonObject answer = ask("GET", "/_config/size", "");
         if (code(answer) == KEY_NOT_FOUND) {
             throw new Refused("discovery: size key not found");
         }
@@ -53,7 +42,7 @@ final class WebRegistry implements Registry {
 
     @Override
     public List<Entry> entries() {
-        JsonObject directory = node(ask(HttpRequest.newBuilder(URI.create(url + "/"))));
+        JsonObject directory = node(ask("GET", "/", ""));
         List<Entry> entries = new ArrayList<>();
         if (directory.has("nodes")) {
             for (JsonElement element : directory.getAsJsonArray("nodes")) {
@@ -71,24 +60,22 @@ final class WebRegistry implements Registry {
     @Override
     public void register(String id, String member) {
         String value = "value=" + URLEncoder.encode(member, StandardCharsets.UTF_8);
-        JsonObject answer = ask(HttpRequest.newBuilder(
-                        URI.create(url + "/" + id + "?prevExist=false"))
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .PUT(HttpRequest.BodyPublishers.ofString(value)));
+        JsonObject answer = ask("PUT", "/" + id + "?prevExist=false", value);
         if (code(answer) == KEY_EXISTS) {
             throw new Refused("discovery: found duplicate id");
         }
         node(answer);
     }
 
-    private JsonObject ask(HttpRequest.Builder request) {
+    private JsonObject ask(String method, String path, String form) {
         try {
-            HttpResponse<String> response = client.sendAsync(request.timeout(TIMEOUT).build(),
-                    HttpResponse.BodyHandlers.ofString()).join();
-            return JsonParser.parseString(response.body()).getAsJsonObject();
+            byte[] body = client.ask(
+                    method, Url.parse(url + path).toUri(), form.getBytes(StandardCharsets.UTF_8));
+            return JsonParser.parseString(new String(body, StandardCharsets.UTF_8))
+                    .getAsJsonObject();
         } catch (CompletionException e) {
             throw new Unavailable(String.valueOf(e.getCause()));
-        } catch (JsonParseException | IllegalStateException e) {
+        } catch (JsonParseException | IllegalStateException | IllegalArgumentException e) {
             throw new Refused("discovery: bad discovery endpoint");
         }
     }

@@ -1,7 +1,6 @@
 package kv.server.flags;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientTls;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
+import kv.net.Url;
 import kv.server.flags.text.BadValue;
 
 /// Reads the `--discovery…` flags.
@@ -61,9 +61,9 @@ final class DiscoveryReader {
     private static URI url(String flag, String text) {
         try {
             if (HTTP.matcher(text).matches() || flag.equals("discovery-proxy")) {
-                return new URI(text);
+                return Url.parse(text).toUri();
             }
-        } catch (URISyntaxException e) {
+        } catch (IllegalArgumentException e) {
             // An invalid URL is reported below.
         }
         throw RefusedStart.because(BadValue.REFUSAL, "--" + flag + " " + text

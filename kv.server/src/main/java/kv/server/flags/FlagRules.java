@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kv.api.spi.console.ConsoleOptions;
 import kv.member.config.RefusedStart;
+import kv.net.Url;
 import kv.server.flags.table.FeatureGates;
 import kv.server.flags.text.BadValue;
 import kv.server.flags.text.UrlText;
@@ -121,7 +122,7 @@ final class FlagRules {
     }
 
     private static boolean hostMissing(URI url) {
-        return url.getScheme().startsWith("http") && UrlText.host(url).isEmpty();
+        return url.getScheme().startsWith("http") && Url.of(url).host().isEmpty();
     }
 
     private void checkV2() {
@@ -230,7 +231,7 @@ final class FlagRules {
 
     private void checkConsole() {
         for (URI url : values.urls("listen-admin-urls")) {
-            if (url.getScheme().equals("http") && !UrlText.loopback(url)) {
+            if (url.getScheme().equals("http") && !Url.of(url).isLoopback()) {
                 throw refused("--listen-admin-urls: without TLS, only loopback addresses are "
                         + "allowed (" + url + ")")
                         .advise("use https:// with a certificate (--admin-cert-file, "

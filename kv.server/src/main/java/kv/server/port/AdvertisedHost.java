@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
+import kv.net.Url;
 
 /// Advertises the machine's own address instead of `localhost`, as etcd does, if the first listener
 /// is on `0.0.0.0` and the advertised URL is the default one. The port is that of the listener.
@@ -50,10 +51,11 @@ public final class AdvertisedHost {
     }
 
     private static boolean standard(List<URI> advertised, URI standard, URI listener) {
-        return advertised.equals(List.of(standard)) && ALL_ADDRESSES.equals(listener.getHost());
+        return advertised.equals(List.of(standard))
+                && ALL_ADDRESSES.equals(Url.of(listener).host());
     }
 
     private static List<URI> at(String host, URI listener) {
-        return List.of(URI.create("http://" + host + ":" + listener.getPort()));
+        return List.of(URI.create("http://" + host + ":" + Url.of(listener).port()));
     }
 }

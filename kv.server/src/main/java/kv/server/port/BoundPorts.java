@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ListenConfig;
 import kv.member.config.ServerConfig;
+import kv.net.Url;
 
 /// Replaces port 0 in the configured URLs by the ports that the system assigned. The n-th
 /// advertised URL with port 0 gets the n-th assigned port; any further ones get the last assigned
@@ -35,7 +36,7 @@ public final class BoundPorts {
     private static List<URI> filled(List<URI> advertised, List<URI> configured, List<URI> bound) {
         List<Integer> taken = bound.stream()
                 .filter(url -> anyPort(configured.get(bound.indexOf(url))))
-                .map(URI::getPort).toList();
+                .map(url -> Url.of(url).port()).toList();
         if (taken.isEmpty()) {
             return advertised;
         }

@@ -19,6 +19,7 @@ import kv.member.config.PortSecurity;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
+import kv.net.Url;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsPort;
 import kv.transport.tls.TlsSettings;
@@ -52,7 +53,7 @@ public final class TlsPorts {
                 missing(config.listen().metrics(), "client TLS key/cert (--cert-file, --key-file)"
                         + " must be provided for metrics secure url")).findFirst());
         peer = open(peers, config.listen().peer().stream().filter(TlsPorts::secure).findFirst()
-                .map(url -> "cannot listen on TLS for " + url.getRawAuthority()
+                .map(url -> "cannot listen on TLS for " + Url.of(url).authority()
                         + ": KeyFile and CertFile are not presented (--peer-cert-file,"
                         + " --peer-key-file)"));
         if (client.isPresent() && !clients.caller().certificate()
@@ -245,6 +246,6 @@ public final class TlsPorts {
     }
 
     private static String host(URI url) {
-        return url.getHost() == null ? "localhost" : url.getHost().replaceAll("[\\[\\]]", "");
+        return Url.of(url).host().isEmpty() ? "localhost" : Url.of(url).host();
     }
 }

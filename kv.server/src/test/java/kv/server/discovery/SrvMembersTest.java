@@ -10,19 +10,20 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kv.member.cluster.dns.LookupFailure;
-import kv.member.cluster.dns.ServiceRecords.Target;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
+import kv.net.dns.LookupFailure;
+import kv.net.dns.ServiceTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 class SrvMembersTest {
 
-    private static final Map<String, List<Target>> RECORDS = Map.of(
-            "etcd-server", List.of(new Target("127.0.0.3", 2380, 0, 1),
-                    new Target("127.0.0.1", 2380, 1, 1), new Target("127.0.0.2", 2380, 1, 1)),
-            "etcd-server-ssl-b", List.of(new Target("127.0.0.2", 2380, 1, 1)));
+    private static final Map<String, List<ServiceTarget>> RECORDS = Map.of(
+            "etcd-server", List.of(new ServiceTarget("127.0.0.3", 2380, 0, 1),
+                    new ServiceTarget("127.0.0.1", 2380, 1, 1),
+                    new ServiceTarget("127.0.0.2", 2380, 1, 1)),
+            "etcd-server-ssl-b", List.of(new ServiceTarget("127.0.0.2", 2380, 1, 1)));
 
     private static String find(String own, String suffix) {
         return new SrvMembers((service, domain) -> RECORDS.getOrDefault(service, List.of()),
@@ -32,9 +33,8 @@ class SrvMembersTest {
 
     private static List<InetAddress> resolve(String host) throws UnknownHostException {
         return switch (host) {
-            case "retired" -> throw new UnknownHostException(host + ": Name or service not known");
-            case "silent" ->
-                    throw new UnknownHostException(host + ": Temporary failure in name resolution");
+            case "retired" -> throw LookupFailure.absent(host);
+            case "silent" -> throw LookupFailure.unanswered(host, "i/o timeout");
             default -> List.of(InetAddress.ofLiteral(host));
         };
     }
@@ -45,7 +45,7 @@ class SrvMembersTest {
             if (service.endsWith("-ssl")) {
                 throw withTls;
             }
-            return Stream.of(hosts).map(host -> new Target(host, 1, 0, 1)).toList();
+            return Stream.of(hosts).map(host -> new ServiceTarget(host, 1, 0, 1)).toList();
         }, SrvMembersTest::resolve, "m", List.of(URI.create("http://127.0.0.1:1")))
                 .find(new Discovery.Srv("example.test", ""));
     }

@@ -56,7 +56,8 @@ public final class EndpointOptions {
     /// @throws CommandFailure if DNS has none
     public List<String> urls() {
         return !domain.isEmpty() ? discover() : endpoints.stream().map(String::strip)
-                .map(url -> plain || url.contains("://") ? url : "https://" + url).toList();
+                .map(url -> plain || url.matches(".*://.*|unixs?:.*") ? url : "https://" + url)
+                .toList();
     }
 
     private List<String> discover() {

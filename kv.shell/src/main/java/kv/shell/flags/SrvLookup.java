@@ -1,15 +1,8 @@
 package kv.shell.flags;
 
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.Hashtable;
 import java.util.List;
-import java.util.Map;
-import javax.naming.Context;
-import javax.naming.NameNotFoundException;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.directory.InitialDirContext;
+import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 
@@ -19,31 +12,20 @@ final class SrvLookup {
     private SrvLookup() {
     }
 
-    /// Returns `HOST:PORT` for each record of a name, the preferred ones first.
+    /// Returns `HOST:PORT` for each record of `_SERVICE._tcp.DOMAIN`, the preferred ones first.
     ///
-    /// @throws CommandFailure if no resolver responds
+    /// @throws CommandFailure if no name server responds
     static List<String> addresses(String name) {
+        String[] parts = name.substring(1).split("\\._tcp\\.", 2);
         try {
-            // The fields are priority, weight, port and host.
-            return records(name).stream().map(record -> record.toString().split(" "))
-                    .sorted(Comparator.comparingInt(fields -> Integer.parseInt(fields[0])))
-                    .map(fields -> fields[3].replaceFirst("\\.$", "") + ":" + fields[2]).toList();
-        } catch (NameNotFoundException e) {
-            return List.of();
-        } catch (NamingException e) {
-            throw new CommandFailure(ExitCode.ERROR,
-                    "lookup " + name + ": " + e.getMessage() + "; --endpoints needs no SRV record");
-        }
-    }
-
-    private static List<?> records(String name) throws NamingException {
-        InitialDirContext dns = new InitialDirContext(new Hashtable<>(
-                Map.of(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory")));
-        try {
-            Attribute found = dns.getAttributes(name, new String[] {"SRV"}).get("SRV");
-            return found == null ? List.of() : Collections.list(found.getAll());
-        } finally {
-            dns.close();
+            return Resolver.SYSTEM.services(parts[0], parts[1]).stream()
+                    .map(target -> target.host() + ":" + target.port()).toList();
+        } catch (LookupFailure e) {
+            if (e.isAbsent()) {
+                return List.of();
+            }
+            throw new CommandFailure(
+                    ExitCode.ERROR, e.getMessage() + "; --endpoints needs no SRV record");
         }
     }
 }

@@ -14,6 +14,8 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.Set;
 import kv.api.spi.transport.Endpoint;
+import kv.net.Url;
+import kv.net.dns.Resolver;
 
 /// `http` and `https` URLs: TCP over IPv4 and IPv6. Stateless.
 ///
@@ -41,30 +43,25 @@ public final class TcpTransport implements NettyTransport {
         if (url.getScheme() == null || !schemes().contains(url.getScheme())) {
             throw new IllegalArgumentException("not a TCP URL: " + url);
         }
-        String authority = url.getRawAuthority();
-        String host = url.getHost();
-        if (host == null && authority != null && authority.matches(":[0-9]+")) {
-            host = "0.0.0.0";
-        }
-        if (host == null) {
+        if (Url.of(url).authority().isEmpty()) {
             throw new IllegalArgumentException("URL without a host: " + url);
         }
+        String host = Url.of(url).host().isEmpty() ? "0.0.0.0" : Url.of(url).host();
         return new Endpoint(url, address(url, host, port(url)), url.getScheme().equals("https"));
     }
 
     private static int port(URI url) {
-        String authority = url.getRawAuthority();
-        String port = authority.substring(authority.lastIndexOf(':') + 1);
-        if (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 0xFFFF) {
+        int port = Url.of(url).port();
+        if (port < 0 || port > 0xFFFF) {
             throw new IllegalArgumentException(
                     "URL address does not have the form \"host:port\": " + url);
         }
-        return Integer.parseInt(port);
+        return port;
     }
 
     private static InetSocketAddress address(URI url, String host, int port) {
         try {
-            InetAddress address = InetAddress.getByName(host);
+            InetAddress address = Resolver.SYSTEM.addresses(host).getFirst();
             return new InetSocketAddress(bothFamilies(address), port);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("unknown host in URL " + url, e);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 import kv.api.spi.transport.Endpoint;
+import kv.net.Url;
 
 /// `unix` and `unixs` URLs: Unix domain sockets. Stateless.
 ///
@@ -54,8 +55,7 @@ public final class UnixTransport implements NettyTransport {
         if (!names(url)) {
             throw new IllegalArgumentException("not the URL of a unix socket: " + url);
         }
-        String authority = url.getAuthority() == null ? "" : url.getAuthority();
-        String file = authority + url.getPath();
+        String file = Url.of(url).authority() + Url.of(url).path();
         if (file.isEmpty() || file.endsWith("/")) {
             throw new IllegalArgumentException("URL without the name of a socket: " + url);
         }

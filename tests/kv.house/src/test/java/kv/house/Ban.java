@@ -5,11 +5,16 @@ import java.util.List;
 /// A method or field that production code must not use.
 ///
 /// @param owner fully qualified name of the type
-/// @param member name of the method or field; `*` bans all members of the type
+/// @param member name of the method or field; `*` matches any characters. A `(` and the beginning
+///     of a descriptor may follow the name, to ban only some methods of that name
 /// @param reason why it is banned, and what to use instead
 /// @param allowed patterns of class names that may use the member nevertheless; `*` matches any
 ///     characters
 record Ban(String owner, String member, String reason, List<String> allowed) {
+
+    private static final String URLS = "finds no host in a name with an underscore: use kv.net.Url";
+    private static final String NAMES = "uses Java's resolver: use kv.net.dns.Resolver";
+    private static final String HTTP = "uses Java's resolver and parser of URLs: use a Dialer";
 
     static final List<Ban> ALL = List.of(
             ban("java.lang.Thread", "sleep", "a fixed delay is unreliable: wait for a condition"
@@ -57,6 +62,19 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "use an injected random generator, so that tests can seed it"),
             ban("java.util.concurrent.Executors", "newCachedThreadPool", "creates unlimited"
                     + " threads: use a fixed number, or virtual threads for blocking calls"),
+            ban("java.net.URI", "getHost", URLS, "kv.simulation.*", "kv.bench.*"),
+            ban("java.net.URI", "getPort", URLS, "kv.bench.*"),
+            ban("java.net.URI", "get*Authority", URLS, "kv.bench.*"),
+            ban("java.net.URI", "get*UserInfo", URLS),
+            ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemNames"),
+            ban("java.net.InetAddress", "get*HostName", NAMES, "kv.net.dns.SystemNames"),
+            ban("java.net.InetAddress", "getLocalHost", NAMES, "kv.net.dns.SystemNames"),
+            ban("java.net.InetSocketAddress", "getHostName", NAMES),
+            ban("java.net.InetSocketAddress", "<init>(Ljava/lang/String;", NAMES),
+            ban("java.net.Socket", "<init>(Ljava/lang/String;", NAMES, "kv.bench.*"),
+            ban("javax.naming.directory.InitialDirContext", "*", NAMES),
+            ban("java.net.URL", "openConnection", HTTP),
+            ban("java.net.http.HttpClient", "*", HTTP, "kv.bench.*"),
             ban("java.util.Timer", "*", "creates a thread: use the deadlines of a loop"),
             ban("java.lang.Object", "finalize", "finalization is deprecated: close resources"
                     + " explicitly"),
@@ -73,8 +91,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
         return new Ban(owner, member, reason, List.of(allowed));
     }
 
-    boolean hits(String calledOwner, String calledMember) {
-        return owner.equals(calledOwner) && (member.equals("*") || member.equals(calledMember));
+    boolean hits(String calledOwner, String calledMember, String descriptor) {
+        return owner.equals(calledOwner) && (member.contains("(")
+                ? (calledMember + descriptor).startsWith(member) : matches(member, calledMember));
     }
 
     /// Whether a class may use the banned member.

@@ -19,7 +19,7 @@ class BannedCallsTest {
     private record Border(String inside, List<String> banned, String reason) { }
 
     /// A reference from the class `user` to a method or field of the type `owner`.
-    private record Use(String user, String owner, String member) { }
+    private record Use(String user, String owner, String member, String descriptor) { }
 
     private static final List<Use> USES = Repository.modules().stream()
             .flatMap(module -> module.classes().stream())
@@ -71,7 +71,7 @@ class BannedCallsTest {
         for (ModuleFolder module : Repository.modules()) {
             for (ClassModel model : module.testClasses()) {
                 calls(model).forEach((call, entry) -> findings.addIf(
-                        call.equals("java.lang.Thread.sleep"),
+                        call.startsWith("java.lang.Thread.sleep("),
                         References.name(model) + " calls " + call));
             }
         }
@@ -93,12 +93,14 @@ class BannedCallsTest {
 
     /// The production classes that use a banned member, whether they may or not.
     private static Stream<String> users(Ban ban) {
-        return USES.stream().filter(use -> ban.hits(use.owner(), use.member())).map(Use::user);
+        return USES.stream().filter(use -> ban.hits(use.owner(), use.member(), use.descriptor()))
+                .map(Use::user);
     }
 
     private static Stream<Use> uses(ClassModel model) {
         return calls(model).values().stream().map(entry -> new Use(References.name(model),
-                entry.owner().asInternalName().replace('/', '.'), entry.name().stringValue()));
+                entry.owner().asInternalName().replace('/', '.'), entry.name().stringValue(),
+                entry.type().stringValue()));
     }
 
     private static void lookAcross(ClassModel model, Border border, Findings findings) {
@@ -117,7 +119,7 @@ class BannedCallsTest {
         for (PoolEntry entry : model.constantPool()) {
             if (entry instanceof MemberRefEntry member) {
                 String owner = member.owner().asInternalName().replace('/', '.');
-                calls.put(owner + "." + member.name().stringValue(), member);
+                calls.put(owner + "." + member.name().stringValue() + member.type(), member);
             }
         }
         return calls;

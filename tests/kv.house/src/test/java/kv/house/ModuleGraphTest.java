@@ -14,21 +14,24 @@ import org.junit.jupiter.api.Test;
 
 class ModuleGraphTest {
 
-    /// The kvd modules that each module may require. Plugins may require `kv.api`; protocol and
-    /// transport plugins also `kv.transport`.
+    /// The kvd modules that each module may require. Plugins may require `kv.api` and `kv.net`;
+    /// protocol and transport plugins also `kv.transport`.
     private static final Map<String, Set<String>> MAY_REQUIRE = Map.ofEntries(
             Map.entry("kv.api", Set.of()),
             Map.entry("kv.manual", Set.of()),
+            Map.entry("kv.net", Set.of()),
             Map.entry("kv.raft", Set.of()),
             Map.entry("kv.store", Set.of("kv.api")),
-            Map.entry("kv.transport", Set.of("kv.api")),
-            Map.entry("kv.member", Set.of("kv.api", "kv.raft", "kv.store", "kv.transport")),
-            Map.entry("kv.server", Set.of("kv.api", "kv.member", "kv.store", "kv.transport")),
+            Map.entry("kv.transport", Set.of("kv.api", "kv.net")),
+            Map.entry("kv.member",
+                    Set.of("kv.api", "kv.net", "kv.raft", "kv.store", "kv.transport")),
+            Map.entry("kv.server",
+                    Set.of("kv.api", "kv.member", "kv.net", "kv.store", "kv.transport")),
             Map.entry("kv.daemon", Set.of("kv.api", "kv.client", "kv.manual", "kv.member",
-                    "kv.raft", "kv.server", "kv.store", "kv.transport")),
-            Map.entry("kv.client", Set.of("kv.api")),
-            Map.entry("kv.shell", Set.of("kv.api", "kv.client", "kv.manual")),
-            Map.entry("kv.admin", Set.of("kv.api", "kv.client")));
+                    "kv.net", "kv.raft", "kv.server", "kv.store", "kv.transport")),
+            Map.entry("kv.client", Set.of("kv.api", "kv.net")),
+            Map.entry("kv.shell", Set.of("kv.api", "kv.client", "kv.manual", "kv.net")),
+            Map.entry("kv.admin", Set.of("kv.api", "kv.client", "kv.net")));
 
     /// Libraries that only certain modules may require, so that each library can be replaced in one
     /// place.
@@ -38,6 +41,7 @@ class ModuleGraphTest {
                     "kv.transport", "kv.plugin.protocol.grpc", "kv.plugin.protocol.http2"),
             "simpleclient", Set.of("kv.plugin.metrics.prometheus"),
             "rocksdbjni", Set.of("kv.plugin.storage.rocksdb"),
+            "org.dnsjava", Set.of("kv.net"),
             "mapdb", Set.of("kv.plugin.storage.mapdb"),
             "io.javalin", Set.of("kv.admin"),
             "org.jline", Set.of("kv.shell"));
@@ -151,7 +155,7 @@ class ModuleGraphTest {
         }
         boolean channels = module.startsWith("kv.plugin.protocol.")
                 || module.startsWith("kv.plugin.transport.");
-        return channels ? Set.of("kv.api", "kv.transport") : Set.of("kv.api");
+        return channels ? Set.of("kv.api", "kv.net", "kv.transport") : Set.of("kv.api", "kv.net");
     }
 
     private static boolean belongsTo(String module, String library) {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
+import kv.net.Url;
+import kv.net.dns.Resolver;
 
 /// Compares URLs by the addresses of their hosts. If a name is unknown, it waits and tries again,
 /// because the DNS records of a new machine may appear late.
@@ -19,7 +21,7 @@ public record HostAddresses(LookUp lookUp, Clock clock) {
 
     /// Uses the system's resolver.
     public static final HostAddresses SYSTEM =
-            new HostAddresses(host -> List.of(InetAddress.getAllByName(host)), Clock.SYSTEM);
+            new HostAddresses(Resolver.SYSTEM::addresses, Clock.SYSTEM);
 
     private static final Log LOG = Log.of(HostAddresses.class);
     /// Maximum number of attempts to resolve a name. As in etcd, they are one second apart.
@@ -55,7 +57,8 @@ public record HostAddresses(LookUp lookUp, Clock clock) {
     }
 
     private boolean same(URI one, URI other) throws UnknownHostException {
-        return one.getScheme().equals(other.getScheme()) && one.getPort() == other.getPort()
+        return one.getScheme().equals(other.getScheme())
+                && Url.of(one).port() == Url.of(other).port()
                 && resolvable(one) && resolvable(other)
                 && !Collections.disjoint(addresses(one), addresses(other));
     }
@@ -63,15 +66,16 @@ public record HostAddresses(LookUp lookUp, Clock clock) {
     /// Whether the addresses of a URL's host can be compared. As in etcd, those of `localhost`
     /// cannot, because the name means a different machine on each machine.
     private static boolean resolvable(URI url) {
-        return url.getHost() != null && !url.getHost().equals("localhost");
+        String host = Url.of(url).host();
+        return !host.isEmpty() && !host.equals("localhost");
     }
 
     private Set<InetAddress> addresses(URI url) throws UnknownHostException {
         for (int attempt = 1; ; attempt++) {
             try {
-                return new HashSet<>(lookUp.of(url.getHost()));
+                return new HashSet<>(lookUp.of(Url.of(url).host()));
             } catch (UnknownHostException e) {
-                LOG.warn("failed to resolve URL Host", "url", url, "host", url.getAuthority(),
+                LOG.warn("failed to resolve URL Host", "url", url, "host", Url.of(url).authority(),
                         "retry-interval", "1s", "error", e);
                 if (attempt == ATTEMPTS) {
                     throw e;

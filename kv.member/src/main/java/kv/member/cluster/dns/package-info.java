@@ -1,4 +1,4 @@
-/// Names of machines: [ServiceRecords] finds the endpoints of a cluster in SRV records (RFC 2782),
-/// and [HostAddresses] compares URLs by the addresses of their hosts.
-/// Not here: what the endpoints are used for.
+/// Names of machines: [HostAddresses] compares URLs by the addresses of their hosts, for the checks
+/// of the initial cluster. It waits for names that are not known yet. The look-ups themselves are
+/// in the module `kv.net`.
 package kv.member.cluster.dns;

@@ -1,23 +1,21 @@
 package kv.server.flags.text;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import kv.net.IpAddresses;
+import kv.net.Url;
 
 /// Parses and checks URLs in flags. They have the form `scheme://host:port`, without a path, and
 /// are separated by commas.
 public final class UrlText {
 
     private static final Set<String> SCHEMES = Set.of("http", "https", "unix", "unixs");
-    private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
-    private static final Pattern IPV6 = Pattern.compile("\\[[0-9a-fA-F:.]+]");
     private static final Pattern BARE_ADDRESS = Pattern.compile("[0-9.]+:[0-9]+");
-    private static final Pattern PORT = Pattern.compile(".*:[0-9]*");
 
     private UrlText() {
     }
@@ -45,60 +43,33 @@ public final class UrlText {
         if (!SCHEMES.contains(scheme)) {
             throw new BadValue("URL scheme must be http, https, unix, or unixs: " + text);
         }
-        String rest = text.substring(colon + 3);
-        if (rest.matches(".*[@?#].*")) {
+        if (text.matches("(?s).*[@?#].*")) {
             throw new BadValue("URL must not contain a user, query or fragment: " + text);
         }
-        int slash = rest.indexOf('/');
-        String authority = slash < 0 ? rest : rest.substring(0, slash);
-        if (scheme.startsWith("http")) {
-            requireHostAndPort(text, authority);
-            if (slash >= 0) {
+        try {
+            Url url = Url.parse(text);
+            if (scheme.startsWith("http") && !url.hasPortMark()) {
+                throw new BadValue("URL address does not have the form \"host:port\": " + text);
+            }
+            if (scheme.startsWith("http") && !url.path().isEmpty()) {
                 throw new BadValue("URL must not contain a path: " + text);
             }
-        }
-        try {
-            return new URI(scheme + text.substring(colon));
-        } catch (URISyntaxException e) {
-            throw new BadValue("parse \"" + text + "\": " + e.getReason());
+            return url.toUri();
+        } catch (IllegalArgumentException e) {
+            throw new BadValue(e.getMessage());
         }
     }
 
-    private static void requireHostAndPort(String text, String authority) {
-        int portAt = authority.lastIndexOf(':');
-        boolean manyColons = !authority.startsWith("[") && portAt != authority.indexOf(':');
-        if (manyColons || portAt >= 0 && portAt > authority.lastIndexOf(']')
-                && !PORT.matcher(authority).matches()) {
-            String port = manyColons ? authority : authority.substring(portAt);
-            throw new BadValue("parse \"" + text + "\": invalid port \"" + port + "\" after host");
-        }
-        if (portAt < 0 || portAt < authority.lastIndexOf(']')) {
-            throw new BadValue("URL address does not have the form \"host:port\": " + text);
-        }
-    }
-
-    /// Whether a listener can use the URL: the host must be an IP address or `localhost`.
+    /// Whether a listener can use the URL: the host must be `localhost`, or an IP address without a
+    /// zone.
     public static boolean bindable(URI url) {
-        String host = host(url);
+        String host = Url.of(url).host();
         return !url.getScheme().startsWith("http") || host.equals("localhost")
-                || IPV4.matcher(host).matches() || IPV6.matcher(host).matches();
-    }
-
-    /// Whether the URL has a loopback address, which only this machine can reach.
-    public static boolean loopback(URI url) {
-        String host = host(url);
-        return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
-    }
-
-    /// The host of a URL, with brackets around an IPv6 address; empty if there is none.
-    public static String host(URI url) {
-        String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
-        return authority.substring(0, Math.max(authority.lastIndexOf(':'), 0));
+                || !host.contains("%") && IpAddresses.parse(host).isPresent();
     }
 
     /// Whether the URL has port 0, for which the system assigns a free port.
     public static boolean anyPort(URI url) {
-        return url.getScheme().startsWith("http")
-                && url.getRawAuthority() != null && url.getRawAuthority().endsWith(":0");
+        return url.getScheme().startsWith("http") && Url.of(url).port() == 0;
     }
 }

@@ -2,20 +2,16 @@ package kv.server.http.proxy;
 
 import com.google.gson.JsonObject;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.loop.Clock;
+import kv.transport.forward.Forwarder;
 import kv.transport.http.ForwardableExchange;
 import kv.transport.http.PlainText;
 
@@ -30,13 +26,13 @@ final class ForwardingHandler implements HttpHandler {
     private static final double NS_PER_SECOND = 1e9;
 
     private final Endpoints endpoints;
-    private final HttpClient client;
+    private final Forwarder client;
     private final Clock clock;
     private final ProxyCounts counts;
     private final long responseMs;
 
     /// @param responseMs timeout for the beginning of a response; 0 for none
-    ForwardingHandler(Endpoints endpoints, HttpClient client, Clock clock, ProxyCounts counts,
+    ForwardingHandler(Endpoints endpoints, Forwarder client, Clock clock, ProxyCounts counts,
             long responseMs) {
         this.endpoints = endpoints;
         this.client = client;
@@ -80,8 +76,6 @@ final class ForwardingHandler implements HttpHandler {
         private final ForwardableExchange exchange;
         private final List<URI> urls;
         private final long startNs = clock.nowNs();
-        private final AtomicBoolean abandoned = new AtomicBoolean();
-        private volatile boolean responding;
 
         Forwarding(ForwardableExchange exchange, List<URI> urls) {
             this.exchange = exchange;
@@ -96,55 +90,32 @@ final class ForwardingHandler implements HttpHandler {
                 return;
             }
             URI url = urls.get(index);
-            HttpRequest request;
+            CompletableFuture<Integer> response;
             try {
-                request = request(url);
+                response = client.forward(exchange, url, Map.of(FORWARDED_FOR, forwardedFor()));
             } catch (IllegalArgumentException e) {
                 PlainText.error(exchange, BAD_REQUEST, "400 Bad Request");
                 return;
             }
-            CompletableFuture<HttpResponse<Void>> response = client.sendAsync(request, head -> {
-                responding = true;
-                counts.handled(exchange.method(), head.statusCode(),
-                        (clock.nowNs() - startNs) / NS_PER_SECOND);
-                return ResponseCopy.to(exchange, head);
-            });
-            exchange.onClose(() -> {
-                abandoned.set(true);
-                response.cancel(true);
-            });
-            response.whenComplete((_, failure) -> {
-                if (failure == null || abandoned.get()) {
-                    return;
+            if (responseMs > 0) {
+                response.orTimeout(responseMs, TimeUnit.MILLISECONDS);
+            }
+            response.whenComplete((status, failure) -> {
+                if (failure == null) {
+                    counts.handled(
+                            exchange.method(), status, (clock.nowNs() - startNs) / NS_PER_SECOND);
+                } else if (!response.isCancelled()) {
+                    counts.dropped(exchange.method(), "failed_sending_request");
+                    endpoints.failed(url, failure);
+                    next(index + 1);
                 }
-                if (responding) {
-                    exchange.abort();
-                    return;
-                }
-                counts.dropped(exchange.method(), "failed_sending_request");
-                endpoints.failed(url, failure);
-                next(index + 1);
             });
         }
 
-        private HttpRequest request(URI url) {
-            HttpRequest.Builder request = HttpRequest.newBuilder(
-                            URI.create(url.getScheme() + "://" + url.getRawAuthority()
-                                    + exchange.target()))
-                    .method(exchange.method(),
-                            HttpRequest.BodyPublishers.ofByteArray(exchange.body()));
-            exchange.headers().forEach((name, values) -> {
-                if (!ResponseCopy.OF_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
-                    values.forEach(value -> request.header(name, value));
-                }
-            });
+        private String forwardedFor() {
             String address = address(exchange.peer());
-            request.setHeader(FORWARDED_FOR, exchange.header(FORWARDED_FOR)
-                    .map(before -> before + ", " + address).orElse(address));
-            if (responseMs > 0) {
-                request.timeout(Duration.ofMillis(responseMs));
-            }
-            return request.build();
+            return exchange.header(FORWARDED_FOR).map(before -> before + ", " + address)
+                    .orElse(address);
         }
     }
 }

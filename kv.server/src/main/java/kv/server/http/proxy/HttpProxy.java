@@ -3,16 +3,13 @@ package kv.server.http.proxy;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
@@ -20,6 +17,7 @@ import kv.member.config.ProcessConfig;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.peer.RemoteCluster;
+import kv.transport.forward.Forwarder;
 import kv.transport.http.PlainText;
 
 /// A running proxy. Any thread may close it.
@@ -30,15 +28,13 @@ public final class HttpProxy implements AutoCloseable {
 
     private final Endpoints endpoints;
     private final MemberSearch search;
-    private final HttpClient client;
     private final HttpHandler forwarding;
     private final boolean readOnly;
 
     private HttpProxy(ProcessConfig.Proxy config, Endpoints endpoints, MemberSearch search,
-            HttpClient client, MetricRegistry metrics) {
+            Forwarder client, MetricRegistry metrics) {
         this.endpoints = endpoints;
         this.search = search;
-        this.client = client;
         this.readOnly = config.mode() == ProcessConfig.ProxyMode.READONLY;
         this.forwarding = new ForwardingHandler(endpoints, client, Clock.SYSTEM,
                 new ProxyCounts(metrics), config.responseMs());
@@ -49,30 +45,20 @@ public final class HttpProxy implements AutoCloseable {
     /// @param directory the proxy's directory, which exists
     /// @param initial finds the members' peer URLs, if the directory has none yet
     /// @param cluster requests the list of members from a member
-    /// @param tls the TLS context for connections to members with `https` URLs
+    /// @param client passes requests on to members
     /// @param metrics counts requests
     public static HttpProxy open(ProcessConfig.Proxy config, Path directory,
-            Supplier<List<URI>> initial, RemoteCluster cluster, SSLContext tls,
+            Supplier<List<URI>> initial, RemoteCluster cluster, Forwarder client,
             MetricRegistry metrics) {
         var file = new ClusterFile(directory);
         Optional<List<URI>> kept = file.read();
         List<URI> peerUrls = kept.orElseGet(initial);
         LOG.info(kept.isPresent() ? "proxy using peer URLS from cluster file"
                 : "proxy using peer URLS", "peer-urls", peerUrls);
-        HttpClient client = client(config.connectMs(), tls);
         var endpoints = new Endpoints(Clock.SYSTEM, config.failureWaitMs());
         var search = new MemberSearch(cluster, file, endpoints, peerUrls, config.refreshMs());
         search.start(Clock.SYSTEM);
         return new HttpProxy(config, endpoints, search, client, metrics);
-    }
-
-    private static HttpClient client(long connectMs, SSLContext tls) {
-        HttpClient.Builder client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1).sslContext(tls);
-        if (connectMs > 0) {
-            client.connectTimeout(Duration.ofMillis(connectMs));
-        }
-        return client.build();
     }
 
     /// The handlers for the client port.
@@ -124,10 +110,9 @@ public final class HttpProxy implements AutoCloseable {
         }
     }
 
-    /// Ends forwarded requests that are still running.
+    /// Ends the search for members. Forwarded requests end with the event loops.
     @Override
     public void close() {
         search.close();
-        client.shutdownNow();
     }
 }

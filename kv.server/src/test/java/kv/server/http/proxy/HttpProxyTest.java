@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
-import javax.net.ssl.SSLContext;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.ProcessConfig;
 import kv.member.peer.Network;
 import kv.member.peer.RemoteCluster;
+import kv.transport.forward.Forwarder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +20,7 @@ class HttpProxyTest {
         var config = new ProcessConfig.Proxy(
                 ProcessConfig.ProxyMode.ON, false, 5_000, 30_000, 0, 0);
         try (HttpProxy proxy = HttpProxy.open(config, directory, List::of,
-                new RemoteCluster(Network.NONE, 1_000), SSLContext.getDefault(),
+                new RemoteCluster(Network.NONE, 1_000), new Forwarder(null),
                 MetricRegistry.none())) {
             assertEquals(2, proxy.handlers().size());
         }

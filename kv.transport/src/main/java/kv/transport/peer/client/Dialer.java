@@ -2,24 +2,26 @@ package kv.transport.peer.client;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import kv.net.HostPort;
+import kv.net.IpAddresses;
+import kv.net.Url;
+import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.UnixTransport;
 import kv.transport.tls.TlsContext;
@@ -29,12 +31,11 @@ import kv.transport.tls.TlsContext;
 /// loop.
 public final class Dialer {
 
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
-
     private final EventLoops loops;
     private final int timeoutMs;
     private final Supplier<TlsContext> tls;
+    private final Resolver resolver;
+    private final Optional<Url> proxy;
 
     /// Creates a dialer for URLs without TLS.
     ///
@@ -48,102 +49,115 @@ public final class Dialer {
     /// @param timeoutMs time limit for opening a connection, and also for its TLS handshake
     /// @param tls supplies the certificates for each `https` or `unixs` connection
     public Dialer(EventLoops loops, int timeoutMs, Supplier<TlsContext> tls) {
+        this(loops, timeoutMs, tls, Resolver.SYSTEM, Optional.empty());
+    }
+
+    Dialer(EventLoops loops, int timeoutMs, Supplier<TlsContext> tls, Resolver resolver,
+            Optional<Url> proxy) {
         this.loops = loops;
         this.timeoutMs = timeoutMs;
         this.tls = tls;
+        this.resolver = resolver;
+        this.proxy = proxy;
+    }
+
+    /// Returns a dialer that reaches `https` URLs through a tunnel of an HTTP proxy.
+    public Dialer through(URI httpProxy) {
+        return new Dialer(loops, timeoutMs, tls, resolver, Optional.of(Url.of(httpProxy)));
     }
 
     EventLoops loops() {
         return loops;
     }
 
-    /// Connects to the host and port of a URL, or to its Unix socket.
+    /// Connects to any address of a URL's host, or to its Unix socket.
     ///
     /// @param handlers the handlers for the new channel's pipeline
     /// @return completes with the channel after the TLS handshake; fails if the URL is invalid or
     ///         the connection cannot be opened
     public CompletableFuture<Channel> dial(URI url, ChannelHandler... handlers) {
         CompletableFuture<Channel> dialed = new CompletableFuture<>();
+        CompletableFuture<Channel> connected = new CompletableFuture<>();
         try {
-            begin(dialed, url, secured(url, handlers));
+            Optional<SslHandler> handshake = handshake(url);
+            connected.thenAccept(channel -> attach(dialed, channel, handshake, handlers))
+                    .exceptionally(failure -> {
+                        dialed.completeExceptionally(failure.getCause());
+                        connected.thenAccept(Channel::close);
+                        return null;
+                    });
+            begin(url, connected);
         } catch (RuntimeException e) {
             dialed.completeExceptionally(e);
         }
         return dialed;
     }
 
-    private ChannelHandler[] secured(URI url, ChannelHandler... handlers) {
-        if (!secure(url)) {
-            return handlers;
+    private Optional<SslHandler> handshake(URI uri) {
+        Url url = Url.of(uri);
+        if (!url.secure()) {
+            return Optional.empty();
         }
-        String host = UnixTransport.names(url) ? "localhost" : host(url);
-        SslHandler handshake = tls.get().connect(host, port(url));
+        String host = UnixTransport.names(uri) ? "localhost" : url.host();
+        SslHandler handshake = tls.get().connect(host, url.address().port());
         handshake.setHandshakeTimeoutMillis(timeoutMs);
-        return Stream.concat(Stream.of(handshake), Stream.of(handlers))
-                .toArray(ChannelHandler[]::new);
+        return Optional.of(handshake);
     }
 
-    private static boolean secure(URI url) {
-        return url.getScheme() != null && url.getScheme().endsWith("s");
-    }
-
-    private void begin(CompletableFuture<Channel> dialed, URI url, ChannelHandler... handlers) {
-        if (UnixTransport.names(url)) {
-            connect(dialed, socket(handlers),
-                    UnixTransport.forNetty(UnixTransport.address(url), loops));
-            return;
-        }
-        String host = host(url);
-        byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
-        if (literal != null) {
-            connect(dialed, url, literal(host, literal), handlers);
+    private void begin(URI uri, CompletableFuture<Channel> connected) {
+        Url url = Url.of(uri);
+        if (UnixTransport.names(uri)) {
+            race(new Bootstrap().channel(
+                    loops.epoll() ? EpollDomainSocketChannel.class : NioDomainSocketChannel.class),
+                    List.of(UnixTransport.forNetty(UnixTransport.address(uri), loops)), connected);
+        } else if (proxy.isPresent() && url.secure()) {
+            CompletableFuture<Channel> toProxy = new CompletableFuture<>();
+            toProxy.thenAccept(channel -> new Tunnel(connected).open(channel, url.address()))
+                    .exceptionally(failure -> {
+                        connected.completeExceptionally(failure.getCause());
+                        return null;
+                    });
+            connected.orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
+            connect(proxy.get().address(), toProxy);
         } else {
-            Thread.startVirtualThread(() -> lookUp(dialed, url, host, handlers));
+            connect(url.address(), connected);
         }
     }
 
-    private void lookUp(CompletableFuture<Channel> dialed, URI url, String host,
-            ChannelHandler... handlers) {
+    private void connect(HostPort target, CompletableFuture<Channel> connected) {
+        if (IpAddresses.parse(target.host()).isPresent()) {
+            lookUp(target, connected);
+        } else {
+            Thread.startVirtualThread(() -> lookUp(target, connected));
+        }
+    }
+
+    private void lookUp(HostPort target, CompletableFuture<Channel> connected) {
         try {
-            connect(dialed, url, InetAddress.getByName(host), handlers);
-        } catch (UnknownHostException | IllegalArgumentException e) {
-            dialed.completeExceptionally(e);
+            List<SocketAddress> addresses = resolver.addresses(target.host()).stream()
+                    .<SocketAddress>map(address -> new InetSocketAddress(address, target.port()))
+                    .toList();
+            race(new Bootstrap()
+                    .channel(loops.epoll() ? EpollSocketChannel.class : NioSocketChannel.class)
+                    .option(ChannelOption.TCP_NODELAY, true)
+                    .option(ChannelOption.SO_KEEPALIVE, true), addresses, connected);
+        } catch (LookupFailure | RuntimeException e) {
+            connected.completeExceptionally(e);
         }
     }
 
-    private void connect(CompletableFuture<Channel> dialed, URI url, InetAddress address,
-            ChannelHandler... handlers) {
-        Bootstrap tcp = new Bootstrap()
-                .channel(loops.epoll() ? EpollSocketChannel.class : NioSocketChannel.class)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true)
-                .handler(new Pipeline(handlers));
-        connect(dialed, tcp, new InetSocketAddress(address, port(url)));
+    private void race(Bootstrap bootstrap, List<SocketAddress> addresses,
+            CompletableFuture<Channel> connected) {
+        bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs);
+        new ConnectRace(loops, bootstrap, addresses, connected).start();
     }
 
-    private Bootstrap socket(ChannelHandler... handlers) {
-        return new Bootstrap()
-                .channel(loops.epoll()
-                        ? EpollDomainSocketChannel.class : NioDomainSocketChannel.class)
-                .handler(new Pipeline(handlers));
-    }
-
-    private void connect(
-            CompletableFuture<Channel> dialed, Bootstrap bootstrap, SocketAddress address) {
-        ChannelFuture connecting = bootstrap.group(loops.group())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
-                .disableResolver()
-                .connect(address);
-        connecting.addListener(done -> {
-            SslHandler handshake = connecting.channel().pipeline().get(SslHandler.class);
-            if (!done.isSuccess()) {
-                dialed.completeExceptionally(done.cause());
-            } else if (handshake == null) {
-                dialed.complete(connecting.channel());
-            } else {
-                awaitHandshake(dialed, handshake, connecting.channel());
-            }
-        });
+    private static void attach(CompletableFuture<Channel> dialed, Channel channel,
+            Optional<SslHandler> handshake, ChannelHandler... handlers) {
+        handshake.ifPresent(channel.pipeline()::addLast);
+        channel.pipeline().addLast(handlers);
+        handshake.ifPresentOrElse(secure -> awaitHandshake(dialed, secure, channel),
+                () -> dialed.complete(channel));
     }
 
     private static void awaitHandshake(
@@ -157,52 +171,9 @@ public final class Dialer {
         });
     }
 
-    private static InetAddress literal(String host, byte[] bytes) {
-        try {
-            return InetAddress.getByAddress(host, bytes);
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("not the address of a host: " + host, e);
-        }
-    }
-
     /// Returns the `Host` header for a URL. It is empty for Unix sockets (RFC 9110 §7.2).
     public static String hostHeader(URI url) {
-        return url.getRawAuthority() == null ? "" : url.getRawAuthority();
-    }
-
-    /// Returns the host without the brackets that URLs put around IPv6 addresses. [URI#getHost()]
-    /// returns null for names with an underscore, which containers often have.
-    static String host(URI url) {
-        String authority = hostHeader(url);
-        String host = authority.substring(0, portMark(authority));
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-    }
-
-    static int port(URI url) {
-        String authority = hostHeader(url);
-        int mark = portMark(authority);
-        return mark + 1 < authority.length() ? Integer.parseInt(authority.substring(mark + 1))
-                : secure(url) ? HTTPS_PORT : HTTP_PORT;
-    }
-
-    /// Returns the index of the colon before the port, or the length if there is no port.
-    private static int portMark(String authority) {
-        int colon = authority.lastIndexOf(':');
-        return colon > authority.lastIndexOf(']') ? colon : authority.length();
-    }
-
-    private final class Pipeline extends ChannelInitializer<Channel> {
-
-        private final ChannelHandler[] handlers;
-
-        Pipeline(ChannelHandler... handlers) {
-            this.handlers = handlers;
-        }
-
-        @Override
-        protected void initChannel(Channel channel) {
-            channel.pipeline().addLast(handlers);
-            loops.closeAtStop(channel);
-        }
+        // A zone has a meaning only on this machine (RFC 6874).
+        return Url.of(url).authority().replaceFirst("%.*]", "]");
     }
 }

@@ -1,5 +1,8 @@
 package kv.transport.peer.link;
 
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import kv.transport.peer.PeerLinks;
 
 /// Whether a peer is reachable, and since when. Any thread.
@@ -7,12 +10,26 @@ final class PeerStatus {
 
     private static final System.Logger LOG = System.getLogger(PeerStatus.class.getName());
 
+    /// A peer may start a little later than this member, which is no reason for a warning.
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final String peer;
+    private final LongSupplier nowNs;
     private final Runnable lost;
     private volatile long activeSinceNs = PeerLinks.NEVER;
+    /// When the peer was last reported, or first known, and the reason in that report.
+    private long reportedNs;
+    private String reported = "";
 
     /// @param lost called when the peer becomes unreachable
     PeerStatus(long id, Runnable lost) {
+        this(id, lost, System::nanoTime);
+    }
+
+    PeerStatus(long id, Runnable lost, LongSupplier nowNs) {
+        this.nowNs = nowNs;
+        this.reportedNs = nowNs.getAsLong();
         this.peer = Long.toHexString(id);
         this.lost = lost;
     }
@@ -24,7 +41,7 @@ final class PeerStatus {
         }
         synchronized (this) {
             if (activeSinceNs == PeerLinks.NEVER) {
-                activeSinceNs = System.nanoTime();
+                activeSinceNs = nowNs.getAsLong();
                 LOG.log(System.Logger.Level.INFO, "peer became active: " + peer);
             }
         }
@@ -35,14 +52,27 @@ final class PeerStatus {
     /// @param way etcd's name of the stream or pipeline, such as `streamMsg`
     synchronized void deactivate(String way, String reason) {
         if (activeSinceNs == PeerLinks.NEVER) {
-            LOG.log(System.Logger.Level.DEBUG,
+            LOG.log(isNews(reason) ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
                     "failed to reach peer " + peer + " by " + way + ": " + reason);
             return;
         }
         activeSinceNs = PeerLinks.NEVER;
         LOG.log(System.Logger.Level.WARNING,
                 "peer became inactive: " + peer + ", by " + way + ": " + reason);
+        reportedNs = nowNs.getAsLong();
+        reported = reason;
         lost.run();
+    }
+
+    /// Limits the warnings about an unreachable peer, which is tried many times a second.
+    synchronized boolean isNews(String reason) {
+        long quietNs = nowNs.getAsLong() - reportedNs;
+        if (quietNs < (Objects.equals(reason, reported) ? REMINDER_NS : PATIENCE_NS)) {
+            return false;
+        }
+        reportedNs += quietNs;
+        reported = reason;
+        return true;
     }
 
     boolean active() {

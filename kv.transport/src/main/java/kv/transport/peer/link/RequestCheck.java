@@ -1,13 +1,13 @@
 package kv.transport.peer.link;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.net.Url;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerVersion;
 
@@ -78,9 +78,9 @@ final class RequestCheck {
         for (String text : exchange.header(PeerIdentity.PEER_URLS).orElse("").split(",")) {
             try {
                 if (text.matches("https?://[^/\\s]+")) {
-                    urls.add(new URI(text));
+                    urls.add(Url.parse(text).toUri());
                 }
-            } catch (URISyntaxException notOne) {
+            } catch (IllegalArgumentException notOne) {
                 LOG.log(System.Logger.Level.DEBUG, "ignoring an invalid peer URL: " + text, notOne);
             }
         }

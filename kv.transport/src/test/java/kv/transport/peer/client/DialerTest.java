@@ -1,21 +1,102 @@
 package kv.transport.peer.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpClientCodec;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import kv.net.HostPort;
+import kv.net.dns.Resolver;
+import kv.transport.netty.EventLoops;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DialerTest {
 
-    private static String parts(String url) {
-        return Dialer.host(URI.create(url)) + " " + Dialer.port(URI.create(url));
+    private final EventLoops loops = EventLoops.open(1);
+    @TempDir
+    private Path etc;
+    private ServerSocket server;
+    private Dialer dialer;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+        Files.writeString(etc.resolve("nsswitch.conf"), "hosts: files");
+        Files.writeString(etc.resolve("hosts"), "127.0.0.2 kv_1 down\n127.0.0.1 kv_1");
+        dialer = new Dialer(loops, 5_000, () -> null, Resolver.of(etc, 1), Optional.empty());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        server.close();
+        loops.close();
+    }
+
+    private CompletableFuture<Channel> dial(String host, ChannelHandler... handlers) {
+        return dialer.dial(URI.create("http://" + host + ":" + server.getLocalPort()), handlers);
     }
 
     @Test
-    void findsHostAndPort() {
-        assertEquals("kv_1 2380", parts("http://kv_1:2380"));
-        assertEquals("kv-1.example 80", parts("http://kv-1.example"));
-        assertEquals("::1 2380", parts("http://[::1]:2380"));
-        assertEquals("::1 80", parts("http://[::1]"));
+    void triesEveryAddressOfAHost() throws Exception {
+        var active = new CompletableFuture<SocketAddress>();
+        Channel channel = dial("kv_1", new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelActive(ChannelHandlerContext ctx) {
+                active.complete(ctx.channel().remoteAddress());
+            }
+        }).join();
+        assertEquals(server.getLocalSocketAddress(), channel.remoteAddress());
+        assertEquals(channel.remoteAddress(), active.get(10, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void failsWithTheReason() {
+        assertInstanceOf(ConnectException.class,
+                assertThrows(CompletionException.class, dial("down")::join).getCause());
+        assertEquals("lookup gone: no such host", assertThrows(
+                CompletionException.class, dial("gone")::join).getCause().getMessage());
+    }
+
+    @Test
+    void opensATunnelThroughAProxy() throws IOException {
+        var opened = new CompletableFuture<Channel>();
+        new Tunnel(opened).open(dial("kv_1").join(), new HostPort("a_b", 443));
+        try (Socket proxy = server.accept()) {
+            var in = new BufferedReader(
+                    new InputStreamReader(proxy.getInputStream(), StandardCharsets.UTF_8));
+            assertEquals("CONNECT a_b:443 HTTP/1.1", in.readLine());
+            proxy.getOutputStream()
+                    .write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            assertNull(opened.join().pipeline().get(HttpClientCodec.class));
+        }
+    }
+
+    @Test
+    void leavesTheZoneOutOfTheHostHeader() {
+        assertEquals("[fe80::1]:1", Dialer.hostHeader(URI.create("http://[fe80::1%25lo]:1")));
     }
 }

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import kv.api.spi.http.HttpHandler;
+import kv.net.Url;
+import kv.net.dns.Resolver;
 
 /// A separate port for `/metrics` and health checks, with the JDK's HTTP server. It also works
 /// while the client port is not ready yet, or overloaded. Each request runs on its own virtual
@@ -39,13 +41,15 @@ final class MetricsListener implements AutoCloseable {
     /// @throws IllegalArgumentException if the URL is not `http://host:port`, or two handlers have
     ///        the same path
     static MetricsListener open(URI url, List<HttpHandler> handlers) {
-        if (!"http".equals(url.getScheme()) || url.getHost() == null || url.getPort() < 0) {
+        Url parts = Url.of(url);
+        if (!parts.scheme().equals("http") || parts.host().isEmpty() || parts.port() < 0) {
             throw new IllegalArgumentException(
                     "metrics are served on http://host:port, not " + url);
         }
         Map<String, HttpHandler> byPrefix = byPrefix(handlers);
         try {
-            var address = new InetSocketAddress(url.getHost(), url.getPort());
+            var address = new InetSocketAddress(
+                    Resolver.SYSTEM.addresses(parts.host()).getFirst(), parts.port());
             HttpServer server = HttpServer.create(address, 0);
             ExecutorService threads = Executors.newThreadPerTaskExecutor(
                     Thread.ofVirtual().name("kvd-metrics-", 0).factory());

@@ -1,14 +1,14 @@
 package kv.plugin.proxy.grpc;
 
 import com.google.protobuf.ByteString;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.MemberListRequest;
@@ -21,6 +21,7 @@ import kv.api.service.Reply;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.client.ClientOptions;
+import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
@@ -31,6 +32,8 @@ import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.program.ServiceRecord;
 import kv.api.spi.protocol.ProtocolLimits;
+import kv.net.Url;
+import kv.net.dns.SystemNames;
 import kv.plugin.proxy.grpc.cluster.ProxyCluster;
 import kv.plugin.proxy.grpc.cluster.Registration;
 import kv.plugin.proxy.grpc.keys.CachedKv;
@@ -56,6 +59,8 @@ final class GrpcProxy {
     private final ProgramFlags flags;
     private final ProgramHost host;
     private final ProgramLog log;
+    /// By endpoint. Other threads use it too.
+    private final Map<String, ClientSession> sessions = new ConcurrentHashMap<>();
     private final ProxyThread thread = new ProxyThread();
 
     GrpcProxy(ProgramFlags flags, ProgramHost host) {
@@ -72,16 +77,16 @@ final class GrpcProxy {
         Services basic = new Forwarding(members).services();
         Services services = services(basic, members);
         List<HttpHandler> pages = new ArrayList<>(new HealthPages(services).handlers());
-        pages.addAll(new MetricsPages(() -> members.next().endpoint(), certificates.named(),
-                host.certificates(certificates), host.metrics().handler()).handlers());
+        pages.addAll(new MetricsPages(path -> page(members.next().endpoint(), path),
+                host.metrics().handler()).handlers());
         URI url = host.serve(port(listenUrl()), services, pages);
         if (!flags.text("metrics-addr").isEmpty()) {
             URI metrics = host.serve(
-                    port(URI.create(flags.text("metrics-addr"))), Services.none(), pages);
+                    port(Url.parse(flags.text("metrics-addr")).toUri()), Services.none(), pages);
             log.info("gRPC proxy listening for metrics", "address", metrics);
         }
         register(services);
-        log.info("started gRPC proxy", "address", url.getAuthority());
+        log.info("started gRPC proxy", "address", Url.of(url).authority());
     }
 
     private ClientTls toMembers() {
@@ -101,11 +106,11 @@ final class GrpcProxy {
             throw new ProgramRefusal("etcdclient: no available endpoints");
         }
         Duration ping = flags.duration("dial-keepalive-time");
-        var members = new Members(endpoint -> host.add(host.connect(new ClientOptions(
+        var members = new Members(endpoint -> connect(new ClientOptions(
                 List.of(endpoint), DIAL_LIMIT, ping.isZero() ? NEVER : ping,
                 flags.duration("dial-keepalive-timeout"),
                 (int) Math.min(Integer.MAX_VALUE, flags.number("max-recv-bytes")),
-                certificates))).services(), endpoints, host.log(Members.class));
+                certificates)).services(), endpoints, host.log(Members.class));
         thread.scheduleWithFixedDelay(members::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
         long syncMs = flags.duration("endpoints-auto-sync-interval").toMillis();
         if (syncMs > 0) {
@@ -113,6 +118,15 @@ final class GrpcProxy {
                     () -> synchronize(members), syncMs, syncMs, TimeUnit.MILLISECONDS);
         }
         return members;
+    }
+
+    private ClientSession connect(ClientOptions options) {
+        return sessions.computeIfAbsent(
+                options.endpoints().getFirst(), _ -> host.add(host.connect(options)));
+    }
+
+    private String page(String endpoint, String path) {
+        return sessions.get(endpoint).page(endpoint, path);
     }
 
     private List<String> endpoints() {
@@ -157,24 +171,17 @@ final class GrpcProxy {
                         basic.find(LeaseService.class).orElseThrow(),
                         new SharedRenewals(thread, members), namespace))
                 .with(ClusterService.class, new ProxyCluster(
-                        basic.find(ClusterService.class).orElseThrow(), keys, hostName(),
-                        flags.text("advertise-client-url"), flags.text("resolver-prefix")));
+                        basic.find(ClusterService.class).orElseThrow(), keys,
+                        SystemNames.ownName(), flags.text("advertise-client-url"),
+                        flags.text("resolver-prefix")));
     }
 
     private void register(Services services) {
         String prefix = flags.text("resolver-prefix");
         if (!prefix.isEmpty()) {
-            host.add(new Registration(thread, services, new Registration.Entry(prefix, hostName(),
-                    flags.text("advertise-client-url"), flags.number("resolver-ttl")),
-                    host.log(Registration.class))).start();
-        }
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
+            host.add(new Registration(thread, services, new Registration.Entry(prefix,
+                    SystemNames.ownName(), flags.text("advertise-client-url"),
+                    flags.number("resolver-ttl")), host.log(Registration.class))).start();
         }
     }
 
@@ -187,7 +194,7 @@ final class GrpcProxy {
         boolean secure = flags.isOn("auto-tls") || file("cert-file").isPresent()
                 || file("key-file").isPresent() || file("trusted-ca-file").isPresent();
         try {
-            return URI.create((secure ? "https://" : "http://") + address);
+            return Url.parse((secure ? "https://" : "http://") + address).toUri();
         } catch (IllegalArgumentException e) {
             throw new ProgramRefusal("listen tcp: address " + address + ": " + e.getMessage());
         }

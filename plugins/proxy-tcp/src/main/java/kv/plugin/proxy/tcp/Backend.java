@@ -1,9 +1,9 @@
 package kv.plugin.proxy.tcp;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
+import kv.net.HostPort;
+import kv.net.dns.Resolver;
 
 /// One endpoint to which connections are forwarded. Any thread.
 final class Backend {
@@ -46,27 +46,12 @@ final class Backend {
     /// @throws IOException if no address responds
     Socket connect() throws IOException {
         try {
-            Socket socket = connectToAny();
+            Socket socket = Resolver.SYSTEM.connect(address, CONNECT_MS);
             active = true;
             return socket;
         } catch (IOException e) {
             active = false;
             throw e;
         }
-    }
-
-    private Socket connectToAny() throws IOException {
-        IOException failure = null;
-        for (InetAddress host : InetAddress.getAllByName(address.host())) {
-            var socket = new Socket();
-            try {
-                socket.connect(new InetSocketAddress(host, address.port()), CONNECT_MS);
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                failure = e;
-            }
-        }
-        throw failure;
     }
 }

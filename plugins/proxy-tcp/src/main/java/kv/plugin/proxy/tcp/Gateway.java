@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kv.api.spi.program.ProgramLog;
+import kv.net.HostPort;
 
 /// Accepts connections and copies their bytes to an endpoint and back. One virtual thread accepts
 /// connections, and each connection has two more. An endpoint that cannot be connected gets no

@@ -9,7 +9,6 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -19,6 +18,9 @@ import kv.api.spi.program.ProgramFlags;
 import kv.api.spi.program.ProgramHost;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
+import kv.net.HostPort;
+import kv.net.Url;
+import kv.net.dns.Resolver;
 
 /// The program `kvd gateway start`, with the same flags and error texts as in etcd. Stateless.
 public final class GatewayProvider implements ProgramProvider {
@@ -93,11 +95,20 @@ public final class GatewayProvider implements ProgramProvider {
     private static List<Backend> configured(List<String> endpoints) {
         List<Backend> backends = new ArrayList<>();
         for (String endpoint : endpoints) {
-            HostPort address = HostPort.parse(HostPort.withoutScheme(endpoint)).orElseThrow(
+            HostPort address = HostPort.parse(withoutScheme(endpoint)).orElseThrow(
                     () -> new ProgramRefusal("error parsing endpoint \"" + endpoint + "\""));
             backends.add(new Backend(address, 0, 0));
         }
         return backends;
+    }
+
+    /// Removes the scheme and the path of a URL. Other text is left as it is.
+    static String withoutScheme(String endpoint) {
+        try {
+            return endpoint.contains("://") ? Url.parse(endpoint).authority() : endpoint;
+        } catch (IllegalArgumentException _) {
+            return endpoint;
+        }
     }
 
     /// Rejects endpoints with which the gateway would connect to itself.
@@ -118,7 +129,7 @@ public final class GatewayProvider implements ProgramProvider {
     private static List<InetAddress> addresses(String host, String kind) {
         try {
             if (!host.isEmpty()) {
-                return Arrays.asList(InetAddress.getAllByName(host));
+                return Resolver.SYSTEM.addresses(host);
             }
         } catch (UnknownHostException e) {
             // The cause is not reported, because etcd's error text below does not contain it.
@@ -130,7 +141,8 @@ public final class GatewayProvider implements ProgramProvider {
         try {
             var socket = new ServerSocket();
             try {
-                socket.bind(new InetSocketAddress(listen.host(), listen.port()), BACKLOG);
+                socket.bind(new InetSocketAddress(
+                        addresses(listen.host(), "listen").getFirst(), listen.port()), BACKLOG);
                 return socket;
             } catch (IOException e) {
                 socket.close();

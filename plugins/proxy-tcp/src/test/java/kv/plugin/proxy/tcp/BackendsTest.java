@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kv.net.HostPort;
 import org.junit.jupiter.api.Test;
 
 class BackendsTest {

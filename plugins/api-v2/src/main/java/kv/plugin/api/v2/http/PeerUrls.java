@@ -1,12 +1,12 @@
 package kv.plugin.api.v2.http;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonElement;
-import java.net.URI;
 import java.util.List;
 import java.util.Set;
+import kv.net.Url;
 
 /// Parses the peer URLs in requests about members, with the same checks as in etcd. Stateless.
 final class PeerUrls {
@@ -39,16 +39,16 @@ final class PeerUrls {
     }
 
     private static void check(String text) {
-        URI url = URI.create(text.strip());
-        if (url.getScheme() == null || !SCHEMES.contains(url.getScheme())) {
+        Url url = Url.parse(text.strip());
+        if (!SCHEMES.contains(url.scheme())) {
             throw new IllegalArgumentException(
                     "URL scheme must be http, https, unix, or unixs: " + text);
         }
-        if (url.getScheme().startsWith("http") && (url.getHost() == null || url.getPort() < 0)) {
+        if (url.scheme().startsWith("http") && (url.host().isEmpty() || url.port() < 0)) {
             throw new IllegalArgumentException(
                     "URL address does not have the form \"host:port\": " + text);
         }
-        if (url.getScheme().startsWith("http") && !url.getPath().isEmpty()) {
+        if (url.scheme().startsWith("http") && !url.path().isEmpty()) {
             throw new IllegalArgumentException("URL must not contain a path: " + text);
         }
     }

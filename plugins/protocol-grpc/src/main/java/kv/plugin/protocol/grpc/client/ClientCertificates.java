@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
-import javax.net.ssl.SSLSocketFactory;
 import kv.api.spi.client.ClientTls;
-import kv.transport.tls.file.BadTlsFile;
+import kv.net.HostPort;
 import kv.transport.tls.TlsContext;
-import kv.transport.tls.file.TlsFile;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
+import kv.transport.tls.file.BadTlsFile;
+import kv.transport.tls.file.TlsFile;
 
 /// The client's TLS settings as gRPC's Netty transport expects them. Each new connection reads the
 /// files again, so renewed certificates take effect. Thread-safe.
@@ -60,9 +60,9 @@ final class ClientCertificates extends SslContext {
                 false);
     }
 
-    /// Creates the sockets for TLS connections that do not use the gRPC library.
-    SSLSocketFactory sockets() {
-        return files.current().getSocketFactory();
+    /// The settings for TLS connections that do not use the gRPC library.
+    TlsContext files() {
+        return files;
     }
 
     @Override
@@ -88,7 +88,9 @@ final class ClientCertificates extends SslContext {
 
     @Override
     public SSLEngine newEngine(ByteBufAllocator alloc, String peerHost, int peerPort) {
-        return now().newEngine(alloc, peerHost, peerPort);
+        // gRPC leaves the port on a host that is not valid for java.net.URI, such as `a_b`.
+        HostPort peer = HostPort.parse(peerHost).orElse(new HostPort(peerHost, peerPort));
+        return now().newEngine(alloc, peer.host(), peer.port());
     }
 
     @Override

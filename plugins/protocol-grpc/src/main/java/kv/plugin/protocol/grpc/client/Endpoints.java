@@ -6,70 +6,55 @@ import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.Status;
 import io.grpc.StatusOr;
-import java.net.InetAddress;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
+import kv.net.HostPort;
+import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
+import kv.transport.netty.EventLoops;
+import kv.transport.netty.UnixTransport;
 
-/// Lets gRPC connect to a fixed list of endpoints: `kvd:///host:port,host:port`. They are tried in
-/// order. After a connection is lost, the next attempt starts with the first endpoint. Stateless.
+/// Lets gRPC connect to a fixed list of endpoints. They are tried in order, each with all addresses
+/// of its host. After a connection is lost, the names are looked up again, and the next attempt
+/// starts with the first endpoint. Immutable.
 final class Endpoints extends NameResolverProvider {
 
     private static final String SCHEME = "kvd";
     private static final int PRIORITY = 5;
-    private static final int MAX_PORT = 65_535;
-    private static final Pattern ADDRESS = Pattern.compile("(\\[[^\\]@]+]|[^:@]+):[0-9]{1,5}");
 
-    /// Converts a list of endpoints to a gRPC target.
-    ///
-    /// @param endpoints URLs or `host:port`
-    /// @throws IllegalArgumentException if one of them is neither
-    static String target(List<String> endpoints) {
-        if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("no endpoints");
-        }
-        List<String> addresses = endpoints.stream().map(Endpoints::address).toList();
-        // The brackets of IPv6 addresses are not allowed in the path of a URL, so they are escaped.
-        return SCHEME + ":///" + String.join(",", addresses)
-                .replace("[", "%5B").replace("]", "%5D");
+    private final List<Endpoint> endpoints;
+    private final EventLoops loops;
+
+    private Endpoints(List<Endpoint> endpoints, EventLoops loops) {
+        this.endpoints = endpoints;
+        this.loops = loops;
     }
 
-    /// Converts an endpoint to `host:port`. The host is also the authority that the server's
-    /// certificate must match.
-    static String address(String endpoint) {
-        URI url = URI.create(endpoint.contains("://") ? endpoint : "http://" + endpoint);
-        if (!"http".equals(url.getScheme()) && !"https".equals(url.getScheme())) {
-            throw new IllegalArgumentException(
-                    "only http and https endpoints can be reached: " + endpoint);
+    /// Begins a channel to these endpoints, on these event loops.
+    @SuppressWarnings("deprecation") // the replacement is a registry for the whole JVM
+    static NettyChannelBuilder channel(List<Endpoint> endpoints, EventLoops loops) {
+        NettyChannelBuilder channel = NettyChannelBuilder.forTarget(SCHEME + ":///members")
+                .nameResolverFactory(new Endpoints(endpoints, loops)).eventLoopGroup(loops.group());
+        if (endpoints.getFirst().socket().isEmpty()) {
+            return channel.channelType(
+                    loops.epoll() ? EpollSocketChannel.class : NioSocketChannel.class);
         }
-        // URI#getHost returns null for names with an underscore, which containers often have. So
-        // the authority is parsed instead.
-        String address = String.valueOf(url.getRawAuthority());
-        if (!ADDRESS.matcher(address).matches() || port(address) > MAX_PORT) {
-            throw new IllegalArgumentException(
-                    "not an endpoint of the form host:port: " + endpoint);
-        }
-        return address;
-    }
-
-    private static int port(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-    }
-
-    /// Whether to use TLS for all endpoints. As with etcd's client, the first endpoint decides.
-    ///
-    /// @param certificates whether any certificate file is set; then TLS is also used if the
-    ///         endpoint has no scheme
-    static boolean secure(List<String> endpoints, boolean certificates) {
-        String first = endpoints.getFirst();
-        return first.contains("://") ? first.startsWith("https:") : certificates;
+        // gRPC sets an option that Unix sockets do not have.
+        return channel.withOption(ChannelOption.SO_KEEPALIVE, null).channelType(
+                loops.epoll() ? EpollDomainSocketChannel.class : NioDomainSocketChannel.class,
+                SocketAddress.class);
     }
 
     @Override
@@ -89,30 +74,28 @@ final class Endpoints extends NameResolverProvider {
 
     @Override
     public Collection<Class<? extends SocketAddress>> getProducedSocketAddressTypes() {
-        return Set.of(InetSocketAddress.class);
+        return endpoints.getFirst().socket().isPresent() ? Set.of(SocketAddress.class)
+                : Set.of(InetSocketAddress.class);
     }
 
     @Override
     public NameResolver newNameResolver(URI target, NameResolver.Args args) {
-        List<String> addresses = List.of(target.getPath().substring(1).split(","));
-        return new Resolver(addresses, args.getOffloadExecutor());
+        return new LookUps(args.getOffloadExecutor());
     }
 
     /// Resolves the host names, on a thread other than the event loop.
-    private static final class Resolver extends NameResolver {
+    private final class LookUps extends NameResolver {
 
-        private final List<String> addresses;
         private final Executor executor;
         private Listener2 listener;
 
-        Resolver(List<String> addresses, Executor executor) {
-            this.addresses = addresses;
+        LookUps(Executor executor) {
             this.executor = executor;
         }
 
         @Override
         public String getServiceAuthority() {
-            return addresses.getFirst();
+            return endpoints.getFirst().authority();
         }
 
         @Override
@@ -129,15 +112,16 @@ final class Endpoints extends NameResolverProvider {
         private void resolve() {
             List<EquivalentAddressGroup> groups = new ArrayList<>();
             String unknown = "";
-            for (String address : addresses) {
+            for (Endpoint endpoint : endpoints) {
                 try {
                     // The server's certificate must match this endpoint, not the first one of the
                     // list.
-                    groups.add(new EquivalentAddressGroup(lookUp(address), Attributes.newBuilder()
-                            .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, address)
+                    groups.add(new EquivalentAddressGroup(lookUp(endpoint), Attributes.newBuilder()
+                            .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE,
+                                    endpoint.authority())
                             .build()));
-                } catch (UnknownHostException e) {
-                    unknown = "no such host: " + address;
+                } catch (LookupFailure e) {
+                    unknown = e.getMessage();
                 }
             }
             listener.onResult(ResolutionResult.newBuilder()
@@ -147,14 +131,14 @@ final class Endpoints extends NameResolverProvider {
                     .build());
         }
 
-        private static List<SocketAddress> lookUp(String address) throws UnknownHostException {
-            int colon = address.lastIndexOf(':');
-            int port = port(address);
-            List<SocketAddress> found = new ArrayList<>();
-            for (InetAddress host : InetAddress.getAllByName(address.substring(0, colon))) {
-                found.add(new InetSocketAddress(host, port));
+        private List<SocketAddress> lookUp(Endpoint endpoint) throws LookupFailure {
+            if (endpoint.socket().isPresent()) {
+                return List.of(UnixTransport.forNetty(endpoint.socket().get(), loops));
             }
-            return found;
+            HostPort target = endpoint.url().address();
+            return Resolver.SYSTEM.addresses(target.host()).stream()
+                    .<SocketAddress>map(host -> new InetSocketAddress(host, target.port()))
+                    .toList();
         }
 
         @Override

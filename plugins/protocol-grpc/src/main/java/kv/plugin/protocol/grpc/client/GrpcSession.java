@@ -2,15 +2,11 @@ package kv.plugin.protocol.grpc.client;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.NameResolverRegistry;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
@@ -34,24 +30,20 @@ import kv.transport.netty.EventLoops;
 /// Thread-safe.
 public final class GrpcSession implements ClientSession {
 
-    static {
-        NameResolverRegistry.getDefaultRegistry().register(new Endpoints());
-    }
-
     private final ClientOptions options;
     private final Map<List<String>, ManagedChannel> channels = new HashMap<>();
     private EventLoops loops;
     private ClientCertificates certificates;
+    private Pages pages;
     private boolean closed;
 
     /// Creates a session, which connects with its first call.
     ///
-    /// @throws IllegalArgumentException if an endpoint is not `http://host:port`,
-    ///         `https://host:port` or `host:port`, or a certificate cannot be used
+    /// @throws IllegalArgumentException if an endpoint is neither `host:port` nor the URL of a
+    ///         port or a Unix socket, or a certificate cannot be used
     public GrpcSession(ClientOptions options) {
         this.options = options;
-        Endpoints.target(options.endpoints());
-        if (Endpoints.secure(options.endpoints(), options.tls().named())) {
+        if (Endpoint.all(options.endpoints(), options.tls().named()).getFirst().url().secure()) {
             certificates = ClientCertificates.of(options.tls());
         }
     }
@@ -63,12 +55,16 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public Services servicesOf(String endpoint) {
+        parse(endpoint);
+        return over(channel(List.of(endpoint)));
+    }
+
+    private Endpoint parse(String endpoint) {
         try {
-            Endpoints.address(endpoint);
+            return Endpoint.parse(endpoint, options.tls().named());
         } catch (IllegalArgumentException e) {
             throw new KvException(StatusCode.UNAVAILABLE, e.getMessage());
         }
-        return over(channel(List.of(endpoint)));
     }
 
     private static Services over(ManagedChannel channel) {
@@ -86,18 +82,24 @@ public final class GrpcSession implements ClientSession {
     }
 
     private synchronized ManagedChannel channel(List<String> endpoints) {
+        EventLoops open = loops();
+        return channels.computeIfAbsent(
+                endpoints, _ -> connect(Endpoint.all(endpoints, options.tls().named()), open));
+    }
+
+    private synchronized EventLoops loops() {
         if (closed) {
             throw new IllegalStateException("the session is closed");
         }
         if (loops == null) {
             loops = EventLoops.open(1);
         }
-        return channels.computeIfAbsent(endpoints, this::connect);
+        return loops;
     }
 
-    private ManagedChannel connect(List<String> endpoints) {
-        NettyChannelBuilder channel = NettyChannelBuilder.forTarget(Endpoints.target(endpoints));
-        if (Endpoints.secure(endpoints, options.tls().named())) {
+    private ManagedChannel connect(List<Endpoint> endpoints, EventLoops open) {
+        NettyChannelBuilder channel = Endpoints.channel(endpoints, open);
+        if (endpoints.getFirst().url().secure()) {
             channel.sslContext(certificates());
         } else {
             channel.usePlaintext();
@@ -109,8 +111,6 @@ public final class GrpcSession implements ClientSession {
             channel.keepAliveTimeout(options.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS);
         }
         return channel
-                .eventLoopGroup(loops.group())
-                .channelType(loops.epoll() ? EpollSocketChannel.class : NioSocketChannel.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(options.dialTimeout().toMillis()))
                 .directExecutor()
@@ -128,11 +128,15 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public String page(String endpoint, String path) {
-        return Endpoints.secure(List.of(endpoint), options.tls().named())
-                ? Pages.get("https://" + Endpoints.address(endpoint) + path, options,
-                        Optional.of(certificates().sockets()))
-                : Pages.get("http://" + Endpoints.address(endpoint) + path, options,
-                        Optional.empty());
+        return pages().get(parse(endpoint), path);
+    }
+
+    private synchronized Pages pages() {
+        EventLoops open = loops();
+        if (pages == null) {
+            pages = new Pages(open, options, () -> certificates().files());
+        }
+        return pages;
     }
 
     @Override

@@ -1,50 +1,50 @@
 package kv.plugin.protocol.grpc.client;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.client.ClientOptions;
+import kv.transport.netty.EventLoops;
+import kv.transport.peer.client.Dialer;
+import kv.transport.peer.client.PeerAnswer;
+import kv.transport.peer.client.PeerClient;
+import kv.transport.peer.client.PeerRequest;
+import kv.transport.tls.TlsContext;
 
-/// Plain HTTP requests to an endpoint. Stateless.
+/// Plain HTTP requests to endpoints. Thread-safe.
 final class Pages {
 
-    private Pages() {
+    private static final int OK = 200;
+    private static final long TIMEOUT_MS = 10_000;
+
+    private final PeerClient client;
+    private final int dialMs;
+
+    /// @param tls supplies the certificates for endpoints with TLS
+    Pages(EventLoops loops, ClientOptions options, Supplier<TlsContext> tls) {
+        dialMs = Math.toIntExact(options.dialTimeout().toMillis());
+        client = new PeerClient(new Dialer(loops, dialMs, tls));
     }
 
-    /// Sends a GET request and returns the response body.
+    /// Sends a GET request and returns the response body. Blocks.
     ///
-    /// @param sockets creates the sockets for an `https` URL
     /// @throws KvException if the endpoint is unreachable or refuses the request
-    static String get(String url, ClientOptions options, Optional<SSLSocketFactory> sockets) {
+    String get(Endpoint endpoint, String path) {
+        String page = endpoint.url() + path;
         try {
-            HttpURLConnection connection =
-                    (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout(Math.toIntExact(options.dialTimeout().toMillis()));
-            connection.setReadTimeout(Math.toIntExact(options.keepAliveTimeout().toMillis()));
-            connection.setInstanceFollowRedirects(false);
-            if (connection instanceof HttpsURLConnection secure) {
-                sockets.ifPresent(secure::setSSLSocketFactory);
-                if (options.tls().trustsAnybody()) {
-                    secure.setHostnameVerifier((host, session) -> true);
-                }
+            PeerAnswer answer = client.ask(
+                    PeerRequest.get(endpoint.url().toUri(), path, dialMs + TIMEOUT_MS)).join();
+            if (answer.status() != OK) {
+                throw new KvException(
+                        StatusCode.UNKNOWN, page + " responds with status " + answer.status());
             }
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw new KvException(StatusCode.UNKNOWN, url + " responds with status "
-                        + connection.getResponseCode());
-            }
-            try (InputStream body = connection.getInputStream()) {
-                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-            }
-        } catch (IOException e) {
-            throw new KvException(StatusCode.UNAVAILABLE, url + ": " + e.getMessage());
+            return new String(answer.body(), StandardCharsets.UTF_8);
+        } catch (CompletionException e) {
+            throw new KvException(StatusCode.UNAVAILABLE, page + ": " + Objects.toString(
+                    e.getCause().getMessage(), "no response in time"));
         }
     }
 }

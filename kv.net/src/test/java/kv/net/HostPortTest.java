@@ -1,4 +1,4 @@
-package kv.plugin.proxy.tcp;
+package kv.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -22,11 +22,5 @@ class HostPortTest {
     })
     void refusesOtherTexts(String text) {
         assertEquals(Optional.empty(), HostPort.parse(text));
-    }
-
-    @Test
-    void ignoresTheSchemeOfEndpoints() {
-        assertEquals("node:2379", HostPort.withoutScheme("https://node:2379/"));
-        assertEquals("node:2379", HostPort.withoutScheme("node:2379"));
     }
 }

@@ -1,19 +1,19 @@
-package kv.plugin.proxy.tcp;
+package kv.net;
 
 import java.util.Optional;
 
 /// A host and a port.
 ///
-/// @param host a name or an IP address; if empty, every address of this machine
+/// @param host a name, or an IP address without brackets; may be empty
 /// @param port from 0 to 65535
-record HostPort(String host, int port) {
+public record HostPort(String host, int port) {
 
     private static final int MAX_PORT = 65_535;
 
     /// Parses `host:port`, with brackets around an IPv6 address.
     ///
     /// @return empty if the text has another form
-    static Optional<HostPort> parse(String text) {
+    public static Optional<HostPort> parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
             return Optional.empty();
@@ -27,15 +27,9 @@ record HostPort(String host, int port) {
             int port = Integer.parseInt(text.substring(colon + 1));
             return port < 0 || port > MAX_PORT ? Optional.empty() : Optional.of(new HostPort(
                     brackets ? host.substring(1, host.length() - 1) : host, port));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return Optional.empty();
         }
-    }
-
-    /// Removes the scheme and the path of a URL.
-    static String withoutScheme(String endpoint) {
-        int scheme = endpoint.indexOf("://");
-        return scheme < 0 ? endpoint : endpoint.substring(scheme + 3).replaceFirst("/.*", "");
     }
 
     @Override

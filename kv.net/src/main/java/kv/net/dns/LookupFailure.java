@@ -1,23 +1,25 @@
-package kv.member.cluster.dns;
+package kv.net.dns;
 
-/// A DNS name cannot be looked up, or has no records. The message has the same form as Go's.
-public final class LookupFailure extends RuntimeException {
+import java.net.UnknownHostException;
+
+/// A name cannot be looked up, or has no records. The message has the same form as Go's.
+public final class LookupFailure extends UnknownHostException {
 
     private static final long serialVersionUID = 1L;
 
     private final boolean absent;
 
-    private LookupFailure(String name, String reason, boolean absent) {
-        super("lookup " + name + ": " + reason);
+    private LookupFailure(String question, String reason, boolean absent) {
+        super("lookup " + question + ": " + reason);
         this.absent = absent;
     }
 
-    /// A name server has answered that the name has no such records.
+    /// Every source has answered that the name has no such records.
     public static LookupFailure absent(String name) {
         return new LookupFailure(name, "no such host", true);
     }
 
-    /// No name server has answered the question.
+    /// A source has not answered, so the name may have records.
     public static LookupFailure unanswered(String name, String reason) {
         return new LookupFailure(name, reason, false);
     }

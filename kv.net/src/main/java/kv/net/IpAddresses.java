@@ -1,0 +1,55 @@
+package kv.net;
+
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Parses IP addresses. Java also takes `127.1` and `010.0.0.1` for addresses; Go does not.
+public final class IpAddresses {
+
+    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+    private static final String DOTTED = "(" + OCTET + "\\.){3}" + OCTET;
+    private static final Pattern IPV4 = Pattern.compile(DOTTED);
+    private static final Pattern IPV6 =
+            Pattern.compile("([0-9a-fA-F]{0,4}:){2,8}([0-9a-fA-F]{0,4}|" + DOTTED + ")");
+
+    private IpAddresses() {
+    }
+
+    /// Parses an address without brackets. An IPv6 address may have a zone, as in `fe80::1%eth0`.
+    /// As in Go, a zone that is not an interface of this machine has no effect.
+    ///
+    /// @return empty if the text is not an address
+    public static Optional<InetAddress> parse(String text) {
+        int percent = text.indexOf('%');
+        String bare = percent < 0 ? text : text.substring(0, percent);
+        String zone = percent < 0 ? "" : text.substring(percent + 1);
+        if (!IPV4.matcher(text).matches()
+                && (!IPV6.matcher(bare).matches() || percent >= 0 && zone.isEmpty())) {
+            return Optional.empty();
+        }
+        try {
+            InetAddress address = InetAddress.ofLiteral(bare);
+            return Optional.of(zone.isEmpty() || !(address instanceof Inet6Address) ? address
+                    : Inet6Address.getByAddress(null, address.getAddress(), index(zone)));
+        } catch (IllegalArgumentException | UnknownHostException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static int index(String zone) {
+        if (zone.matches("[0-9]{1,9}")) {
+            return Integer.parseInt(zone);
+        }
+        try {
+            NetworkInterface card = NetworkInterface.getByName(zone);
+            return card == null ? 0 : card.getIndex();
+        } catch (SocketException _) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package kv.net.dns;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+
+/// A configuration file that is parsed again when it has changed. Thread-safe.
+///
+/// @param <T> the parsed content
+final class SystemFile<T> {
+
+    private record Version<T>(List<Object> stamp, T content) { }
+
+    private final Path path;
+    private final Function<List<List<String>>, T> parser;
+    private volatile Version<T> last;
+
+    /// @param parser receives the words of each line, without comments and empty lines; no lines if
+    ///     the file is missing or forbidden
+    SystemFile(Path path, Function<List<List<String>>, T> parser) {
+        this.path = path;
+        this.parser = parser;
+    }
+
+    /// @throws IOException if the file cannot be read now and never was
+    T content() throws IOException {
+        Version<T> known = last;
+        try {
+            var file = Files.readAttributes(path, BasicFileAttributes.class);
+            List<Object> stamp =
+                    Arrays.asList(file.lastModifiedTime(), file.size(), file.fileKey());
+            if (known == null || !known.stamp().equals(stamp)) {
+                known = new Version<>(stamp, parser.apply(
+                        words(Files.readString(path, StandardCharsets.ISO_8859_1))));
+                last = known;
+            }
+        } catch (NoSuchFileException | AccessDeniedException _) {
+            return parser.apply(List.of());
+        } catch (IOException e) {
+            // A lack of file descriptors, for example, must not make the names unknown.
+            if (known == null) {
+                throw e;
+            }
+        }
+        return known.content();
+    }
+
+    static List<List<String>> words(String text) {
+        return text.lines().map(line -> line.split("#", 2)[0].strip())
+                .filter(line -> !line.isEmpty()).map(line -> List.of(line.split("\\s+"))).toList();
+    }
+}

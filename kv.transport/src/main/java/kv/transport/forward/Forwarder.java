@@ -1,0 +1,137 @@
+package kv.transport.forward;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.AttributeKey;
+import java.net.URI;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import kv.transport.http.ForwardableExchange;
+import kv.transport.peer.client.Dialer;
+
+/// Passes requests on to other servers. A connection is reused for 30 seconds after it was opened,
+/// so that renewed certificates and changed addresses take effect. All connections end with the
+/// dialer's event loops. Any thread; never blocks.
+public final class Forwarder {
+
+    private static final long LIFETIME_MS = 30_000;
+    private static final AttributeKey<Boolean> RETIRED = AttributeKey.valueOf("kvd-retired");
+    private static final Set<String> REPEATABLE = Set.of("GET", "HEAD");
+
+    private final Dialer dialer;
+    private final Map<URI, Deque<Channel>> idle = new ConcurrentHashMap<>();
+
+    public Forwarder(Dialer dialer) {
+        this.dialer = dialer;
+    }
+
+    /// Sends the request of an exchange to a server, and responds with what the server responds.
+    ///
+    /// @param headers replace those of the request with the same names
+    /// @return the status, when the response begins. After a failure the exchange has no response
+    ///     yet. It is canceled if the client has left. The caller may fail it, to stop waiting
+    /// @throws IllegalArgumentException if the request is not valid HTTP
+    public CompletableFuture<Integer> forward(
+            ForwardableExchange exchange, URI url, Map<String, String> headers) {
+        FullHttpRequest request = request(exchange, url, headers);
+        var status = new CompletableFuture<Integer>();
+        var left = new CompletableFuture<Void>();
+        exchange.onClose(() -> {
+            status.cancel(false);
+            left.complete(null);
+        });
+        var call = new ResponseCopy.Call(exchange, request, status, left);
+        Channel reused = idleTo(url).pollLast();
+        if (reused == null) {
+            dial(url, call);
+        } else {
+            // The server may close an idle connection at the same moment.
+            new ResponseCopy(call, () -> release(url, reused),
+                    REPEATABLE.contains(exchange.method()) ? _ -> dial(url, call)
+                            : status::completeExceptionally).start(reused);
+        }
+        return status;
+    }
+
+    private static FullHttpRequest request(
+            ForwardableExchange exchange, URI url, Map<String, String> headers) {
+        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1,
+                HttpMethod.valueOf(exchange.method()), exchange.target(),
+                Unpooled.wrappedBuffer(exchange.body()));
+        exchange.headers().forEach((name, values) -> {
+            if (!ResponseCopy.OF_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
+                request.headers().add(name, values);
+            }
+        });
+        headers.forEach(request.headers()::set);
+        request.headers().set(HttpHeaderNames.HOST, Dialer.hostHeader(url));
+        if (exchange.body().length > 0 || !REPEATABLE.contains(exchange.method())) {
+            request.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, exchange.body().length);
+        }
+        return request;
+    }
+
+    private void dial(URI url, ResponseCopy.Call call) {
+        dialer.dial(url, new HttpClientCodec(), new Idle()).whenComplete((channel, failure) -> {
+            if (failure != null) {
+                call.status().completeExceptionally(failure);
+                return;
+            }
+            var retirement = channel.eventLoop().schedule(
+                    () -> retire(url, channel), LIFETIME_MS, TimeUnit.MILLISECONDS);
+            channel.closeFuture().addListener(_ -> {
+                retirement.cancel(false);
+                retire(url, channel);
+            });
+            new ResponseCopy(call, () -> release(url, channel),
+                    call.status()::completeExceptionally).start(channel);
+        });
+    }
+
+    private Deque<Channel> idleTo(URI url) {
+        return idle.computeIfAbsent(url, _ -> new ConcurrentLinkedDeque<>());
+    }
+
+    private void release(URI url, Channel channel) {
+        if (channel.hasAttr(RETIRED)) {
+            channel.close();
+        } else {
+            idleTo(url).add(channel);
+        }
+    }
+
+    private void retire(URI url, Channel channel) {
+        channel.attr(RETIRED).set(true);
+        if (idleTo(url).remove(channel)) {
+            channel.close();
+        }
+    }
+
+    /// Closes a connection that fails or receives anything between two requests.
+    static final class Idle extends SimpleChannelInboundHandler<Object> {
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext ctx, Object message) {
+            ctx.close();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ctx.close();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package kv.transport.forward;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import kv.api.spi.http.HttpExchange.HttpBody;
+import kv.transport.http.ForwardableExchange;
+
+/// Sends one request and passes its response on, as fast as the client reads it. Confined to the
+/// event loop of the connection to the server.
+final class ResponseCopy extends SimpleChannelInboundHandler<HttpObject> {
+
+    /// Headers that concern only one connection, or that the sender sets itself.
+    static final Set<String> OF_CONNECTION = Set.of("connection", "keep-alive",
+            "proxy-authenticate", "proxy-authorization", "te", "trailers", "transfer-encoding",
+            "upgrade", "content-length", "host", "expect");
+
+    /// @param status is completed when the response begins
+    /// @param left completes when the client has left
+    record Call(ForwardableExchange exchange, FullHttpRequest request,
+            CompletableFuture<Integer> status, CompletableFuture<Void> left) { }
+
+    private final Call call;
+    private final Runnable release;
+    private final Consumer<Throwable> unanswered;
+    private final ByteArrayOutputStream whole = new ByteArrayOutputStream();
+    private Channel channel;
+    private HttpResponse head;
+    private HttpBody stream;
+    private boolean ended;
+
+    /// @param release called when the connection can take another request
+    /// @param unanswered called if the connection fails before the response begins
+    ResponseCopy(Call call, Runnable release, Consumer<Throwable> unanswered) {
+        this.call = call;
+        this.release = release;
+        this.unanswered = unanswered;
+    }
+
+    /// Any thread.
+    void start(Channel toServer) {
+        toServer.eventLoop().execute(() -> {
+            channel = toServer;
+            if (!channel.isActive() || call.status().isDone()) {
+                fail(new IOException("closed before the request"));
+                return;
+            }
+            channel.pipeline().addBefore(channel.pipeline().lastContext().name(), null, this);
+            channel.writeAndFlush(call.request().retainedDuplicate())
+                    .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+            call.left().thenRunAsync(
+                    () -> fail(new IOException("the client has left")), channel.eventLoop());
+            call.status().exceptionallyAsync(failure -> {
+                fail(failure);
+                return 0;
+            }, channel.eventLoop());
+        });
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, HttpObject message) {
+        if (message.decoderResult().isFailure()) {
+            fail(message.decoderResult().cause());
+        }
+        if (!ended && message instanceof HttpResponse response
+                && response.status().codeClass() != HttpStatusClass.INFORMATIONAL
+                && call.status().complete(response.status().code())) {
+            begin(response);
+        }
+        if (!ended && head != null && message instanceof HttpContent content) {
+            copy(ByteBufUtil.getBytes(content.content()));
+            if (content instanceof LastHttpContent) {
+                end();
+            }
+        }
+    }
+
+    /// A response of known length is passed on as a whole, others piece by piece, because watches
+    /// may take hours. So is the response to HEAD, whose length is not that of its body.
+    private void begin(HttpResponse response) {
+        head = response;
+        if (call.exchange().method().equals("HEAD") || !HttpUtil.isContentLengthSet(head)) {
+            stream = call.exchange().stream(head.status().code(), headers());
+            stream.onReady(() ->
+                    channel.eventLoop().execute(() -> channel.config().setAutoRead(true)));
+        }
+    }
+
+    private Map<String, String> headers() {
+        Map<String, String> headers = new LinkedHashMap<>();
+        for (String name : head.headers().names()) {
+            if (!OF_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
+                headers.put(name, String.join(", ", head.headers().getAll(name)));
+            }
+        }
+        return headers;
+    }
+
+    private void copy(byte[] piece) {
+        if (stream == null) {
+            whole.writeBytes(piece);
+        } else if (piece.length > 0) {
+            stream.write(piece);
+            channel.config().setAutoRead(stream.ready());
+        }
+    }
+
+    private void end() {
+        ended = true;
+        channel.pipeline().remove(this);
+        channel.config().setAutoRead(true);
+        if (HttpUtil.isKeepAlive(head)) {
+            release.run();
+        } else {
+            channel.close();
+        }
+        if (stream == null) {
+            call.exchange().respond(head.status().code(), headers(), whole.toByteArray());
+        } else {
+            stream.end();
+        }
+    }
+
+    private void fail(Throwable cause) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        channel.close();
+        if (head != null) {
+            call.exchange().abort();
+        } else if (!call.status().isDone()) {
+            unanswered.accept(cause);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        fail(new IOException("closed before the end of the response"));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        fail(cause);
+    }
+}
