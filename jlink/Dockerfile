@@ -5,6 +5,9 @@
 #   docker run --publish 2379:2379 kvd
 FROM debian:stable-slim
 
+# The system's authorities are trusted where no flag names others.
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates \
+    && rm -r /var/lib/apt/lists
 RUN useradd --uid 10001 --no-create-home --home-dir /var/lib/kvd --shell /usr/sbin/nologin kvd \
     && install --directory --mode 700 --owner kvd --group kvd /var/lib/kvd
 COPY target/kvd /usr/lib/kvd

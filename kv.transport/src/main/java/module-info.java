@@ -23,7 +23,7 @@ module kv.transport {
     requires io.netty.handler;
     requires io.netty.transport.classes.epoll;
     requires io.netty.transport.unix.common;
-    requires java.naming;
+    requires org.bouncycastle.provider;
 
     exports kv.transport;
     exports kv.transport.forward to kv.server;

@@ -12,6 +12,8 @@ public final class Main {
     /// the name of a command, runs that and exits with the same codes as etcdutl. If it is the name
     /// of a plugin's program, such as `gateway`, runs that program.
     public static void main(String[] arguments) {
+        // Lets kv.transport change the settings of Java's TLS that apply to the whole process.
+        System.setProperty("kvd.tls.process", "true");
         List<String> words = List.of(arguments);
         System.exit(Tools.run(words)
                 .orElseGet(() -> new ServerProcess(words, System.getenv()).run().number()));

@@ -38,6 +38,8 @@ public final class Main {
 
     /// Runs the program and exits with etcdctl's exit codes.
     public static void main(String[] arguments) {
+        // Lets kv.transport change the settings of Java's TLS that apply to the whole process.
+        System.setProperty("kvd.tls.process", "true");
         // Turns off the logs of libraries, so that users see only the output and the errors of
         // commands.
         LogManager.getLogManager().reset();

@@ -19,14 +19,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.transport.Endpoint;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.ReadGate;
-import kv.transport.tls.TlsPort;
 
 /// One listening socket and its accepted connections. Any thread may call it.
 ///
@@ -85,7 +83,7 @@ public final class Listener implements AutoCloseable {
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(
                         config.limits().unsentBytes() / 2, config.limits().unsentBytes()))
                 .handler(new ConnectionLimiter(config, metrics))
-                .childHandler(new Intake(connections, detectors, config.tls()));
+                .childHandler(new Intake(connections, detectors, config));
         config.transport().configure(bootstrap, loops);
         if (config.sharesPort() && endpoint.address() instanceof InetSocketAddress) {
             bootstrap.option(loops.epoll() ? UnixChannelOption.SO_REUSEPORT
@@ -173,19 +171,19 @@ public final class Listener implements AutoCloseable {
 
         private final ChannelGroup connections;
         private final DetectorFactory detectors;
-        private final Optional<TlsPort> tls;
+        private final ListenerConfig config;
 
-        Intake(ChannelGroup connections, DetectorFactory detectors, Optional<TlsPort> tls) {
+        Intake(ChannelGroup connections, DetectorFactory detectors, ListenerConfig config) {
             this.connections = connections;
             this.detectors = detectors;
-            this.tls = tls;
+            this.config = config;
         }
 
         @Override
         protected void initChannel(Channel channel) {
             connections.add(channel);
-            tls.ifPresent(port -> port.secure(
-                    channel, detectors.applicationProtocols(), detectors::handshakeFailed));
+            config.tls().ifPresent(port -> port.secure(channel, config.name(),
+                    detectors.applicationProtocols(), detectors::handshakeFailed));
             channel.pipeline().addLast(new ReadGate(), detectors.detector());
         }
     }

@@ -11,9 +11,11 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import kv.net.HostPort;
 import kv.net.Url;
 import kv.net.dns.Resolver;
+import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -108,12 +110,28 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
                 new SslConnectionFactory(new Engines(engines), plain.getProtocol()), plain};
         }).orElse(new ConnectionFactory[] {plain});
         var connector = new ServerConnector(server, 1, 1, protocols);
+        connector.addBean(new Rejections());
         try {
             connector.open(socket);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return connector;
+    }
+
+    /// Logs why a handshake failed, like the other ports.
+    private static final class Rejections implements SslHandshakeListener {
+
+        private static final System.Logger LOG = System.getLogger(Port.class.getName());
+
+        @Override
+        public void handshakeFailed(Event event, Throwable failure) {
+            // Browsers open connections in advance, and close those that they do not need.
+            boolean refused = failure instanceof SSLException
+                    && !String.valueOf(failure.getMessage()).startsWith("Closed");
+            LOG.log(refused ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                    "rejected connection on console endpoint: " + failure.getMessage());
+        }
     }
 
     /// Makes Jetty use the TLS settings of the server, which reloads changed certificates.

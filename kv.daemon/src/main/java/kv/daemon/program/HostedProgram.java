@@ -1,6 +1,7 @@
 package kv.daemon.program;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,6 +25,7 @@ import kv.server.plugin.ProgramPlugins;
 import kv.store.memory.MemoryPlan;
 import kv.transport.netty.EventLoops;
 import kv.transport.tls.TlsPort;
+import kv.transport.tls.file.TlsFile;
 
 /// The running parts of one program, and its access to the rest of kvd. Any thread may close it at
 /// any time, even during the start; a part that is added afterwards is closed immediately.
@@ -74,6 +76,11 @@ final class HostedProgram implements ProgramHost, AutoCloseable {
     @Override
     public SSLContext certificates(ClientTls tls) {
         return PortCertificates.of(tls).renewed();
+    }
+
+    @Override
+    public String commonName(String option, Path certificate) {
+        return PortCertificates.commonName(new TlsFile(option, certificate));
     }
 
     @Override

@@ -2,6 +2,7 @@ package kv.daemon.program;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,10 +12,12 @@ import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.net.Url;
 import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsNames;
 import kv.transport.tls.TlsPort;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
+import kv.transport.tls.file.Certificates;
 import kv.transport.tls.file.OwnCertificate;
 import kv.transport.tls.file.TlsFile;
 
@@ -71,6 +74,18 @@ final class PortCertificates {
                     TlsProtocols.STANDARD));
         } catch (BadTlsFile e) {
             throw new ProgramRefusal(e.getMessage());
+        }
+    }
+
+    /// The common name of the first certificate in a file, or an empty text.
+    ///
+    /// @throws ProgramRefusal if the file cannot be used; with etcd's text if it is missing
+    static String commonName(TlsFile file) {
+        try {
+            return TlsNames.common(Certificates.read(file).getFirst()).orElse("");
+        } catch (BadTlsFile e) {
+            throw new ProgramRefusal(Files.notExists(file.path())
+                    ? "open " + file.path() + ": no such file or directory" : e.getMessage());
         }
     }
 

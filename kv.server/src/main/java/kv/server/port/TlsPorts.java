@@ -60,11 +60,15 @@ public final class TlsPorts {
                 .equals(clients.server().certificate())) {
             toClientPorts(); // etcd opens connections with this certificate, kvd only verifies it
         }
-        peer.ifPresent(context -> {
-            context.refusalByEqual().ifPresent(refusal -> LOG.warn(
-                    "other members will refuse this member's certificate", "error", refusal));
-            toPeers();
-        });
+        peer.flatMap(this::refusalByMembers).ifPresent(refusal -> LOG.warn(
+                "other members will refuse this member's certificate", "error", refusal));
+    }
+
+    /// The reason if members with the same flags would refuse this one, as a server or as a client.
+    private Optional<String> refusalByMembers(TlsContext port) {
+        TlsContext caller = toPeers();
+        return port.refusalBy(caller)
+                .or(() -> peers.asksCallers() ? caller.refusalBy(port) : Optional.empty());
     }
 
     /// When the certificates of the `client` and `peer` ports expire, for those that have one.

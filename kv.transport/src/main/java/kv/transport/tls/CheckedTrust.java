@@ -1,128 +1,144 @@
 package kv.transport.tls;
 
-import java.math.BigInteger;
 import java.net.Socket;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
-import kv.transport.tls.file.TlsFile;
-import kv.transport.tls.file.TlsIdentity;
+import kv.transport.tls.chain.Authorities;
+import kv.transport.tls.chain.ChainRules;
+import kv.transport.tls.chain.ChainSearch;
+import kv.transport.tls.chain.Purpose;
+import kv.transport.tls.chain.Refusal;
+import kv.transport.tls.file.Certificates;
 
-/// Verifies the peer's certificate. Java's trust manager checks that the chain leads to a trusted
-/// authority; this class then checks revoked serial numbers and the allowed names.
+/// Verifies the peer's certificate in place of Java's trust manager: its chain, the host of a
+/// server, the revocation of a client, and the allowed names. Any thread.
 ///
 /// @see TlsSettings
 final class CheckedTrust extends X509ExtendedTrustManager {
 
-    private final X509ExtendedTrustManager java;
-    private final Set<BigInteger> revoked;
     private final TlsSettings settings;
+    private final TlsContent content;
+    private final Optional<Authorities> authorities;
+    private final InstantSource clock;
+    private final AtomicReference<Instant> firstExpiry = new AtomicReference<>(Instant.MAX);
 
-    CheckedTrust(X509ExtendedTrustManager java, Set<BigInteger> revoked, TlsSettings settings) {
-        this.java = java;
-        this.revoked = revoked;
+    /// Read once, at the first handshake that needs them.
+    private static final class OfSystem {
+        static final Authorities AUTHORITIES = new Authorities(
+                Certificates.ofSystem(System.getenv()),
+                "this system (SSL_CERT_FILE, SSL_CERT_DIR, /etc/ssl/certs)");
+    }
+
+    CheckedTrust(TlsSettings settings, TlsContent content, InstantSource clock) {
         this.settings = settings;
+        this.content = content;
+        this.authorities = settings.authorities()
+                .map(file -> new Authorities(content.authorities(), file.toString()));
+        this.clock = clock;
     }
 
-    /// A call of one of the check methods of Java's trust manager.
-    @FunctionalInterface
-    private interface Check {
-        void run() throws CertificateException;
+    /// Whether a chain that was accepted has expired since.
+    boolean outlived() {
+        return clock.instant().isAfter(firstExpiry.get());
     }
 
-    /// Runs a check of Java's trust manager. If it fails, replaces its error message, which for
-    /// most certificates is only "unable to find valid certification path", by the actual reason.
-    private void check(Check java, X509Certificate... chain) throws CertificateException {
-        try {
-            java.run();
-        } catch (CertificateException e) {
-            String fault = e.getMessage();
-            if (e.getCause() != null) {
-                X509Certificate last = chain[chain.length - 1];
-                fault = "issued by " + last.getIssuerX500Principal() + " (Issuer), which is not"
-                        + " among the authorities in " + settings.authorities()
-                                .map(TlsFile::toString).orElse("this system");
-            }
-            for (X509Certificate certificate : chain) {
-                fault = TlsIdentity.validity(certificate).orElse(fault);
-            }
-            throw new CertificateException("the certificate of "
-                    + chain[0].getSubjectX500Principal() + ": " + fault, e);
+    private void check(Purpose purpose, X509Certificate... chain) throws Refusal {
+        List<X509Certificate> path = ChainSearch.verify(List.of(chain),
+                authorities.orElseGet(() -> OfSystem.AUTHORITIES),
+                new ChainRules(purpose, clock.instant()));
+        checkAllowed(chain[0]);
+        for (X509Certificate certificate : path) {
+            firstExpiry.accumulateAndGet(certificate.getNotAfter().toInstant(),
+                    BinaryOperator.minBy(Comparator.naturalOrder()));
         }
     }
 
-    /// Checks the certificate of a client. Only this method uses the revocation list; as in etcd,
-    /// the list does not apply to server certificates.
-    private void checkClient(X509Certificate... chain) throws CertificateException {
-        for (X509Certificate certificate : chain) {
-            if (revoked.contains(certificate.getSerialNumber())) {
-                throw new CertificateException("certificate serial "
-                        + certificate.getSerialNumber().toString(16) + " revoked");
-            }
-        }
-        checkNames(chain);
-    }
-
-    private void checkNames(X509Certificate... chain) throws CertificateException {
+    private void checkAllowed(X509Certificate own) throws Refusal {
         Set<String> names = settings.names();
         Set<String> hosts = settings.hosts();
-        boolean named = names.isEmpty()
-                || TlsNames.common(chain[0]).filter(names::contains).isPresent();
-        boolean placed = hosts.isEmpty()
-                || hosts.stream().anyMatch(host -> TlsNames.namesHost(chain[0], host));
-        if (!named || !placed) {
-            throw new CertificateException("the certificate of "
-                    + chain[0].getSubjectX500Principal() + " has none of the allowed "
-                    + (named ? "hosts " + hosts : "names " + names));
+        if (!names.isEmpty() && TlsNames.common(own).filter(names::contains).isEmpty()) {
+            throw new Refusal(own, "has none of the allowed names " + names + " (Subject)");
+        }
+        if (!hosts.isEmpty() && hosts.stream().noneMatch(ChainRules.names(own)::cover)) {
+            throw new Refusal(own,
+                    "has none of the allowed hosts " + hosts + " (Subject Alternative Name)");
         }
     }
 
+    /// Checks the host of a server, if the connection asks for that. The common name never counts.
+    private static void checkHost(X509Certificate own, SSLParameters parameters, SSLSession session)
+            throws Refusal {
+        String host = session.getPeerHost();
+        if (parameters.getEndpointIdentificationAlgorithm() != null
+                && (host == null || !ChainRules.names(own).cover(host))) {
+            throw new Refusal(own, "is valid for " + Stream.concat(TlsNames.hosts(own).stream(),
+                    TlsNames.addresses(own).stream()).toList() + ", not for " + host
+                    + " (Subject Alternative Name)");
+        }
+    }
+
+    /// As in etcd, the revocation list applies only to clients.
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType)
-            throws CertificateException {
-        check(() -> java.checkClientTrusted(chain, authType), chain);
-        checkClient(chain);
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws Refusal {
+        for (X509Certificate certificate : chain) {
+            if (content.revoked().contains(certificate.getSerialNumber())) {
+                throw new Refusal(chain[0], "certificate serial "
+                        + certificate.getSerialNumber().toString(16) + " revoked in "
+                        + settings.revoked().orElseThrow());
+            }
+        }
+        check(Purpose.CLIENT, chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws CertificateException {
-        check(() -> java.checkClientTrusted(chain, authType, socket), chain);
-        checkClient(chain);
+            throws Refusal {
+        checkClientTrusted(chain, authType);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
-            throws CertificateException {
-        check(() -> java.checkClientTrusted(chain, authType, engine), chain);
-        checkClient(chain);
+            throws Refusal {
+        checkClientTrusted(chain, authType);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType)
-            throws CertificateException {
-        check(() -> java.checkServerTrusted(chain, authType), chain);
-        checkNames(chain);
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws Refusal {
+        check(Purpose.SERVER, chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws CertificateException {
-        check(() -> java.checkServerTrusted(chain, authType, socket), chain);
-        checkNames(chain);
+            throws Refusal {
+        checkServerTrusted(chain, authType);
+        if (socket instanceof SSLSocket secure) {
+            checkHost(chain[0], secure.getSSLParameters(), secure.getHandshakeSession());
+        }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
-            throws CertificateException {
-        check(() -> java.checkServerTrusted(chain, authType, engine), chain);
-        checkNames(chain);
+            throws Refusal {
+        checkServerTrusted(chain, authType);
+        checkHost(chain[0], engine.getSSLParameters(), engine.getHandshakeSession());
     }
 
+    /// The authorities that a server names to clients. As in Go, those of the system are not named.
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return java.getAcceptedIssuers();
+        return content.authorities().toArray(X509Certificate[]::new);
     }
 }

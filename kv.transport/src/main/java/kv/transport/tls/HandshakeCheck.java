@@ -21,12 +21,14 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(HandshakeCheck.class.getName());
 
+    private final String endpoint;
     private final boolean checksAddress;
     private final Runnable refused;
     /// Data that has arrived while the client's address is being checked.
     private final Queue<Object> held = new ArrayDeque<>();
 
-    HandshakeCheck(boolean checksAddress, Runnable refused) {
+    HandshakeCheck(String endpoint, boolean checksAddress, Runnable refused) {
+        this.endpoint = endpoint;
         this.checksAddress = checksAddress;
         this.refused = refused;
     }
@@ -74,8 +76,8 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
             refused.run();
         }
         LOG.log(left ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                "rejected connection from " + address(ctx.channel()) + ": "
-                        + TlsFailures.text(cause));
+                "rejected connection on " + endpoint + " endpoint from " + address(ctx.channel())
+                        + ": " + TlsFailures.text(cause));
     }
 
     private static String address(Channel channel) {

@@ -2,12 +2,27 @@ package kv.transport.tls;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /// Readable reasons for failed TLS handshakes.
 public final class TlsFailures {
+
+    private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
+    /// Go's texts for alerts, where they are not the alert's name. Java's server sends
+    /// `certificate_unknown` for every certificate that it refuses.
+    private static final Map<String, String> GO_TEXTS = Map.of(
+            "certificate_unknown", "bad certificate",
+            "certificate_expired", "expired certificate",
+            "certificate_revoked", "revoked certificate",
+            "unknown_ca", "unknown certificate authority",
+            "protocol_version", "protocol version not supported",
+            "decrypt_error", "error decrypting message",
+            "decode_error", "error decoding message");
 
     private TlsFailures() {
     }
@@ -18,14 +33,18 @@ public final class TlsFailures {
                 ? Optional.of(text(failure)) : Optional.empty();
     }
 
-    /// The message of the certificate error among the causes, or else that of the root cause.
+    /// The message of the certificate error among the causes, or else that of the root cause. An
+    /// alert from the peer is given in etcd's words.
     static String text(Throwable failure) {
         if (failure instanceof NotSslRecordException) {
             return "the other side does not speak TLS"; // Netty's message has all received bytes
         }
         Throwable reason = causes(failure).filter(CertificateException.class::isInstance)
                 .findFirst().or(() -> causes(failure).reduce((_, last) -> last)).orElseThrow();
-        return reason.getMessage() == null ? "malformed handshake" : reason.getMessage();
+        String text = reason.getMessage() == null ? "malformed handshake" : reason.getMessage();
+        Matcher alert = ALERT.matcher(text);
+        return alert.find() ? "remote error: tls: "
+                + GO_TEXTS.getOrDefault(alert.group(1), alert.group(1).replace('_', ' ')) : text;
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

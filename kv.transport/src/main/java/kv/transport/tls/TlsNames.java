@@ -1,71 +1,51 @@
 package kv.transport.tls;
 
-import java.security.cert.CertificateParsingException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.StandardConstants;
+import kv.net.IpAddresses;
+import kv.transport.tls.chain.ChainRules;
 
-/// Reads the names in a certificate, and compares them with a host name.
-final class TlsNames {
-
-    private static final int DNS = 2;
-    private static final int IP = 7;
+/// The names in a certificate, and the name that a client asks a server for.
+public final class TlsNames {
 
     private TlsNames() {
     }
 
-    /// The subject's common name (CN). If the subject has several, returns the most specific one,
-    /// as Go does.
-    static Optional<String> common(X509Certificate certificate) {
-        try {
-            List<Rdn> parts = new LdapName(certificate.getSubjectX500Principal().getName())
-                    .getRdns();
-            return parts.reversed().stream().filter(part -> part.getType().equalsIgnoreCase("CN"))
-                    .map(part -> part.getValue().toString()).findFirst();
-        } catch (InvalidNameException e) {
-            return Optional.empty();
-        }
+    /// The subject's common name (CN). If the subject has several, returns the last one, as Go
+    /// does.
+    public static Optional<String> common(X509Certificate certificate) {
+        return ChainRules.commonName(certificate);
     }
 
     /// DNS names among the subject alternative names.
     static List<String> hosts(X509Certificate certificate) {
-        return alternatives(certificate, DNS);
+        return ChainRules.names(certificate).hosts();
     }
 
     /// IP addresses among the subject alternative names, in Java's notation.
     static List<String> addresses(X509Certificate certificate) {
-        return alternatives(certificate, IP);
+        return ChainRules.names(certificate).addressTexts();
     }
 
-    private static List<String> alternatives(X509Certificate certificate, int kind) {
-        try {
-            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-            return all == null ? List.of() : all.stream()
-                    .filter(name -> name.getFirst().equals(kind))
-                    .map(name -> name.get(1).toString()).toList();
-        } catch (CertificateParsingException e) {
-            return List.of();
+    /// Makes a client send the name of its server (SNI), unless that is an IP address. By itself,
+    /// Java sends no name with an underscore or without a dot.
+    ///
+    /// @param client an engine that was created for a host
+    /// @return that engine
+    public static SSLEngine indicate(SSLEngine client) {
+        String host = client.getPeerHost().replaceFirst("\\.+$", "");
+        if (!host.isEmpty() && IpAddresses.parse(host).isEmpty()) {
+            SSLParameters parameters = client.getSSLParameters();
+            parameters.setServerNames(List.of(new SNIServerName(
+                    StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.UTF_8)) { }));
+            client.setSSLParameters(parameters);
         }
-    }
-
-    /// Whether the certificate is valid for a host name or IP address. A name in the certificate
-    /// may have `*` as its first label.
-    static boolean namesHost(X509Certificate certificate, String host) {
-        return addresses(certificate).contains(host)
-                || hosts(certificate).stream().anyMatch(pattern -> covers(pattern, host));
-    }
-
-    private static boolean covers(String pattern, String host) {
-        String wanted = host.toLowerCase(Locale.ROOT);
-        String given = pattern.toLowerCase(Locale.ROOT);
-        int dot = wanted.indexOf('.');
-        return given.equals(wanted)
-                || given.startsWith("*.") && dot > 0 && given.substring(1).equals(
-                        wanted.substring(dot));
+        return client;
     }
 }

@@ -19,9 +19,17 @@ public record TlsPort(
     /// @param applicationProtocols protocols offered by ALPN, the preferred one first
     /// @param refused called when a handshake fails or the client is rejected
     public void secure(Channel channel, List<String> applicationProtocols, Runnable refused) {
+        secure(channel, "client", applicationProtocols, refused);
+    }
+
+    /// Like [#secure(Channel, List, Runnable)], for any kind of port.
+    ///
+    /// @param endpoint the port in the log, such as `client` or `peer`
+    public void secure(
+            Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
         ChannelHandler[] handlers = {
             context.accept(asksClients, applicationProtocols),
-            new HandshakeCheck(checksAddresses, refused)};
+            new HandshakeCheck(endpoint, checksAddresses, refused)};
         if (takesPlain) {
             channel.pipeline().addLast(new TlsOrPlain(handlers));
         } else {

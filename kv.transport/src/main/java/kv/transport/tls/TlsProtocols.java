@@ -1,5 +1,6 @@
 package kv.transport.tls;
 
+import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 
 /// Allowed TLS versions and cipher suites, by Java's names.
 ///
@@ -20,16 +22,18 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
             new TlsProtocols(List.of("TLSv1.3", "TLSv1.2"), List.of());
 
     private static final System.Logger LOG = System.getLogger(TlsProtocols.class.getName());
-    private static final Set<String> SUPPORTED = supported();
     /// The cipher suites that Go knows but Java may no longer support: those with RC4, triple DES
     /// or SHA-1, and those with RSA key exchange, which has no forward secrecy.
     private static final Pattern WEAK = Pattern.compile("TLS_(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_"
             + "(RC4_128_SHA|3DES_EDE_CBC_SHA|AES_(128|256)_(CBC_SHA(256)?|GCM_SHA(256|384)))");
 
+    /// Starts Java's TLS, so it is called only if suites are named.
     private static Set<String> supported() {
         try {
-            return Set.of(SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites());
-        } catch (java.security.NoSuchAlgorithmException e) {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new TrustAll()}, null);
+            return Set.of(context.getSupportedSSLParameters().getCipherSuites());
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }
     }
@@ -55,13 +59,13 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
         }
         return new TlsProtocols(
                 newest ? List.of("TLSv1.3") : oldest ? List.of("TLSv1.2") : STANDARD.versions(),
-                offered(suites));
+                suites.isEmpty() ? List.of() : offered(suites, supported()));
     }
 
-    private static List<String> offered(List<String> names) {
-        List<String> suites = names.stream().map(TlsProtocols::suite).toList();
-        List<String> offered = suites.stream().filter(SUPPORTED::contains).toList();
-        if (offered.isEmpty() && !names.isEmpty()) {
+    private static List<String> offered(List<String> names, Set<String> supported) {
+        List<String> suites = names.stream().map(name -> suite(name, supported)).toList();
+        List<String> offered = suites.stream().filter(supported::contains).toList();
+        if (offered.isEmpty()) {
             throw new IllegalArgumentException(
                     "this Java no longer offers any of the TLS cipher suites " + names);
         }
@@ -88,9 +92,9 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
 
     /// Java's name of a cipher suite. Go's names of the two ChaCha20 suites lack the `_SHA256` at
     /// the end.
-    private static String suite(String name) {
+    private static String suite(String name, Set<String> supported) {
         String whole = name.endsWith("_CHACHA20_POLY1305") ? name + "_SHA256" : name;
-        if (!SUPPORTED.contains(whole) && !WEAK.matcher(whole).matches()) {
+        if (!supported.contains(whole) && !WEAK.matcher(whole).matches()) {
             throw new IllegalArgumentException(
                     "unexpected TLS cipher suite \"" + name + "\"");
         }

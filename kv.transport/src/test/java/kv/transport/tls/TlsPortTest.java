@@ -1,11 +1,16 @@
 package kv.transport.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -20,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +34,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -43,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -157,6 +165,83 @@ class TlsPortTest {
             authority.revoke(alice);
             assertRefuses(port, authority.settings("alice"));
             assertServes(port, authority.settings("bob"));
+        }
+    }
+
+    @Test
+    void revokesWhileAnotherFileIsMissing() throws IOException {
+        X509Certificate alice = authority.issue("alice", "alice");
+        authority.issue("bob", "bob");
+        try (TestPort port = port(authority.settings("server"), true)) {
+            Files.delete(authority.file("server.key"));
+            authority.revoke(alice);
+            assertRefuses(port, authority.settings("alice"));
+            assertServes(port, authority.settings("bob"));
+        }
+    }
+
+    /// Makes a request with a context that keeps its sessions.
+    ///
+    /// @return false if a session was resumed
+    private static boolean fullHandshake(TestPort port, TlsContext client, String version)
+            throws IOException {
+        try (var socket = (SSLSocket) client.current().getSocketFactory()
+                .createSocket("127.0.0.1", port.url().getPort())) {
+            socket.setEnabledProtocols(new String[] {version});
+            long before = System.currentTimeMillis();
+            socket.getOutputStream().write(GET.getBytes(StandardCharsets.US_ASCII));
+            if (socket.getInputStream().readAllBytes().length == 0) {
+                throw new SocketException("closed without a response");
+            }
+            return socket.getSession().getCreationTime() >= before;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, true", "TLSv1.3, true", "TLSv1.2, false", "TLSv1.3, false"})
+    void resumesNoSessionAfterItsCertificateHasExpired(String version, boolean ofClient)
+            throws IOException {
+        Instant start = Instant.now();
+        var now = new AtomicReference<>(start);
+        authority.issue("alice", "alice");
+        authority.issue(ofClient ? "alice" : "server", start.minusSeconds(60),
+                start.plusSeconds(600), "brief", "127.0.0.1");
+        var server = new TlsContext(authority.settings("server"), true, now::get);
+        var client = new TlsContext(authority.settings("alice"), false, now::get);
+        try (TestPort port = port(new TlsPort(server, true, false, false))) {
+            assertTrue(fullHandshake(port, client, version));
+            now.set(start.plusSeconds(590));
+            assertFalse(fullHandshake(port, client, version));
+            now.set(start.plusSeconds(610));
+            assertThrows(IOException.class, () -> fullHandshake(port, client, version));
+        }
+    }
+
+    @Test
+    void connectsByANameWithAnUnderscore() throws Exception {
+        authority.issue("server", "server", "stack_store");
+        SslHandler client = TlsContext.forClient(authority.strangerSettings())
+                .connect("stack_store", 1);
+        assertEquals("stack_store", new String(client.engine().getSSLParameters().getServerNames()
+                .getFirst().getEncoded(), StandardCharsets.US_ASCII));
+        try (TestPort port = port(authority.settings("server"), false)) {
+            new Bootstrap().group(TestPort.LOOPS.group())
+                    .channel(TestPort.LOOPS.epoll()
+                            ? EpollSocketChannel.class : NioSocketChannel.class)
+                    .handler(client).connect("127.0.0.1", port.url().getPort());
+            client.handshakeFuture().get().close();
+        }
+    }
+
+    @Test
+    void tellsARefusedClientInEtcdsWords() throws IOException {
+        Instant now = Instant.now();
+        authority.issue("old", now.minusSeconds(60), now.minusSeconds(30), "old");
+        try (TestPort port = port(authority.settings("server"), true);
+                SSLSocket socket = socket(port, authority.settings("old"))) {
+            IOException failure = assertThrows(IOException.class, socket.getInputStream()::read);
+            assertEquals(Optional.of("remote error: tls: bad certificate"),
+                    TlsFailures.reason(failure));
         }
     }
 

@@ -43,6 +43,14 @@ public interface ProgramHost {
     /// @throws ProgramRefusal if a file cannot be used
     SSLContext certificates(ClientTls tls);
 
+    /// The user that members see in a client certificate: its common name, or an empty text.
+    ///
+    /// @param option the flag that names the file, for messages
+    /// @throws ProgramRefusal if the file cannot be used
+    default String commonName(String option, Path certificate) {
+        throw new ProgramRefusal("TLS is not available for " + option);
+    }
+
     /// Loads the certificates of a port that the program opens itself, for HTTP/1.1.
     ///
     /// @return creates the server side of each connection, with the current files

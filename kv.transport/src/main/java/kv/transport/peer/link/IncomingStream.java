@@ -21,6 +21,7 @@ import kv.transport.peer.codec.BadFrame;
 import kv.transport.peer.codec.FrameDecoder;
 import kv.transport.peer.codec.Frames;
 import kv.transport.peer.codec.StreamKind;
+import kv.transport.tls.TlsFailures;
 
 /// A stream of messages that this member has requested from a peer: checks the response, then
 /// decodes the messages. Confined to the connection's event loop.
@@ -195,7 +196,8 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        close(String.valueOf(cause.getMessage()));
+        // With TLS 1.3, a refusal of our certificate arrives only after our side of the handshake.
+        close(TlsFailures.reason(cause).orElse(String.valueOf(cause.getMessage())));
     }
 
     private void drop() {

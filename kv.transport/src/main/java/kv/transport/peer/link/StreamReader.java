@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.client.Dialer;
 import kv.transport.peer.codec.StreamKind;
+import kv.transport.tls.TlsFailures;
 
 /// Requests a stream of messages from a peer and reads it. When the stream ends, requests it again,
 /// at most ten times a second. The state is confined to the peer's home event loop.
@@ -59,7 +60,8 @@ final class StreamReader {
     private void dialed(URI url, Channel made, Throwable failure) {
         if (failure != null) {
             peer.urls().unreachable(url);
-            peer.status().deactivate(kind.label(), failure.getMessage());
+            peer.status().deactivate(kind.label(),
+                    TlsFailures.reason(failure).orElse(failure.getMessage()));
             retry();
             return;
         }

@@ -4,12 +4,12 @@ import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Reads certificates and revocation lists.
@@ -23,21 +23,21 @@ public final class Certificates {
     /// @throws BadTlsFile if the file contains no certificate, or a malformed one
     public static List<X509Certificate> read(TlsFile file) throws BadTlsFile {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Pem part : Pem.read(file)) {
+        List<Pem> parts = Pem.read(file);
+        for (Pem part : parts) {
             if (part.label().equals("CERTIFICATE")) {
                 certificates.add(certificate(file, part.bytes()));
             }
         }
         if (certificates.isEmpty()) {
-            throw new BadTlsFile(file, "holds no certificate");
+            throw new BadTlsFile(file, Pem.lacks(parts, "certificate"));
         }
         return certificates;
     }
 
     private static X509Certificate certificate(TlsFile file, byte[] encoded) throws BadTlsFile {
         try {
-            return (X509Certificate) factory().generateCertificate(
-                    new ByteArrayInputStream(encoded));
+            return CertificateParser.parse(encoded);
         } catch (CertificateException e) {
             throw new BadTlsFile(file, "malformed certificate: " + e.getMessage());
         }
@@ -51,7 +51,8 @@ public final class Certificates {
         Set<BigInteger> serials = new HashSet<>();
         for (Pem part : Pem.read(file)) {
             try {
-                var list = (X509CRL) factory().generateCRL(new ByteArrayInputStream(part.bytes()));
+                var list = (X509CRL) CertificateParser.javaFactory()
+                        .generateCRL(new ByteArrayInputStream(part.bytes()));
                 if (list.getRevokedCertificates() != null) {
                     list.getRevokedCertificates().forEach(
                             entry -> serials.add(entry.getSerialNumber()));
@@ -63,11 +64,16 @@ public final class Certificates {
         return serials;
     }
 
-    private static CertificateFactory factory() {
-        try {
-            return CertificateFactory.getInstance("X.509");
-        } catch (CertificateException e) {
-            throw new IllegalStateException("this Java runtime does not support X.509", e);
-        }
+    /// Reads the authorities of the system.
+    ///
+    /// @param environment may have `SSL_CERT_FILE` and `SSL_CERT_DIR`
+    public static List<X509Certificate> ofSystem(Map<String, String> environment) {
+        return SystemAuthorities.read(environment);
+    }
+
+    /// Makes Java's TLS parse the certificates of peers like those in files, which may have empty
+    /// names. This adds a security provider to the whole process.
+    public static void acceptEmptyNames() {
+        CertificateParser.install();
     }
 }

@@ -1,21 +1,40 @@
 package kv.transport.tls.file;
 
 import io.netty.util.NetUtil;
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Certificate;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /// The content of a certificate before it is signed (RFC 5280). It is valid for servers and clients
 /// and, like etcd's self-signed ones, as a CA. Signatures are always ECDSA.
@@ -26,15 +45,9 @@ import javax.security.auth.x500.X500Principal;
 /// @param until end of the validity
 record NewCertificate(X500Principal subject, List<String> hosts, Instant from, Instant until) {
 
-    private static final String ECDSA_SHA512 = "1.2.840.10045.4.3.4";
+    private static final AlgorithmIdentifier SIGNATURE =
+            new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA512);
     private static final int SERIAL_BITS = 127;
-    /// The key usage extension: digital signature, key encipherment, certificate and CRL signing.
-    /// The first byte is the number of unused bits in the second.
-    private static final byte[] USAGE = {1, (byte) 0b1010_0110};
-    private static final int UTC_TIME = 0x17;
-    private static final int YEARS_OF_UTC_TIME = 2050;
-    private static final int DNS_NAME = Der.CONTEXT | 2;
-    private static final int ADDRESS = Der.CONTEXT | 7;
 
     /// Creates the signed certificate.
     ///
@@ -42,54 +55,42 @@ record NewCertificate(X500Principal subject, List<String> hosts, Instant from, I
     /// @param issuer the signer's name; for a self-signed certificate, the same as the subject
     /// @param issuerKey the signer's private key, an EC key
     X509Certificate sign(PublicKey key, X500Principal issuer, PrivateKey issuerKey)
-            throws GeneralSecurityException {
-        byte[] algorithm = Der.value(Der.SEQUENCE, Der.objectId(ECDSA_SHA512));
-        byte[] content = Der.value(Der.SEQUENCE,
-                Der.value(Der.CONTEXT | Der.CONSTRUCTED, Der.integer(BigInteger.TWO)),
-                Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom())),
-                algorithm,
-                issuer.getEncoded(),
-                Der.value(Der.SEQUENCE, time(from), time(until)),
-                subject.getEncoded(),
-                key.getEncoded(),
-                Der.value(Der.CONTEXT | Der.CONSTRUCTED | 3, extensions()));
+            throws GeneralSecurityException, IOException {
+        var fields = new V3TBSCertificateGenerator();
+        fields.setSerialNumber(new ASN1Integer(new BigInteger(SERIAL_BITS, new SecureRandom())));
+        fields.setSignature(SIGNATURE);
+        fields.setIssuer(X500Name.getInstance(issuer.getEncoded()));
+        fields.setStartDate(new Time(Date.from(from), Locale.ROOT));
+        fields.setEndDate(new Time(Date.from(until), Locale.ROOT));
+        fields.setSubject(X500Name.getInstance(subject.getEncoded()));
+        fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
+        fields.setExtensions(extensions());
+        TBSCertificate content = fields.generateTBSCertificate();
         Signature signature = Signature.getInstance("SHA512withECDSA");
         signature.initSign(issuerKey);
-        signature.update(content);
-        byte[] signed = Der.value(Der.SEQUENCE, content, algorithm,
-                Der.value(Der.BITS, new byte[] {0}, signature.sign()));
-        return (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(signed));
+        signature.update(content.getEncoded(ASN1Encoding.DER));
+        return CertificateParser.parse(
+                new Certificate(content, SIGNATURE, new DERBitString(signature.sign()))
+                        .getEncoded(ASN1Encoding.DER));
     }
 
-    private static byte[] time(Instant moment) {
-        boolean old = moment.atOffset(ZoneOffset.UTC).getYear() < YEARS_OF_UTC_TIME;
-        String text = DateTimeFormatter.ofPattern(old ? "yyMMddHHmmss'Z'" : "yyyyMMddHHmmss'Z'")
-                .withZone(ZoneOffset.UTC).format(moment);
-        return Der.value(old ? UTC_TIME : Der.TIME, text.getBytes(StandardCharsets.US_ASCII));
+    private Extensions extensions() throws IOException {
+        var extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature
+                | KeyUsage.keyEncipherment | KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(
+                new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
+        extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        if (!hosts.isEmpty()) {
+            extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(
+                    hosts.stream().map(NewCertificate::name).toArray(GeneralName[]::new)));
+        }
+        return extensions.generate();
     }
 
-    private byte[] extensions() {
-        byte[] purposes = Der.value(Der.SEQUENCE,
-                Der.objectId("1.3.6.1.5.5.7.3.1"), Der.objectId("1.3.6.1.5.5.7.3.2"));
-        byte[] authority = Der.value(Der.SEQUENCE, Der.TRUE);
-        byte[][] names = hosts.stream().map(NewCertificate::name).toArray(byte[][]::new);
-        return Der.value(Der.SEQUENCE,
-                extension("2.5.29.15", true, Der.value(Der.BITS, USAGE)),
-                extension("2.5.29.37", false, purposes),
-                extension("2.5.29.19", true, authority),
-                names.length == 0 ? new byte[0]
-                        : extension("2.5.29.17", false, Der.value(Der.SEQUENCE, names)));
-    }
-
-    private static byte[] extension(String id, boolean critical, byte[] value) {
-        return Der.value(Der.SEQUENCE, Der.objectId(id), critical ? Der.TRUE : new byte[0],
-                Der.value(Der.OCTETS, value));
-    }
-
-    private static byte[] name(String host) {
+    private static GeneralName name(String host) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
-        return address != null ? Der.value(ADDRESS, address)
-                : Der.value(DNS_NAME, host.getBytes(StandardCharsets.US_ASCII));
+        return address == null ? new GeneralName(GeneralName.dNSName, host)
+                : new GeneralName(GeneralName.iPAddress, new DEROctetString(address));
     }
 }

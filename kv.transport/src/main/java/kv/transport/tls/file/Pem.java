@@ -1,30 +1,37 @@
 package kv.transport.tls.file;
 
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.security.spec.InvalidKeySpecException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 
-/// One block of a PEM file (RFC 7468), such as a certificate. Text between the blocks is ignored.
+/// One block of a PEM file (RFC 7468), such as a certificate. As in Go, its first and last line
+/// must begin in the first column, and a block with anything but base64 is skipped like the text
+/// between blocks. So a block can be commented out. Bouncy Castle's reader does not find blocks by
+/// these rules.
 ///
 /// @param label type of the content, such as `CERTIFICATE`
 /// @param bytes the decoded content, in DER
 record Pem(String label, byte[] bytes) {
 
-    private static final Pattern PART = Pattern.compile(
-            "-----BEGIN ([^-\\r\\n]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
-    private static final int LINE = 64;
+    private static final Pattern BLOCK = Pattern.compile("(?dm)^-----BEGIN (?<label>.*)-----"
+            + "[ \\t]*\\r?\\n(?<headers>(?:[^:\\n]*+:.*\\n)*+)(?<base64>[A-Za-z0-9+/= \\t\\r\\n]*+)"
+            + "^-----END \\k<label>-----[ \\t]*\\r?$");
+    private static final int BASE64_GROUP = 4;
 
-    /// Reads all blocks of a file. A file without PEM blocks is assumed to be DER and returned as
-    /// one block with an empty label.
+    /// Reads all blocks of a file.
     ///
-    /// @throws BadTlsFile if the file cannot be read, or a block is not base64
+    /// @throws BadTlsFile if the file cannot be read
     static List<Pem> read(TlsFile file) throws BadTlsFile {
         try {
             return parse(Files.readAllBytes(file.path()));
@@ -32,39 +39,49 @@ record Pem(String label, byte[] bytes) {
             throw new BadTlsFile(file, "no such file");
         } catch (IOException e) {
             throw (BadTlsFile) new BadTlsFile(file, "cannot be read: " + e).initCause(e);
-        } catch (InvalidKeySpecException e) {
-            throw new BadTlsFile(file, e.getMessage());
         }
     }
 
-    /// Like [#read], for the bytes of a file.
-    ///
-    /// @throws InvalidKeySpecException if a block is encrypted or not base64
-    static List<Pem> parse(byte[] content) throws InvalidKeySpecException {
-        List<Pem> parts = new ArrayList<>();
-        Matcher part = PART.matcher(new String(content, StandardCharsets.ISO_8859_1));
-        while (part.find()) {
-            parts.add(new Pem(part.group(1), decoded(part.group(1), part.group(2))));
+    /// Finds the blocks. Content without any may be DER, and is returned as one block with an empty
+    /// label. The label of a block with an encryption header begins with `ENCRYPTED`.
+    static List<Pem> parse(byte[] content) {
+        List<Pem> blocks = new ArrayList<>();
+        Matcher block = BLOCK.matcher(new String(content, StandardCharsets.ISO_8859_1));
+        while (block.find()) {
+            String label = (block.group("headers").contains("ENCRYPTED") ? "ENCRYPTED " : "")
+                    + block.group("label");
+            decoded(block.group("base64").replaceAll("\\s", ""))
+                    .ifPresent(bytes -> blocks.add(new Pem(label, bytes)));
         }
-        return parts.isEmpty() ? List.of(new Pem("", content)) : parts;
+        return blocks.isEmpty() ? List.of(new Pem("", content)) : blocks;
     }
 
-    private static byte[] decoded(String label, String text) throws InvalidKeySpecException {
-        if (text.contains("ENCRYPTED")) {
-            throw new InvalidKeySpecException(
-                    "the " + label + " is encrypted; store it without a passphrase");
-        }
+    private static Optional<byte[]> decoded(String base64) {
         try {
-            return Base64.getMimeDecoder().decode(text);
+            return Optional.of(base64).filter(text -> text.length() % BASE64_GROUP == 0)
+                    .map(Base64.getDecoder()::decode);
         } catch (IllegalArgumentException e) {
-            throw new InvalidKeySpecException(
-                    "the " + label + " is not in base64: " + e.getMessage());
+            return Optional.empty();
         }
+    }
+
+    /// The message for a file that lacks something, with a hint if it only looks like PEM.
+    static String lacks(List<Pem> blocks, String what) {
+        Pem first = blocks.getFirst();
+        boolean skipped = first.label.isEmpty()
+                && new String(first.bytes, StandardCharsets.ISO_8859_1).contains("-----BEGIN");
+        return "holds no " + what + (skipped ? ": a PEM block must be complete, in base64, and have"
+                + " nothing before -----BEGIN in its line" : "");
     }
 
     /// Formats the block as PEM text.
     String text() {
-        String base64 = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(bytes);
-        return "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n";
+        var text = new StringWriter();
+        try (var writer = new PemWriter(text)) {
+            writer.writeObject(new PemObject(label, bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 }

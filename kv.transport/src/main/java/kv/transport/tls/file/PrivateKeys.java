@@ -1,25 +1,32 @@
 package kv.transport.tls.file;
 
-import java.math.BigInteger;
+import java.io.IOException;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/// Reads private keys: RSA, EC and Ed25519, in PKCS#8 (`PRIVATE KEY`), PKCS#1 (`RSA PRIVATE KEY`)
-/// or SEC1 (`EC PRIVATE KEY`). Java's key factories read only PKCS#8, so the other formats are
-/// wrapped in it. Stateless.
+/// Reads private keys: RSA, EC and Ed25519, in PKCS#8, PKCS#1 or SEC1. As in Go, the content
+/// decides on the format, not the label. Java's key factories read only PKCS#8, so the other
+/// formats are wrapped in it. Stateless.
 public final class PrivateKeys {
 
-    /// Object identifier of RSA keys.
-    static final String RSA = "1.2.840.113549.1.1.1";
+    /// The algorithm of RSA keys.
+    static final AlgorithmIdentifier RSA =
+            new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
 
-    private static final String EC = "1.2.840.10045.2.1";
     private static final List<String> TLS_TYPES = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
-    /// Tag of the field that names the curve in a SEC1 key.
-    private static final int CURVE = Der.CONTEXT | Der.CONSTRUCTED;
 
     private PrivateKeys() {
     }
@@ -48,7 +55,7 @@ public final class PrivateKeys {
     private static PrivateKey first(List<Pem> parts, List<String> types)
             throws InvalidKeySpecException {
         for (Pem part : parts) {
-            if (part.label().equals("ENCRYPTED PRIVATE KEY")) {
+            if (part.label().matches("ENCRYPTED .*PRIVATE KEY")) {
                 throw new InvalidKeySpecException(
                         "the key is encrypted; store it without a passphrase");
             }
@@ -56,17 +63,11 @@ public final class PrivateKeys {
                 return key(part, types);
             }
         }
-        throw new InvalidKeySpecException("holds no private key");
+        throw new InvalidKeySpecException(Pem.lacks(parts, "private key"));
     }
 
     private static PrivateKey key(Pem part, List<String> types) throws InvalidKeySpecException {
-        var encoded = new PKCS8EncodedKeySpec(switch (part.label()) {
-            case "RSA PRIVATE KEY" -> wrapped(part.bytes(), RSA, Der.NULL);
-            case "EC PRIVATE KEY" -> wrapped(part.bytes(), EC, Der.find(part.bytes(), CURVE)
-                    .orElseThrow(() -> new InvalidKeySpecException(
-                            "the key does not name its curve")));
-            default -> part.bytes();
-        });
+        var encoded = new PKCS8EncodedKeySpec(pkcs8(part.bytes()));
         for (String type : types) {
             try {
                 return KeyFactory.getInstance(type).generatePrivate(encoded);
@@ -80,10 +81,20 @@ public final class PrivateKeys {
                 + " is damaged, or its type is none of " + types);
     }
 
-    private static byte[] wrapped(byte[] key, String algorithm, byte[] parameters) {
-        return Der.value(Der.SEQUENCE,
-                Der.integer(BigInteger.ZERO),
-                Der.value(Der.SEQUENCE, Der.objectId(algorithm), parameters),
-                Der.value(Der.OCTETS, key));
+    /// Wraps a key of PKCS#1 or SEC1, and returns anything else unchanged. The field after the
+    /// version tells the format: a modulus, a private number, or an algorithm.
+    private static byte[] pkcs8(byte[] encoded) {
+        try {
+            ASN1Sequence key = ASN1Sequence.getInstance(encoded);
+            return switch (key.getObjectAt(1)) {
+                case ASN1Integer _ -> new PrivateKeyInfo(RSA, key).getEncoded();
+                case ASN1OctetString _ -> new PrivateKeyInfo(new AlgorithmIdentifier(
+                        X9ObjectIdentifiers.id_ecPublicKey,
+                        ECPrivateKey.getInstance(key).getParametersObject()), key).getEncoded();
+                default -> encoded;
+            };
+        } catch (IOException | RuntimeException e) {
+            return encoded; // damaged, so the key factories refuse it
+        }
     }
 }

@@ -1,27 +1,27 @@
 package kv.transport.tls.file;
 
-import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.SecureRandom;
-import java.security.cert.CertificateFactory;
+import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.InvalidKeySpecException;
-import java.security.spec.NamedParameterSpec;
+import java.security.spec.KeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.ECNamedCurveTable;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 
 /// Reads public keys, and derives public keys from private ones. Stateless.
 public final class PublicKeys {
-
-    private static final byte[] NO_UNUSED_BITS = {0};
-    private static final int ED25519_SEED_BYTES = 32;
-    /// Tag of the field that contains the public key in a SEC1 private key.
-    private static final int PUBLIC_KEY = Der.CONTEXT | Der.CONSTRUCTED | 1;
 
     private PublicKeys() {
     }
@@ -37,12 +37,9 @@ public final class PublicKeys {
         for (Pem part : Pem.parse(content)) {
             byte[] key = switch (part.label()) {
                 case "PUBLIC KEY" -> part.bytes();
-                case "RSA PUBLIC KEY" -> encoded(
-                        Der.value(Der.SEQUENCE, Der.objectId(PrivateKeys.RSA), Der.NULL),
-                        Der.value(Der.BITS, NO_UNUSED_BITS, part.bytes()));
-                case "CERTIFICATE" -> CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(part.bytes()))
-                        .getPublicKey().getEncoded();
+                case "RSA PUBLIC KEY" -> encoded(PrivateKeys.RSA, part.bytes());
+                case "CERTIFICATE" ->
+                        CertificateParser.parse(part.bytes()).getPublicKey().getEncoded();
                 default -> null;
             };
             if (key != null) {
@@ -63,45 +60,32 @@ public final class PublicKeys {
     }
 
     /// Encodes a public key as X.509 does (SubjectPublicKeyInfo).
-    private static byte[] encoded(byte[] algorithm, byte[] bits) {
-        return Der.value(Der.SEQUENCE, algorithm, bits);
+    private static byte[] encoded(AlgorithmIdentifier algorithm, byte[] key) {
+        try {
+            return new SubjectPublicKeyInfo(algorithm, key).getEncoded();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Derives the public key from a private key: RSA, EC or Ed25519.
     ///
-    /// @throws GeneralSecurityException for an EC key whose file does not contain the public key
+    /// @throws GeneralSecurityException for a key of another type
     public static PublicKey of(PrivateKey key) throws GeneralSecurityException {
-        return switch (key) {
-            case RSAPrivateCrtKey rsa -> KeyFactory.getInstance("RSA").generatePublic(
-                    new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
-            case EdECPrivateKey edwards -> of(edwards);
-            default -> {
-                byte[] privateKey = key.getEncoded();
-                byte[] algorithm = field(privateKey, Der.SEQUENCE);
-                byte[] bits = field(field(privateKey, Der.OCTETS), PUBLIC_KEY);
-                yield KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(
-                        encoded(Der.value(Der.SEQUENCE, algorithm), bits)));
-            }
+        AlgorithmIdentifier algorithm =
+                PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKeyAlgorithm();
+        KeySpec derived = switch (key) {
+            case RSAPrivateCrtKey rsa ->
+                    new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent());
+            case ECPrivateKey ec -> new X509EncodedKeySpec(encoded(algorithm, ECNamedCurveTable
+                    .getByOID(ASN1ObjectIdentifier.getInstance(algorithm.getParameters()))
+                    .getG().multiply(ec.getS()).getEncoded(false)));
+            case EdECPrivateKey edwards when edwards.getParams().getName().equals("Ed25519") ->
+                    new X509EncodedKeySpec(encoded(algorithm,
+                            new Ed25519PrivateKeyParameters(edwards.getBytes().orElseThrow())
+                                    .generatePublicKey().getEncoded()));
+            default -> throw new InvalidKeySpecException("the key is not RSA, EC or Ed25519");
         };
-    }
-
-    private static byte[] field(byte[] sequence, int tag) throws InvalidKeySpecException {
-        return Der.find(sequence, tag).orElseThrow(() -> new InvalidKeySpecException(
-                "the private key does not contain its public key; name the public key's file too"));
-    }
-
-    /// The JDK can only generate Ed25519 key pairs. A random source that returns the private key's
-    /// seed makes it generate the pair of that key.
-    private static PublicKey of(EdECPrivateKey key) throws GeneralSecurityException {
-        byte[] seed = key.getBytes().filter(bytes -> bytes.length == ED25519_SEED_BYTES)
-                .orElseThrow(() -> new InvalidKeySpecException("the key is not an Ed25519 key"));
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
-        generator.initialize(NamedParameterSpec.ED25519, new SecureRandom() {
-            @Override
-            public void nextBytes(byte[] bytes) {
-                System.arraycopy(seed, 0, bytes, 0, bytes.length);
-            }
-        });
-        return generator.generateKeyPair().getPublic();
+        return KeyFactory.getInstance(key.getAlgorithm()).generatePublic(derived);
     }
 }

@@ -4,13 +4,14 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
+import kv.transport.tls.chain.AlternativeNames;
+import kv.transport.tls.chain.ChainRules;
 
 /// The certificate and private key of one side of a connection.
 ///
@@ -33,28 +34,16 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         return new TlsIdentity(chain, privateKey);
     }
 
-    /// Sorts the certificates: the first one, its issuer's, and so on. Files may contain them in
-    /// any order, more than once, or together with others, but Java refuses a chain in which a
-    /// certificate is not signed by the next one.
+    /// The first certificate and all that may be its issuers, the nearest ones first. Files may
+    /// contain them in any order, more than once, or together with a whole bundle of others.
     private static List<X509Certificate> chain(List<X509Certificate> certificates) {
-        List<X509Certificate> chain = new ArrayList<>();
-        Optional<X509Certificate> next = Optional.of(certificates.getFirst());
-        while (next.isPresent()) {
-            X509Certificate last = next.get();
-            chain.add(last);
-            next = certificates.stream()
-                    .filter(issuer -> !chain.contains(issuer) && signed(last, issuer)).findFirst();
+        List<X509Certificate> chain = new ArrayList<>(List.of(certificates.getFirst()));
+        for (int i = 0; i < chain.size(); i++) {
+            X500Principal issuer = chain.get(i).getIssuerX500Principal();
+            chain.addAll(certificates.stream().distinct().filter(other -> !chain.contains(other)
+                    && other.getSubjectX500Principal().equals(issuer)).toList());
         }
         return chain;
-    }
-
-    private static boolean signed(X509Certificate certificate, X509Certificate issuer) {
-        try {
-            certificate.verify(issuer.getPublicKey());
-            return certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal());
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
     }
 
     private static boolean belongTogether(PublicKey publicKey, PrivateKey privateKey) {
@@ -86,29 +75,19 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         X509Certificate own = chain.getFirst();
         List<String> faults = new ArrayList<>();
         validity(own).ifPresent(fault -> faults.add("the certificate is " + fault));
-        try {
-            if (server && own.getSubjectAlternativeNames() == null) {
-                faults.add("the certificate names no host (Subject Alternative Name), so clients"
-                        + " will refuse it");
-            }
-        } catch (CertificateParsingException e) {
-            faults.add("the certificate's hosts cannot be read (Subject Alternative Name): "
-                    + e.getMessage());
+        Optional<String> malformation = ChainRules.malformation(own);
+        AlternativeNames names = ChainRules.names(own);
+        if (malformation.isPresent()) {
+            faults.add("the certificate is " + malformation.get());
+        } else if (server && names.hosts().isEmpty() && names.addresses().isEmpty()) {
+            faults.add("the certificate names no host (Subject Alternative Name), so clients"
+                    + " will refuse it");
         }
         return faults;
     }
 
     /// Returns the reason if the certificate is expired or not yet valid; empty if it is valid now.
     public static Optional<String> validity(X509Certificate certificate) {
-        try {
-            certificate.checkValidity();
-            return Optional.empty();
-        } catch (CertificateExpiredException e) {
-            return Optional.of("expired since " + certificate.getNotAfter().toInstant()
-                    + " (Not After)");
-        } catch (CertificateNotYetValidException e) {
-            return Optional.of("not valid before " + certificate.getNotBefore().toInstant()
-                    + " (Not Before)");
-        }
+        return ChainRules.validity(certificate, Instant.now());
     }
 }

@@ -1,8 +1,6 @@
 package kv.transport.tls.file;
 
 import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,18 +11,32 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.TBSCertList;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V2TBSCertListGenerator;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /// A certificate authority with files in a directory: `ca.pem`, `NAME.pem` and `NAME.key` for each
 /// certificate, and the revocation list `crl.pem`.
 public final class TestAuthority {
 
     private static final Duration DAY = Duration.ofDays(1);
+
+    static {
+        System.setProperty("kvd.tls.process", "true"); // as in the programs
+    }
 
     private final Path directory;
     private final X500Principal name;
@@ -64,7 +76,8 @@ public final class TestAuthority {
         return issue(file, now.minus(DAY), now.plus(DAY), commonName, hosts);
     }
 
-    X509Certificate issue(String file, Instant from, Instant until, String commonName,
+    /// Creates a certificate with a new key and these dates.
+    public X509Certificate issue(String file, Instant from, Instant until, String commonName,
             String... hosts) throws IOException {
         KeyPair own = keys("EC");
         X509Certificate certificate = sign(new NewCertificate(
@@ -74,7 +87,7 @@ public final class TestAuthority {
         return certificate;
     }
 
-    X509Certificate sign(NewCertificate request, KeyPair subject) {
+    X509Certificate sign(NewCertificate request, KeyPair subject) throws IOException {
         try {
             return request.sign(subject.getPublic(), name, keys.getPrivate());
         } catch (GeneralSecurityException e) {
@@ -102,20 +115,22 @@ public final class TestAuthority {
 
     /// Writes a revocation list with exactly these certificates.
     public void revoke(X509Certificate... revoked) throws IOException {
-        byte[] algorithm = Der.value(Der.SEQUENCE, Der.objectId("1.2.840.10045.4.3.4"));
-        byte[] now = Der.value(0x17, "250101000000Z".getBytes(StandardCharsets.US_ASCII));
-        byte[][] entries = Arrays.stream(revoked).map(X509Certificate::getSerialNumber)
-                .map(serial -> Der.value(Der.SEQUENCE, Der.integer(serial), now))
-                .toArray(byte[][]::new);
-        byte[] content = Der.value(Der.SEQUENCE, Der.integer(BigInteger.ONE), algorithm,
-                name.getEncoded(), now,
-                entries.length == 0 ? new byte[0] : Der.value(Der.SEQUENCE, entries));
+        var algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA512);
+        var now = new Time(Date.from(Instant.now()));
+        var list = new V2TBSCertListGenerator();
+        list.setSignature(algorithm);
+        list.setIssuer(X500Name.getInstance(name.getEncoded()));
+        list.setThisUpdate(now);
+        for (X509Certificate certificate : revoked) {
+            list.addCRLEntry(new ASN1Integer(certificate.getSerialNumber()), now, 0);
+        }
+        TBSCertList content = list.generateTBSCertList();
         try {
             Signature signature = Signature.getInstance("SHA512withECDSA");
             signature.initSign(keys.getPrivate());
-            signature.update(content);
-            replace("crl.pem", new Pem("X509 CRL", Der.value(Der.SEQUENCE, content, algorithm,
-                    Der.value(Der.BITS, new byte[] {0}, signature.sign()))).text());
+            signature.update(content.getEncoded());
+            replace("crl.pem", new Pem("X509 CRL", new DERSequence(new ASN1Encodable[] {
+                content, algorithm, new DERBitString(signature.sign())}).getEncoded()).text());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -6,16 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
-import java.security.spec.InvalidKeySpecException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import javax.security.auth.x500.X500Principal;
 import kv.transport.tls.TlsProtocols;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,21 +66,55 @@ class TlsFilesTest {
         assertEquals(pair.getPrivate(), read("a.pem", "a.key").key());
     }
 
-    @Test
-    void readsKeysInTraditionalFormats() throws IOException, InvalidKeySpecException {
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA PRIVATE KEY", "EC PRIVATE KEY", "PRIVATE KEY"})
+    void readsKeysInAllFormatsUnderAnyLabel(String label) throws IOException {
         KeyPair rsa = TestAuthority.keys("RSA");
-        byte[] pkcs1 = Der.find(rsa.getPrivate().getEncoded(), Der.OCTETS).orElseThrow();
-        assertEquals(rsa.getPrivate(), key("RSA PRIVATE KEY", pkcs1));
+        byte[] pkcs8 = rsa.getPrivate().getEncoded();
+        byte[] pkcs1 = PrivateKeyInfo.getInstance(pkcs8).getPrivateKey().getOctets();
+        assertEquals(rsa.getPrivate(), key(label, pkcs1));
+        assertEquals(rsa.getPrivate(), key(label, pkcs8));
 
-        KeyPair ec = TestAuthority.keys("EC");
-        byte[] number = ((ECPrivateKey) ec.getPrivate()).getS().toByteArray();
-        byte[] curve = Der.value(Der.CONTEXT | Der.CONSTRUCTED,
-                Der.objectId(ec.getPrivate().getEncoded().length > 100
-                        ? "1.3.132.0.34" : "1.2.840.10045.3.1.7"));
-        byte[] sec1 = Der.value(Der.SEQUENCE, Der.integer(BigInteger.ONE),
-                Der.value(Der.OCTETS, number), curve);
-        ECPrivateKey read = (ECPrivateKey) key("EC PRIVATE KEY", sec1);
-        assertEquals(((ECPrivateKey) ec.getPrivate()).getS(), read.getS());
+        ECPrivateKey ec = (ECPrivateKey) TestAuthority.keys("EC").getPrivate();
+        byte[] sec1 = new org.bouncycastle.asn1.sec.ECPrivateKey(
+                ec.getParams().getOrder().bitLength(), ec.getS(), PrivateKeyInfo
+                        .getInstance(ec.getEncoded()).getPrivateKeyAlgorithm().getParameters())
+                .getEncoded();
+        assertEquals(ec.getS(), ((ECPrivateKey) key(label, sec1)).getS());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC", "Ed25519"})
+    void derivesPublicKeys(String algorithm) throws GeneralSecurityException {
+        KeyPair pair = TestAuthority.keys(algorithm);
+        assertEquals(pair.getPublic(), PublicKeys.of(pair.getPrivate()));
+    }
+
+    /// The expectations are the results of Go's `pem.Decode`.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = false, value = {
+        "(?m)^|# |false", "(?m)^|'  '|false", "^|\ufeff|false", "-----BEGIN|#$0|false",
+        "-----END|#$0|false", "AQID|#$0|false", "==|''|false", "END X|END Y|false",
+        "END X-----|$0 a|false", "^|'text\n'|true", "'\n'|' \r\n'|true", "AQID|'\tAQ ID'|true",
+        "AQID|'Comment: a\n\n$0'|true", "^|'-----BEGIN X-----\nAAAA\n'|true", "'\n$'|''|true"})
+    void findsPemBlocksAsGoDoes(String pattern, String replacement, boolean found) {
+        byte[] bytes = {1, 2, 3, 4};
+        String text = new Pem("X", bytes).text().replaceAll(pattern, replacement);
+        Pem first = Pem.parse(text.getBytes(StandardCharsets.UTF_8)).getFirst();
+        assertEquals(found, first.label().equals("X"), text);
+        assertEquals(found, Arrays.equals(bytes, first.bytes()), text);
+    }
+
+    @Test
+    void findsTheAuthoritiesOfTheSystem() throws IOException {
+        X509Certificate bundled = authority.issue("bundled", "bundled");
+        X509Certificate single = authority.issue("single", "single");
+        Path folder = Files.createDirectory(directory.resolve("certs"));
+        Files.createSymbolicLink(folder.resolve("any name"), authority.file("single.pem"));
+        Files.writeString(folder.resolve("broken"), new Pem("CERTIFICATE", new byte[3]).text());
+        assertEquals(List.of(bundled, single), Certificates.ofSystem(Map.of(
+                "SSL_CERT_FILE", authority.file("bundled.pem").toString(),
+                "SSL_CERT_DIR", directory.resolve("none") + ":" + folder)));
     }
 
     private java.security.PrivateKey key(String label, byte[] bytes) throws IOException {
@@ -102,7 +141,8 @@ class TlsFilesTest {
                 + " (the public keys differ)", refusal("a.pem", "b.key"));
         assertEquals("--key-file broken.key: the PRIVATE KEY is damaged, or its type is none of"
                 + " [RSA, EC, EdDSA, RSASSA-PSS]", refusal("a.pem", "broken.key"));
-        assertEquals("--key-file length.key: the key is damaged", refusal("a.pem", "length.key"));
+        assertEquals("--key-file length.key: the EC PRIVATE KEY is damaged, or its type is none of"
+                + " [RSA, EC, EdDSA, RSASSA-PSS]", refusal("a.pem", "length.key"));
         assertEquals("--key-file locked.key: the key is encrypted; store it without a passphrase",
                 refusal("a.pem", "locked.key"));
     }

@@ -91,9 +91,19 @@ final class GrpcProxy {
 
     private ClientTls toMembers() {
         Optional<Path> certificate = file("cert");
-        certificate.ifPresent(ClientCertificate::requireNoUser);
+        certificate.ifPresent(this::requireNoUser);
         return new ClientTls(certificate, file("key"), file("cacert"),
                 flags.isOn("insecure-skip-tls-verify"));
+    }
+
+    /// Members would give the permissions of the user in the proxy's certificate to all its clients
+    /// that send no token.
+    private void requireNoUser(Path certificate) {
+        String user = host.commonName("--cert", certificate);
+        if (!user.isEmpty()) {
+            throw new ProgramRefusal(
+                    "cert has non empty Common Name (" + user + "): " + certificate);
+        }
     }
 
     private Optional<Path> file(String flag) {

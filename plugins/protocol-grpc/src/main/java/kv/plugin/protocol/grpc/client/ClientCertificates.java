@@ -16,6 +16,7 @@ import javax.net.ssl.SSLSessionContext;
 import kv.api.spi.client.ClientTls;
 import kv.net.HostPort;
 import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsNames;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
@@ -90,7 +91,7 @@ final class ClientCertificates extends SslContext {
     public SSLEngine newEngine(ByteBufAllocator alloc, String peerHost, int peerPort) {
         // gRPC leaves the port on a host that is not valid for java.net.URI, such as `a_b`.
         HostPort peer = HostPort.parse(peerHost).orElse(new HostPort(peerHost, peerPort));
-        return now().newEngine(alloc, peer.host(), peer.port());
+        return TlsNames.indicate(now().newEngine(alloc, peer.host(), peer.port()));
     }
 
     @Override

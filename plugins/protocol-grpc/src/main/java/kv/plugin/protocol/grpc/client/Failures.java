@@ -31,7 +31,8 @@ final class Failures {
             case UNAVAILABLE -> status.getCause() == null
                     ? Refusals.refusal(status)
                     : new KvException(StatusCode.UNAVAILABLE,
-                            TlsFailures.reason(status.getCause()).map(reason -> "tls: " + reason)
+                            TlsFailures.reason(status.getCause())
+                                    .map(text -> text.contains("tls: ") ? text : "tls: " + text)
                                     .orElseGet(() -> "connection error: " + reason(status)));
             // gRPC reports this status for a call whose connection has ended.
             case UNKNOWN -> status.getCause() instanceof ClosedChannelException

@@ -1,0 +1,137 @@
+package kv.transport.tls.chain;
+
+import java.security.GeneralSecurityException;
+import java.security.ProviderException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The rules for a path: the peer's own certificate, followed by its issuers. The dates and limits
+/// of the trusted certificate at its end count like those of the others.
+///
+/// @param purpose what the peer uses its certificate for
+/// @param now the time at which all certificates must be valid
+public record ChainRules(Purpose purpose, Instant now) {
+
+    /// The last common name in the subject of a certificate; empty if it has none or is malformed.
+    public static Optional<String> commonName(X509Certificate certificate) {
+        return wellFormed(certificate).flatMap(fields -> fields.subject().commonName());
+    }
+
+    /// The alternative names of a certificate; none if it is malformed.
+    public static AlternativeNames names(X509Certificate certificate) {
+        return wellFormed(certificate).map(Fields::names).orElse(AlternativeNames.NONE);
+    }
+
+    /// The reason if a certificate is malformed, so that no path may contain it.
+    public static Optional<String> malformation(X509Certificate certificate) {
+        try {
+            Fields.of(certificate);
+            return Optional.empty();
+        } catch (CertificateException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    static Optional<Fields> wellFormed(X509Certificate certificate) {
+        try {
+            return Optional.of(Fields.of(certificate));
+        } catch (CertificateException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// The reason if a certificate is expired or not yet valid.
+    public static Optional<String> validity(X509Certificate certificate, Instant now) {
+        Instant from = certificate.getNotBefore().toInstant();
+        Instant until = certificate.getNotAfter().toInstant();
+        if (now.isBefore(from)) {
+            return Optional.of("not valid before " + from + " (Not Before)");
+        }
+        return now.isAfter(until)
+                ? Optional.of("expired since " + until + " (Not After)") : Optional.empty();
+    }
+
+    static Fields fields(List<X509Certificate> path, X509Certificate certificate) throws Refusal {
+        try {
+            return Fields.of(certificate);
+        } catch (CertificateException e) {
+            throw Refusal.of(path, certificate, e.getMessage());
+        }
+    }
+
+    /// Checks what holds for the last certificate of a path, wherever it is in the chain.
+    void checkLast(List<X509Certificate> path) throws Refusal {
+        Fields fields = fields(path, path.getLast());
+        Optional<String> fault = validity(path.getLast(), now)
+                .or(() -> fields.unsupported().map(
+                        name -> "has a critical extension that is not supported (" + name + ")"))
+                .or(() -> fields.keyFault().map(key -> key + " (Subject Public Key Info)"));
+        require(fault.isEmpty(), path, path.getLast(), fault.orElse(""));
+        require(fields.usage().allows(purpose), path, path.getLast(),
+                "is not for " + purpose.label() + " (Extended Key Usage)");
+    }
+
+    /// Checks that the last certificate of a path has signed the one before it.
+    void checkSignature(List<X509Certificate> path) throws Refusal {
+        X509Certificate issuer = path.getLast();
+        X509Certificate issued = path.get(path.size() - 2);
+        Fields fields = fields(path, issued);
+        Fields signer = fields(path, issuer);
+        require(fields.issuer().equals(signer.subject()), path, issued,
+                "spells or encodes the name of its authority differently (Issuer)");
+        require(fields.soundSignature(), path, issued, "is signed with " + issued.getSigAlgName()
+                + ", which is insecure or not supported (Signature Algorithm)");
+        // Before the signature, because the time for that grows with the key.
+        require(signer.keyFault().isEmpty(), path, issuer,
+                signer.keyFault().orElse("") + " (Subject Public Key Info)");
+        try {
+            issued.verify(issuer.getPublicKey());
+        } catch (GeneralSecurityException | ProviderException e) {
+            throw Refusal.of(path, issued, "cannot be verified with the key of "
+                    + issuer.getSubjectX500Principal() + ": " + e.getMessage() + " (Signature)");
+        }
+    }
+
+    /// Checks that the last certificate of a path may issue those before it.
+    ///
+    /// @param trusted whether it is among the authorities; then it may have version 1, which has
+    ///     no extensions
+    void checkIssuer(List<X509Certificate> path, boolean trusted) throws Refusal {
+        X509Certificate issuer = path.getLast();
+        Usage usage = fields(path, issuer).usage();
+        checkLast(path);
+        require(usage.authority() || trusted && issuer.getVersion() < 3, path, issuer,
+                "is not a CA (Basic Constraints)");
+        require(usage.signsCertificates(), path, issuer, "lacks keyCertSign (Key Usage)");
+        require(path.size() - 2 <= usage.pathLength(), path, issuer, "allows only "
+                + usage.pathLength() + " intermediate authorities (Basic Constraints)");
+    }
+
+    /// Checks the name constraints and policies of a path that ends with a trusted certificate.
+    /// They come last, because a peer could make them slow with authorities of its own.
+    void checkWhole(List<X509Certificate> path) throws Refusal {
+        List<Fields> below = new ArrayList<>();
+        for (X509Certificate certificate : path) {
+            Fields fields = fields(path, certificate);
+            Optional<String> name = fields.constraints().flatMap(constraints -> below.stream()
+                    .flatMap(issued -> constraints.violation(issued.names()).stream()).findFirst());
+            require(name.isEmpty(), path, certificate,
+                    "may not certify the name \"" + name.orElse("") + "\" (Name Constraints)");
+            below.add(fields);
+        }
+        below.removeLast();
+        require(below.isEmpty() || Policies.satisfied(below.reversed()), path, path.getFirst(),
+                "has no policy that is valid for its whole chain (Certificate Policies)");
+    }
+
+    private static void require(boolean condition, List<X509Certificate> path,
+            X509Certificate certificate, String fault) throws Refusal {
+        if (!condition) {
+            throw Refusal.of(path, certificate, fault);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package kv.transport.tls.chain;
+
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1TaggedObject;
+import org.bouncycastle.asn1.x509.Extension;
+
+/// The fields of a certificate as Go reads them. Java's parser has accepted the certificate before,
+/// but it skips a malformed extension that is not critical, and normalizes names. Immutable.
+///
+/// @param issuer the name of its authority
+/// @param subject its own name
+/// @param keyFault the reason if no signature by its key is accepted
+/// @param soundSignature whether the algorithm of its own signature is accepted
+/// @param unsupported a critical extension that is not understood, which makes it unusable
+/// @param usage what it may be used for
+/// @param names its alternative names
+/// @param constraints its name constraints
+/// @param policies its policies
+/// @param keyIds its key identifiers
+record Fields(DistinguishedName issuer, DistinguishedName subject, Optional<String> keyFault,
+        boolean soundSignature, Optional<String> unsupported, Usage usage, AlternativeNames names,
+        Optional<NameConstraints> constraints, Policies policies, KeyIds keyIds) {
+
+    /// Java keeps recent certificates and the result of their signature check. With this, a client
+    /// that connects again is not parsed again either.
+    private static final Map<X509Certificate, Fields> KNOWN =
+            Collections.synchronizedMap(new WeakHashMap<>());
+    /// Tag, length and text of a UTCTime, or of a GeneralizedTime without a fraction of a second.
+    private static final Pattern TIME =
+            Pattern.compile("(?s)(\\x17.\\d{10}(\\d\\d)?|\\x18.\\d{14})(Z|[+-]\\d{4})");
+    private static final int EXTENSIONS_TAG = 3;
+
+    /// Reads a certificate. Any thread.
+    ///
+    /// @throws CertificateException if Go's parser refuses it; the message names the field
+    static Fields of(X509Certificate certificate) throws CertificateException {
+        Fields fields = KNOWN.get(certificate);
+        if (fields == null) {
+            byte[] encoded = certificate.getEncoded();
+            fields = read(Asn1.field("Certificate", () -> Asn1.elements(Asn1.parse(encoded))));
+            KNOWN.put(certificate, fields);
+        }
+        return fields;
+    }
+
+    private static Fields read(List<ASN1Encodable> certificate) throws CertificateException {
+        List<ASN1Encodable> all = Asn1.elements(certificate.getFirst());
+        // Version 1 has no version field.
+        var parts = all.subList(all.getFirst() instanceof ASN1Integer ? 0 : 1, all.size());
+        Asn1.field("Serial Number", () -> serial(parts.getFirst()));
+        Asn1.field("Validity", () -> times(parts.get(3)));
+        ExtensionReader extensions = Asn1.field("X509v3 extensions", () -> extensions(parts));
+        Asn1.field("Signature Algorithm", () -> same(parts.get(1), certificate.get(1)));
+        boolean criticalNames = extensions.critical(Extension.subjectAlternativeName);
+        boolean criticalConstraints = extensions.critical(Extension.nameConstraints);
+        AlternativeNames names = extensions.read(Extension.subjectAlternativeName,
+                "Subject Alternative Name", AlternativeNames::read).orElse(AlternativeNames.NONE);
+        Optional<NameConstraints> constraints = extensions.read(
+                Extension.nameConstraints, "Name Constraints", NameConstraints::read);
+        Usage usage = Usage.read(extensions);
+        Policies policies = Policies.read(extensions);
+        KeyIds keyIds = KeyIds.read(extensions);
+        checkLocations(extensions);
+        Optional<String> unsupported = extensions.unread().map(ASN1ObjectIdentifier::getId)
+                .or(() -> Optional.of("Subject Alternative Name")
+                        .filter(_ -> criticalNames && names.size() == 0))
+                .or(() -> constraints.filter(own -> criticalConstraints && !own.understood())
+                        .map(_ -> "Name Constraints"));
+        return new Fields(
+                Asn1.field("Issuer", () -> DistinguishedName.read(parts.get(2))),
+                Asn1.field("Subject", () -> DistinguishedName.read(parts.get(4))),
+                Asn1.field("Subject Public Key Info", () -> Algorithms.keyFault(parts.get(5))),
+                Asn1.field("Signature Algorithm", () -> Algorithms.accepts(parts.get(1))),
+                unsupported, usage, names, constraints, policies, keyIds);
+    }
+
+    private static ASN1Encodable serial(ASN1Encodable serial) {
+        Asn1.require(ASN1Integer.getInstance(serial).getValue().signum() >= 0, "negative");
+        return serial;
+    }
+
+    private static ASN1Encodable times(ASN1Encodable validity) {
+        Asn1.require(Asn1.elements(validity).stream()
+                .map(time -> new String(Asn1.bytes(time), StandardCharsets.ISO_8859_1))
+                .allMatch(TIME.asMatchPredicate()), "unsupported format of a time");
+        return validity;
+    }
+
+    private static ASN1Encodable same(ASN1Encodable inner, ASN1Encodable outer) {
+        Asn1.require(Arrays.equals(Asn1.bytes(inner), Asn1.bytes(outer)),
+                "the signed one differs from the stated one");
+        return inner;
+    }
+
+    private static ExtensionReader extensions(List<ASN1Encodable> parts) {
+        return new ExtensionReader(parts.stream()
+                .filter(part -> Asn1.constructed(part, EXTENSIONS_TAG)).findFirst()
+                .map(part -> Asn1.elements(((ASN1TaggedObject) part).getExplicitBaseObject()))
+                .orElse(List.of()));
+    }
+
+    /// Nothing is fetched from these locations, but they must be well-formed.
+    private static void checkLocations(ExtensionReader extensions) throws CertificateException {
+        extensions.readHint(Extension.authorityInfoAccess, "Authority Information Access",
+                value -> Asn1.elements(value).stream().map(Asn1::elements)
+                        .map(access -> ASN1ObjectIdentifier.getInstance(access.getFirst()))
+                        .toList());
+        extensions.read(Extension.cRLDistributionPoints, "CRL Distribution Points",
+                value -> Asn1.elements(value).stream()
+                        .flatMap(point -> Asn1.elements(point).stream().limit(1))
+                        .filter(name -> Asn1.constructed(name, 0)).map(Fields::fullName).toList());
+    }
+
+    private static ASN1Encodable fullName(ASN1Encodable point) {
+        Asn1.require(Asn1.constructed(Asn1.taggedElements(point).getFirst(), 0), "a relative name");
+        return point;
+    }
+
+    boolean selfIssued() {
+        return issuer.equals(subject);
+    }
+}

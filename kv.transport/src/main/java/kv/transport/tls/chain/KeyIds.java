@@ -1,0 +1,25 @@
+package kv.transport.tls.chain;
+
+import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.Extension;
+
+/// The key identifiers of a certificate. They only decide which issuer is tried first, so an
+/// authority can be issued again with other ones.
+///
+/// @param own the subject key identifier
+/// @param issuer the authority key identifier
+record KeyIds(Optional<ByteBuffer> own, Optional<ByteBuffer> issuer) {
+
+    static KeyIds read(ExtensionReader extensions) throws CertificateException {
+        return new KeyIds(
+                extensions.readHint(Extension.subjectKeyIdentifier, "Subject Key Identifier",
+                        value -> ByteBuffer.wrap(ASN1OctetString.getInstance(value).getOctets())),
+                extensions.readHint(Extension.authorityKeyIdentifier, "Authority Key Identifier",
+                        Asn1::elements).flatMap(parts -> parts.stream().findFirst())
+                        .filter(first -> Asn1.primitive(first, 0))
+                        .map(first -> ByteBuffer.wrap(Asn1.taggedBytes(first))));
+    }
+}

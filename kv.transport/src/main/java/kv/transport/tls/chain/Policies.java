@@ -1,0 +1,112 @@
+package kv.transport.tls.chain;
+
+import java.math.BigInteger;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.Extension;
+
+/// The certificate policies of a certificate, and its limits on those below it (RFC 5280, section
+/// 6.1). A limit is the number of certificates that may follow before it applies.
+///
+/// @param own the policies of the certificate
+/// @param mappings for a policy, those that stand for it below this certificate
+/// @param required limit for certificates without a valid policy
+/// @param noMapping limit for mappings
+/// @param noAny limit for `anyPolicy`
+record Policies(Set<String> own, Map<String, Set<String>> mappings,
+        int required, int noMapping, int noAny) {
+
+    private static final String ANY = "2.5.29.32.0";
+    private static final int NO_LIMIT = Integer.MAX_VALUE;
+
+    static Policies read(ExtensionReader extensions) throws CertificateException {
+        List<Integer> limits = extensions.read(Extension.policyConstraints, "Policy Constraints",
+                value -> List.of(limit(value, 0), limit(value, 1)))
+                .orElse(List.of(NO_LIMIT, NO_LIMIT));
+        return new Policies(
+                extensions.read(Extension.certificatePolicies, "Certificate Policies",
+                        Policies::distinct).orElse(Set.of()),
+                extensions.read(Extension.policyMappings, "Policy Mappings", Policies::mappings)
+                        .orElse(Map.of()),
+                limits.getFirst(), limits.getLast(),
+                extensions.read(Extension.inhibitAnyPolicy, "Inhibit Any Policy",
+                        value -> limit(ASN1Integer.getInstance(value).getValue()))
+                        .orElse(NO_LIMIT));
+    }
+
+    private static Set<String> distinct(ASN1Encodable extension) {
+        List<String> all = Asn1.elements(extension).stream().map(one -> id(one, 0)).toList();
+        Set<String> distinct = Set.copyOf(all);
+        Asn1.require(distinct.size() == all.size(), "a policy occurs twice");
+        return distinct;
+    }
+
+    private static Map<String, Set<String>> mappings(ASN1Encodable extension) {
+        return Asn1.elements(extension).stream().collect(Collectors.groupingBy(
+                pair -> id(pair, 0), Collectors.mapping(pair -> id(pair, 1), Collectors.toSet())));
+    }
+
+    private static String id(ASN1Encodable sequence, int index) {
+        return ASN1ObjectIdentifier.getInstance(Asn1.elements(sequence).get(index)).getId();
+    }
+
+    private static int limit(ASN1Encodable constraints, int tag) {
+        return Asn1.elements(constraints).stream().filter(value -> Asn1.primitive(value, tag))
+                .findFirst().map(value -> limit(new BigInteger(Asn1.taggedBytes(value))))
+                .orElse(NO_LIMIT);
+    }
+
+    private static int limit(BigInteger number) {
+        return number.signum() < 0 ? NO_LIMIT : Math.clamp(number.longValueExact(), 0, NO_LIMIT);
+    }
+
+    /// Whether a path has a policy that is valid throughout, or needs none. No particular policy is
+    /// asked for, so one level of the RFC's tree of policies is enough.
+    ///
+    /// @param path from the certificate below the trusted one down to the peer's own
+    static boolean satisfied(List<Fields> path) {
+        Policies expected = new Policies(Set.of(ANY), Map.of(), NO_LIMIT, NO_LIMIT, NO_LIMIT);
+        for (Fields authority : path.subList(0, path.size() - 1)) {
+            if (expected.noMapping > 0 && authority.policies().mapsAny()) {
+                return false;
+            }
+            expected = expected.below(authority.policies(), authority.selfIssued());
+        }
+        Policies last = path.getLast().policies();
+        return expected.required > 1 && last.required > 0
+                || !expected.valid(last, false).isEmpty();
+    }
+
+    private boolean mapsAny() {
+        return mappings.containsKey(ANY)
+                || mappings.values().stream().anyMatch(targets -> targets.contains(ANY));
+    }
+
+    /// The policies of the next certificate that continue these.
+    private Set<String> valid(Policies next, boolean selfIssued) {
+        Set<String> valid = next.own.stream()
+                .filter(id -> !id.equals(ANY) && (own.contains(id) || own.contains(ANY)))
+                .collect(Collectors.toSet());
+        if (next.own.contains(ANY) && (noAny > 0 || selfIssued)) {
+            valid.addAll(own);
+        }
+        return valid;
+    }
+
+    /// What is expected of the certificate below the next one.
+    private Policies below(Policies next, boolean selfIssued) {
+        Set<String> mapped = valid(next, selfIssued).stream()
+                .filter(id -> noMapping > 0 || !next.mappings.containsKey(id))
+                .flatMap(id -> next.mappings.getOrDefault(id, Set.of(id)).stream())
+                .collect(Collectors.toSet());
+        int step = selfIssued ? 0 : 1;
+        return new Policies(mapped, Map.of(), Math.min(required - step, next.required),
+                Math.min(noMapping - step, next.noMapping), Math.min(noAny - step, next.noAny));
+    }
+}

@@ -1,0 +1,29 @@
+package kv.integration.start;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import kv.integration.program.ClusterMember;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member pays for the security libraries only if it needs them.
+class LoadedLibrariesIT {
+
+    @Test
+    void loadsNoneWithoutTlsAndUsers(@TempDir Path directory) throws Exception {
+        Path log = directory.resolve("classes");
+        try (ClusterMember member = ClusterMember.kvd("kvd", directory).startedThrough(
+                List.of("env", "KVD_JVM_OPTS=-Xlog:class+load:file=" + log + ":none"))) {
+            member.start("--initial-cluster=" + ClusterMember.initialCluster(List.of(member)));
+            member.awaitLeader();
+        }
+        List<String> loaded = Files.readAllLines(log);
+        assertTrue(loaded.stream().anyMatch(line -> line.startsWith("kv.transport.Listener ")));
+        assertEquals(List.of(), loaded.stream().filter(line -> line.startsWith("org.bouncycastle.")
+                || line.startsWith("com.nimbusds.")).limit(10).toList());
+    }
+}
