@@ -21,6 +21,7 @@ import kv.transport.peer.codec.BadFrame;
 import kv.transport.peer.codec.FrameDecoder;
 import kv.transport.peer.codec.Frames;
 import kv.transport.peer.codec.StreamKind;
+import kv.transport.tls.TlsConnections;
 import kv.transport.tls.TlsFailures;
 
 /// A stream of messages that this member has requested from a peer: checks the response, then
@@ -35,6 +36,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
     private static final int MAX_REFUSAL_BYTES = 1024;
     private static final int OK = 200;
     private static final int GONE = 410;
+    private static final String CLOSED = "closed by the peer";
 
     private final PeerContext peer;
     private final StreamKind kind;
@@ -46,7 +48,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
     private ByteBuf pending;
     private long heardNs;
     private ScheduledFuture<?> watch;
-    private String end = "closed by the peer";
+    private String end = CLOSED;
 
     IncomingStream(PeerContext peer, StreamKind kind, URI url) {
         this.peer = peer;
@@ -190,7 +192,10 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
         if (status != OK) {
             peer.urls().unreachable(url);
         }
-        peer.status().deactivate(kind.label(), end);
+        // A peer checks the address after the handshake, and then sends no alert.
+        boolean refused = status == 0 && end.equals(CLOSED) && TlsConnections.secure(ctx.channel());
+        peer.status().deactivate(kind.label(), !refused ? end : end + " without a response: does"
+                + " this member's certificate name its address (Subject Alternative Name)?");
         ctx.fireChannelInactive();
     }
 
