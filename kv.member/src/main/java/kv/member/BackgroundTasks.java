@@ -34,7 +34,7 @@ public final class BackgroundTasks {
         loops.add(services.versions());
         loops.add(new VersionMetric(member.world().metrics(),
                 () -> context.cluster().membership().version()));
-        loops.add(checks.monitor(services.all().find(MaintenanceService.class).orElseThrow(),
+        loops.add(checks.monitor(services.unchecked().find(MaintenanceService.class).orElseThrow(),
                 context.reads(), context.proposer()));
         if (member.config().compaction().enabled()) {
             loops.add(compactor(member, context, thread));

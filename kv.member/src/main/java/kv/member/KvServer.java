@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmMember;
@@ -149,7 +150,12 @@ public final class KvServer implements RunningMember {
 
     @Override
     public Services services() {
-        return services.all();
+        return services.gated();
+    }
+
+    @Override
+    public Services measuredServices(UnaryOperator<Services> measure) {
+        return services.measured(measure);
     }
 
     @Override

@@ -5,8 +5,10 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.api.method.Dispatcher;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.AuthService;
@@ -107,7 +109,7 @@ public final class MemberServices {
     private final Leadership leadership;
     private final Reconfiguration reconfiguration;
     private final Promotion promotion;
-    private final Services all;
+    private final Services unchecked;
 
     /// @param pool runs reads that may block
     /// @param leaseThread wakes the thread that runs the lease loop
@@ -133,8 +135,6 @@ public final class MemberServices {
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(rules);
         Services basic = Services.none()
-                .with(CallGate.class, new AccessGate(
-                        new CountedGate(gate, member.world().metrics()), context))
                 .with(KvService.class, kv())
                 .with(WatchService.class, watch())
                 .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
@@ -142,8 +142,12 @@ public final class MemberServices {
                 .with(MaintenanceService.class, maintenance())
                 .with(AuthService.class, auth())
                 .with(HealthService.class, new MemberHealth());
-        all = basic.with(LockService.class, new MemberLock(basic))
-                .with(ElectionService.class, new MemberElection(basic));
+        // The outer call has passed the member's gate, so only the caller's rights remain to check.
+        Services inner = Dispatcher.behindGate(
+                basic.with(CallGate.class, new AccessGate(CallGate.OPEN, context)));
+        unchecked = basic.with(CallGate.class, new AccessGate(gate, context))
+                .with(LockService.class, new MemberLock(inner))
+                .with(ElectionService.class, new MemberElection(inner));
     }
 
     private ServiceContext newContext(ReadPool pool, MemberSurvey survey) {
@@ -268,9 +272,22 @@ public final class MemberServices {
                 new Defragmentation(context, loops.apply(), store, loops.engine()));
     }
 
-    /// All services that clients can call, for the protocols.
-    public Services all() {
-        return all;
+    /// All services with their gate beside them, not in front of them: for the member's own tasks
+    /// and for simulations. They must not be passed on to plugins.
+    public Services unchecked() {
+        return unchecked;
+    }
+
+    /// See [RunningMember#services()].
+    Services gated() {
+        return Dispatcher.behindGate(unchecked);
+    }
+
+    /// See [RunningMember#measuredServices].
+    Services measured(UnaryOperator<Services> measure) {
+        CallGate counted = new CountedGate(
+                unchecked.find(CallGate.class).orElseThrow(), member.world().metrics());
+        return Dispatcher.behindGate(measure.apply(unchecked).with(CallGate.class, counted));
     }
 
     /// The objects that all services use.

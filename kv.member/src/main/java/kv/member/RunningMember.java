@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import kv.api.service.Services;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
@@ -18,8 +19,14 @@ public interface RunningMember extends AutoCloseable {
     /// Starts the loops. They replay the log, take part in an election and publish this member.
     void start();
 
-    /// The services for the protocols. Calls before [#ready()] get a response, possibly an error.
+    /// The services, behind the gate: each call has the rights of its caller. Calls before
+    /// [#ready()] get a response, possibly an error.
     Services services();
+
+    /// Like [#services()], but their calls are counted as requests of clients.
+    ///
+    /// @param measure wraps the services between the gate and their work
+    Services measuredServices(UnaryOperator<Services> measure);
 
     /// The member's id.
     long memberId();

@@ -21,7 +21,8 @@ public final class Dispatcher {
     private final Set<String> services = new HashSet<>();
 
     /// Binds every method of [Methods#ALL] whose service is among `offered`. If `offered` contains
-    /// a [CallGate], every call passes through it.
+    /// a [CallGate], every call passes through it once, also if the services are already behind
+    /// that gate.
     public Dispatcher(Services offered) {
         CallGate gate = offered.find(CallGate.class).orElse(CallGate.OPEN);
         for (Method<?, ?, ?> method : Methods.ALL) {
@@ -32,9 +33,28 @@ public final class Dispatcher {
         }
     }
 
+    /// Puts the services of the table behind the [CallGate] that `offered` contains. A call of
+    /// their Java methods is then checked like one that arrives through a protocol. The gate's
+    /// refusal is thrown, or passed to the reply if the call had to wait.
+    ///
+    /// @throws IllegalArgumentException if `offered` contains no gate
+    public static Services behindGate(Services offered) {
+        CallGate gate = offered.find(CallGate.class)
+                .orElseThrow(() -> new IllegalArgumentException("the services have no gate"));
+        Collection<Route<?, ?>> routes = new Dispatcher(offered).routes();
+        Services gated = offered;
+        for (Class<?> type : routes.stream().map(route -> route.method().service()).distinct()
+                .toList()) {
+            gated = GatedService.replace(gated, type, gate, routes);
+        }
+        return gated;
+    }
+
     private static <S, Q extends MessageLite, R extends MessageLite> Optional<Route<Q, R>> bind(
             Method<S, Q, R> method, Services offered, CallGate gate) {
-        return offered.find(method.service()).map(service -> switch (method) {
+        Optional<S> found = offered.find(method.service())
+                .map(service -> GatedService.inside(method.service(), service, gate));
+        return found.map(service -> switch (method) {
             case Unary<S, Q, R> unary -> new Route.OfUnary<>(unary, service, gate);
             case ServerStreaming<S, Q, R> streaming ->
                     new Route.OfServerStreaming<>(streaming, service, gate);

@@ -6,6 +6,7 @@
 /// the other services are alike. A server protocol looks up the [Route] of a path in the
 /// [Dispatcher] and calls it. The route passes each call through the member's
 /// [kv.api.service.CallGate] before the service, so no protocol can skip that check.
+/// [Dispatcher#behindGate] does the same for code that calls the services' interfaces.
 ///
 /// Not here: framing, the encoding of status codes, and any gRPC library.
 package kv.api.method;

@@ -1,6 +1,7 @@
 package kv.api.service;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -37,9 +38,15 @@ public final class ClientCall implements CallContext {
         return new ClientCall(deadlineNs, Map.of());
     }
 
-    /// Returns the same call with additional `metadata`; keys are lower-case.
+    /// Returns the same call with additional `metadata`; keys are lower-case. A new value
+    /// replaces the one that its key had.
     public ClientCall with(Map<String, String> metadata) {
-        return new ClientCall(deadlineNs, Map.copyOf(metadata));
+        if (this.metadata.isEmpty()) {
+            return new ClientCall(deadlineNs, Map.copyOf(metadata));
+        }
+        Map<String, String> all = new HashMap<>(this.metadata);
+        all.putAll(metadata);
+        return new ClientCall(deadlineNs, Map.copyOf(all));
     }
 
     /// All metadata; the protocol sends it with the request.

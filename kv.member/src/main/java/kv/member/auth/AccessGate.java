@@ -23,7 +23,7 @@ public final class AccessGate implements CallGate {
     private final CallGate next;
     private final ServiceContext context;
 
-    /// @param next another gate, which checks each call first
+    /// @param next another gate, which checks each call first, except the member's own ones
     public AccessGate(CallGate next, ServiceContext context) {
         this.next = next;
         this.context = context;
@@ -57,9 +57,13 @@ public final class AccessGate implements CallGate {
         }
     }
 
+    private CallGate next(CallContext call) {
+        return call.internal() ? CallGate.OPEN : next;
+    }
+
     @Override
     public void admit(CallContext call, MessageLite request) {
-        next.admit(call, request);
+        next(call).admit(call, request);
         ReadView view = context.view().get();
         if (view.users().enabled()) {
             CallRules.check(request, () -> view.access(context.callers().of(call)));
@@ -69,7 +73,7 @@ public final class AccessGate implements CallGate {
     @Override
     public Runnable admitStream(
             CallContext call, String method, Consumer<KvException> revoked) {
-        Runnable ended = next.admitStream(call, method, revoked);
+        Runnable ended = next(call).admitStream(call, method, revoked);
         ReadView view = context.view().get();
         if (view.users().enabled()) {
             try {

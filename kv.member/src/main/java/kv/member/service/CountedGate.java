@@ -58,6 +58,11 @@ public final class CountedGate implements CallGate {
     }
 
     @Override
+    public void begin(CallContext call, Runnable serve, Consumer<KvException> refuse) {
+        gate.begin(call, serve, refuse);
+    }
+
+    @Override
     public void admit(CallContext call, MessageLite request) {
         count(call, "unary", unary);
         gate.admit(call, request);

@@ -86,7 +86,7 @@ record HttpPaths(ServerConfig config, PluginCatalog plugins, AssemblyPlan plan,
     /// The paths of the client port.
     ///
     /// @param assembly closes the handlers of plugins at shutdown
-    /// @param services the measured services that also serve gRPC, for the JSON gateway
+    /// @param services the measured services that also serve gRPC, for the plugins
     HttpProtocol clients(Assembly assembly, Services services, ClientMemory memory) {
         List<HttpHandler> handlers = new ArrayList<>(health());
         handlers.add(JsonDocument.version(() -> VersionText.of(member)));
@@ -106,8 +106,9 @@ record HttpPaths(ServerConfig config, PluginCatalog plugins, AssemblyPlan plan,
                 plan.leavesOut(plugin.toString(), "--enable-v2=false");
                 continue;
             }
+            // The calls with which the v2 API keeps its keys are not requests of v3 clients.
             HttpHandler handler = plugin.provider().create(
-                    plugin.name().equals(GATEWAY) ? services : member.services(),
+                    plugin.name().equals(V2) ? member.services() : services,
                     metrics.registry(), memory);
             plan.listens("http-handler", String.join(",", handler.prefixes()), plugin.toString());
             handlers.add(handler);

@@ -312,14 +312,18 @@ final class ServerAssembler {
                 keepAlive.minMs(), keepAlive.intervalMs(), keepAlive.timeoutMs());
     }
 
-    private void makeClientProtocols() {
-        Services timed = TimedServices.over(member.services(), registry(),
+    private Services measure(Services services) {
+        Services timed = TimedServices.over(services, registry(),
                 Clock.SYSTEM, config.process().slowRequestNs());
-        Services services = config.process().tracing().map(tracing -> TracedServices.over(timed,
+        return config.process().tracing().map(tracing -> TracedServices.over(timed,
                 assembly.add(Part.METRICS, SpanExport.start(
                         tracing, plugins.clients().getFirst().provider()))
                         .tracer(new SecureRandom()::nextLong)))
                 .orElse(timed);
+    }
+
+    private void makeClientProtocols() {
+        Services services = member.measuredServices(this::measure);
         plugins.protocols().forEach(plugin -> protocols.add(assembly.add(Part.CLIENT_PROTOCOLS,
                 plugin.provider().create(services, limits(), registry(),
                         ports.memory().clients()))));

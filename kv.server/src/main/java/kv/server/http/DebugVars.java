@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
-import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
@@ -48,7 +47,7 @@ public final class DebugVars implements HttpHandler {
         } else if (!exchange.method().equals("GET")) {
             PlainText.methodNotAllowed(exchange, "GET");
         } else {
-            maintenance.status(ClientCall.unlimited(), StatusRequest.getDefaultInstance(),
+            maintenance.status(new OwnCall(), StatusRequest.getDefaultInstance(),
                     new Reply<>() {
                         @Override
                         public void complete(StatusResponse status) {

@@ -9,7 +9,6 @@ import java.util.Set;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
-import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
@@ -68,7 +67,7 @@ public final class HashKvHandler implements HttpHandler {
             PlainText.error(exchange, BAD_REQUEST, "error unmarshalling request");
             return;
         }
-        maintenance.hashKv(ClientCall.unlimited(), request, new Reply<>() {
+        maintenance.hashKv(new OwnCall(), request, new Reply<>() {
             @Override
             public void complete(HashKVResponse hash) {
                 exchange.respond(200, Map.of("Content-Type", "application/json",

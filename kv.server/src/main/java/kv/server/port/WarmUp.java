@@ -14,7 +14,6 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
-import kv.api.service.CallGate;
 import kv.api.service.Services;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
@@ -51,9 +50,9 @@ public record WarmUp(NettyTransport transport, EventLoops loops, Clock clock) {
     /// @param services the member's services
     public void run(
             List<ProtocolProvider> providers, Services services, ProtocolLimits limits) {
-        Services open = services.with(CallGate.class, CallGate.OPEN);
         List<ConnectionProtocol> protocols = providers.stream()
-                .map(provider -> provider.create(open, limits, MetricRegistry.none())).toList();
+                .map(provider -> provider.create(services, limits, MetricRegistry.none()))
+                .toList();
         run(protocols);
         protocols.forEach(ConnectionProtocol::close);
     }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.Services;
@@ -54,6 +55,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     @Override
     public Services services() {
         return Services.none();
+    }
+
+    @Override
+    public Services measuredServices(UnaryOperator<Services> measure) {
+        return measure.apply(services());
     }
 
     @Override

@@ -13,7 +13,8 @@ public interface HttpHandlerProvider {
     /// Creates the handler for one member. If it is [AutoCloseable], it is closed before the member
     /// stops.
     ///
-    /// @param services the member's services
+    /// @param services the member's services; each call has the rights of the caller that its
+    ///         context names
     /// @param metrics for the handler's own metrics
     HttpHandler create(Services services, MetricRegistry metrics);
 

@@ -12,7 +12,8 @@ public interface ProtocolProvider {
 
     /// Creates the protocol for one member.
     ///
-    /// @param services the member's services
+    /// @param services the member's services; each call has the rights of the caller that its
+    ///         context names
     /// @param limits limits that the protocol enforces
     /// @param metrics for the protocol's own metrics
     ConnectionProtocol create(Services services, ProtocolLimits limits, MetricRegistry metrics);

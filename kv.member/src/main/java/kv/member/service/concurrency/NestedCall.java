@@ -52,6 +52,11 @@ final class NestedCall implements CallContext {
     }
 
     @Override
+    public boolean internal() {
+        return whole.internal();
+    }
+
+    @Override
     public boolean cancelled() {
         return ended;
     }

@@ -159,6 +159,6 @@ final class Cluster {
 
     /// Returns the services of the member on a machine, as modified by the planted bug.
     Services services(Machine machine) {
-        return plant.services(machine.running().member().services().all());
+        return plant.services(machine.running().member().services().unchecked());
     }
 }

@@ -85,10 +85,10 @@ class MemberSimulationTest {
     }
 
     private static LeaseService leases(SimulatedMember world) {
-        return world.member().services().all().find(LeaseService.class).orElseThrow();
+        return world.member().services().unchecked().find(LeaseService.class).orElseThrow();
     }
 
     private static KvService service(SimulatedMember world) {
-        return world.member().services().all().find(KvService.class).orElseThrow();
+        return world.member().services().unchecked().find(KvService.class).orElseThrow();
     }
 }

@@ -62,7 +62,7 @@ class StatusTest {
     void aMemberWithoutALeaderIsServing() {
         assertFalse(world.member().loops().raft().view().hasLeader());
         AwaitedReply<HealthCheckResponse> reply = new AwaitedReply<>();
-        world.member().services().all().find(HealthService.class).orElseThrow().check(
+        world.member().services().unchecked().find(HealthService.class).orElseThrow().check(
                 ClientCall.unlimited(), HealthCheckRequest.getDefaultInstance(), reply);
         assertEquals(ServingStatus.SERVING, reply.await().getStatus());
     }

@@ -1,0 +1,79 @@
+package kv.api.method;
+
+import com.google.protobuf.MessageLite;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import kv.api.service.CallContext;
+import kv.api.service.CallGate;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.Services;
+
+/// Implements a service's interface by the [Route]s of its methods, so that every call passes the
+/// gate. It is a dynamic proxy: a new method of the interface cannot be left unchecked. Immutable.
+///
+/// @param service the service behind the gate
+/// @param gate the gate of the routes
+/// @param routes by the lower-case name of the method
+record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> routes)
+        implements InvocationHandler {
+
+    /// Replaces the service of one type by its proxy.
+    ///
+    /// @param all the routes of `services`
+    static <S> Services replace(
+            Services services, Class<S> type, CallGate gate, Collection<Route<?, ?>> all) {
+        Map<String, Route<?, ?>> routes = all.stream()
+                .filter(route -> route.method().service() == type)
+                .collect(Collectors.toMap(route -> key(route.method().fullName()), route -> route));
+        S service = inside(type, services.find(type).orElseThrow(), gate);
+        return services.with(type, type.cast(Proxy.newProxyInstance(type.getClassLoader(),
+                new Class<?>[] {type}, new GatedService(service, gate, routes))));
+    }
+
+    /// Returns what is behind a proxy for this gate, and any other service unchanged.
+    static <S> S inside(Class<S> type, S service, CallGate gate) {
+        return Proxy.isProxyClass(service.getClass())
+                && Proxy.getInvocationHandler(service) instanceof GatedService gated
+                && gated.gate == gate ? type.cast(gated.service) : service;
+    }
+
+    private static String key(String name) {
+        return name.substring(name.indexOf('/') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public Object invoke(Object proxy, java.lang.reflect.Method method, Object[] arguments) {
+        if (method.getDeclaringClass() == Object.class) {
+            return switch (method.getName()) {
+                case "equals" -> proxy == arguments[0];
+                case "hashCode" -> System.identityHashCode(proxy);
+                default -> service + " behind the gate";
+            };
+        }
+        return call(Objects.requireNonNull(routes.get(key(method.getName())), method::toString),
+                (CallContext) arguments[0], arguments[1], arguments[arguments.length - 1]);
+    }
+
+    @SuppressWarnings("unchecked") // the interface's method has the types of its route
+    private static <Q extends MessageLite, R extends MessageLite> Object call(
+            Route<Q, R> route, CallContext call, Object request, Object reply) {
+        switch (route) {
+            case Route.OfUnary<?, Q, R> unary -> unary.call(call, (Q) request, (Reply<R>) reply);
+            case Route.OfServerStreaming<?, Q, R> streaming -> {
+                GatedStream<R> stream = GatedStream.of(call, (ReplyStream<R>) reply);
+                streaming.call(stream, (Q) request, stream);
+            }
+            case Route.OfBidirectional<?, Q, R> both -> {
+                GatedStream<R> stream = GatedStream.of(call, (ReplyStream<R>) reply);
+                return both.open(stream, stream);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,129 @@
+package kv.api.method;
+
+import com.google.protobuf.MessageLite;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.api.service.ClientCall;
+import kv.api.service.EncodedMessage;
+import kv.api.service.ReplyStream;
+
+/// A streaming call of a [GatedService]. It does what a protocol does for its [Route]: it tells the
+/// gate when the stream has ended, and ends the stream when the gate revokes it.
+///
+/// @param call the caller's context
+/// @param reply the caller's receiver of responses
+/// @param atGate cancelled when the stream has ended for any reason
+/// @param atService cancelled when the caller or the gate has ended the stream
+/// @param <R> the response message
+record GatedStream<R extends MessageLite>(
+        CallContext call, ReplyStream<R> reply, ClientCall atGate, ClientCall atService)
+        implements StreamCall, ReplyStream<R> {
+
+    static <R extends MessageLite> GatedStream<R> of(CallContext call, ReplyStream<R> reply) {
+        var stream = new GatedStream<>(call, reply, ClientCall.unlimited(), ClientCall.unlimited());
+        call.onCancel(() -> {
+            stream.atGate.cancel();
+            stream.atService.cancel();
+        });
+        return stream;
+    }
+
+    @Override
+    public void revoke(KvException refusal) {
+        fail(refusal);
+        atService.cancel();
+    }
+
+    @Override
+    public void onEnd(Runnable action) {
+        atGate.onCancel(action);
+    }
+
+    @Override
+    public boolean cancelled() {
+        return atService.cancelled() || call.cancelled();
+    }
+
+    @Override
+    public void onCancel(Runnable action) {
+        atService.onCancel(action);
+    }
+
+    @Override
+    public void complete() {
+        if (end()) {
+            reply.complete();
+        }
+    }
+
+    @Override
+    public void fail(KvException refusal) {
+        if (end()) {
+            reply.fail(refusal);
+        }
+    }
+
+    /// @return whether the stream was still open
+    private boolean end() {
+        boolean open = !atGate.cancelled();
+        atGate.cancel();
+        return open;
+    }
+
+    @Override
+    public boolean ready() {
+        return reply.ready();
+    }
+
+    @Override
+    public void onReady(Runnable action) {
+        reply.onReady(action);
+    }
+
+    @Override
+    public int roomBytes() {
+        return reply.roomBytes();
+    }
+
+    @Override
+    public void next(R message) {
+        reply.next(message);
+    }
+
+    @Override
+    public void nextEncoded(EncodedMessage<R> message) {
+        reply.nextEncoded(message);
+    }
+
+    @Override
+    public Executor loop() {
+        return call.loop();
+    }
+
+    @Override
+    public long deadlineNs() {
+        return call.deadlineNs();
+    }
+
+    @Override
+    public Optional<String> metadata(String key) {
+        return call.metadata(key);
+    }
+
+    @Override
+    public String peer() {
+        return call.peer();
+    }
+
+    @Override
+    public Optional<String> commonName() {
+        return call.commonName();
+    }
+
+    @Override
+    public boolean internal() {
+        return call.internal();
+    }
+}
