@@ -48,9 +48,9 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         } else if (below(path, MembersHandler.MEMBERS)) {
             checked(exchange, members::members);
         } else if (path.equals(MembersHandler.MACHINES)) {
-            members.machines(exchange);
+            checked(exchange, members::machines);
         } else if (below(path, StatsHandler.PREFIX)) {
-            stats.handle(exchange);
+            checked(exchange, stats::handle);
         } else {
             JsonReplies.notFound(exchange);
         }
