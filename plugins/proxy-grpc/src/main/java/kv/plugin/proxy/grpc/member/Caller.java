@@ -7,7 +7,7 @@ import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 
 /// What the members must know about the client of a call. Clients with equal values can share
-/// watches and cached reads.
+/// watches, renewals and cached reads.
 ///
 /// @param metadata the metadata that is forwarded: the client's token, and whether the client
 ///     requires a leader
@@ -16,6 +16,10 @@ public record Caller(Map<String, String> metadata) {
     private static final String REQUIRES_LEADER = "hasleader";
     private static final List<String> PASSED_ON = List.of(
             "token", "authorization", REQUIRES_LEADER, "client-api-version");
+    /// With this entry a member does not take the caller from the proxy's certificate, whose file
+    /// may be replaced at any time by one that names a user.
+    private static final Map<String, String> FOR_ANOTHER =
+            Map.of("grpcgateway-accept", "application/grpc");
 
     /// Returns the values for the client of a call.
     public static Caller of(CallContext call) {
@@ -36,6 +40,6 @@ public record Caller(Map<String, String> metadata) {
     /// @param deadlineNs the deadline on the scale of [System#nanoTime()]; [Long#MAX_VALUE] for
     ///     none
     public ClientCall call(long deadlineNs) {
-        return ClientCall.until(deadlineNs).with(metadata);
+        return ClientCall.until(deadlineNs).with(metadata).with(FOR_ANOTHER);
     }
 }

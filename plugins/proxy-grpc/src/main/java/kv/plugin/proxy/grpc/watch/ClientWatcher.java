@@ -1,6 +1,8 @@
 package kv.plugin.proxy.grpc.watch;
 
 import java.util.List;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest.FilterType;
@@ -42,6 +44,11 @@ final class ClientWatcher {
     /// the next revision.
     long start() {
         return start;
+    }
+
+    /// Whether a member has accepted this watcher.
+    boolean accepted() {
+        return announced;
     }
 
     void fedBy(Feed source) {
@@ -99,7 +106,15 @@ final class ClientWatcher {
     }
 
     /// Called when the member has refused or ended the watch.
+    ///
+    /// A watch that has moved to another member is refused if the token is unknown there or has
+    /// expired. Only the client can log in, so its stream ends as if it had lost the member itself.
     void canceled(WatchResponse response) {
+        if (announced && response.getCreated()) {
+            client.fail(new KvException(StatusCode.UNAVAILABLE,
+                    "the watch must be created again: " + response.getCancelReason()));
+            return;
+        }
         client.ended(this, response.toBuilder()
                 .setWatchId(response.getCreated() ? response.getWatchId() : id).build());
     }

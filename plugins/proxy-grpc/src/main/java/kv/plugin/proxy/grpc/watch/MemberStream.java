@@ -81,9 +81,10 @@ final class MemberStream {
         }
     }
 
-    /// Adds a watcher to a feed that has the events it needs, or to a new feed.
+    /// Adds a watcher to a feed that has the events it needs, or to a new feed. A new watcher
+    /// always gets its own feed first, so that a member checks the client's present rights.
     void attach(ClientWatcher watcher) {
-        Feed feed = watcher.start() == 0 ? null : feeds.stream()
+        Feed feed = !watcher.accepted() ? null : feeds.stream()
                 .filter(one -> one.reaches(watcher.range(), watcher.start()))
                 .findFirst().orElse(null);
         if (feed == null) {

@@ -2,14 +2,17 @@ package kv.plugin.proxy.grpc.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
@@ -29,19 +32,21 @@ class SharedRenewalsTest {
 
     private final BlockingQueue<Long> sent = new LinkedBlockingQueue<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final BlockingQueue<ClientCall> calls = new LinkedBlockingQueue<>();
     private volatile ReplyStream<LeaseKeepAliveResponse> toProxy;
 
     /// A Lease service that only implements `LeaseKeepAlive`, and records the requests.
     private final LeaseService member = (LeaseService) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {LeaseService.class},
-            (_, method, arguments) -> keepAlive(arguments[1]));
+            (_, method, arguments) -> keepAlive((ClientCall) arguments[0], arguments[1]));
 
     private final SharedRenewals renewals = new SharedRenewals(thread, new Members(
             _ -> Services.none().with(LeaseService.class, member), List.of("a"),
             new SilentLog()));
 
     @SuppressWarnings("unchecked")
-    private RequestSink<LeaseKeepAliveRequest> keepAlive(Object reply) {
+    private RequestSink<LeaseKeepAliveRequest> keepAlive(ClientCall call, Object reply) {
+        calls.add(call);
         toProxy = (ReplyStream<LeaseKeepAliveResponse>) reply;
         return new RequestSink<>() {
             @Override
@@ -57,8 +62,12 @@ class SharedRenewalsTest {
     }
 
     private Received<LeaseKeepAliveResponse> renew(long id) {
+        return renew(id, ClientCall.unlimited());
+    }
+
+    private Received<LeaseKeepAliveResponse> renew(long id, ClientCall call) {
         var received = new Received<LeaseKeepAliveResponse>();
-        renewals.open(ClientCall.unlimited(), received)
+        renewals.open(call, received)
                 .next(LeaseKeepAliveRequest.newBuilder().setID(id).build());
         return received;
     }
@@ -101,5 +110,45 @@ class SharedRenewalsTest {
         assertEquals(1, sent());
         respond(1);
         assertEquals(1, id(client));
+    }
+
+    @Test
+    void eachTokenHasItsOwnStreamWhichTheProxysCertificateDoesNotIdentify() throws Exception {
+        for (String token : List.of("ann", "bob")) {
+            renew(1, ClientCall.unlimited().with(Map.of("token", token)));
+            assertEquals(1, sent());
+            assertEquals(Map.of("token", token, "grpcgateway-accept", "application/grpc"),
+                    calls.remove().metadata());
+        }
+    }
+
+    @Test
+    void passesARefusalOn() throws Exception {
+        Received<LeaseKeepAliveResponse> client = renew(1);
+        assertEquals(1, sent());
+        var refusal = new KvException(ErrorCode.PERMISSION_DENIED);
+        toProxy.fail(refusal);
+        assertEquals(refusal, client.take());
+    }
+
+    @Test
+    void endsTheStreamOfTheLastClient() throws Exception {
+        ClientCall call = ClientCall.unlimited();
+        renew(1, call);
+        assertEquals(1, sent());
+        call.cancel();
+        thread.submit(() -> { }).get();
+        assertTrue(calls.remove().cancelled());
+    }
+
+    @Test
+    void respondsToAClientThatSendsNoMore() throws Exception {
+        var client = new Received<LeaseKeepAliveResponse>();
+        RequestSink<LeaseKeepAliveRequest> requests = renewals.open(ClientCall.unlimited(), client);
+        requests.next(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+        requests.halfClosed();
+        respond(sent());
+        assertEquals(1, id(client));
+        assertEquals("complete", client.take());
     }
 }

@@ -24,7 +24,7 @@ final class FakeCluster implements WatchService {
 
     private final List<Event> history = new ArrayList<>();
     private final List<Stream> streams = new ArrayList<>();
-    private int created;
+    private boolean refuses;
 
     /// A watch stream of the proxy. Stores the next revision of each of its watches.
     private final class Stream implements RequestSink<WatchRequest> {
@@ -51,7 +51,11 @@ final class FakeCluster implements WatchService {
         }
 
         private void create(long start) {
-            created++;
+            if (refuses) {
+                reply.next(response(-1).setCreated(true).setCanceled(true)
+                        .setCancelReason("invalid auth token").build());
+                return;
+            }
             long id = lastId++;
             next.put(id, start == 0 ? revision() + 1 : start);
             reply.next(response(id).setCreated(true).build());
@@ -113,8 +117,8 @@ final class FakeCluster implements WatchService {
         return streams.stream().mapToInt(stream -> stream.next.size()).sum();
     }
 
-    /// Number of watches that were requested since the start.
-    synchronized int created() {
-        return created;
+    /// Refuses new watches from now on. Open ones continue.
+    synchronized void forgetTokens() {
+        refuses = true;
     }
 }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.WatchCancelRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest.FilterType;
@@ -105,9 +107,30 @@ class SharedWatchTest {
         assertEquals(List.of("1", "2"), first.values(2));
         assertEquals(List.of("2"), new Client().watches(from(3)).begun().values(1));
         settle();
-        assertEquals(1, cluster.created());
+        assertEquals(1, cluster.watches());
         assertEquals(List.of("1", "2"), new Client().watches(from(1)).begun().values(2));
-        assertEquals(2, cluster.created());
+        assertEquals(2, cluster.watches());
+    }
+
+    @Test
+    void aMemberChecksEveryNewWatcher() {
+        Client first = new Client().watches(from(0)).begun();
+        cluster.put("1");
+        assertEquals(List.of("1"), first.values(1));
+        cluster.forgetTokens();
+        for (long start : List.of(0L, 2L, 3L)) {
+            assertEquals("invalid auth token",
+                    new Client().watches(from(start)).next().getCancelReason());
+        }
+    }
+
+    @Test
+    void aClientMustReconnectIfTheNextMemberRefusesItsToken() {
+        Client client = new Client().watches(from(0)).begun();
+        cluster.forgetTokens();
+        cluster.fail();
+        assertEquals(StatusCode.UNAVAILABLE,
+                assertInstanceOf(KvException.class, client.received.take()).status());
     }
 
     @Test

@@ -1,0 +1,197 @@
+package kv.plugin.proxy.grpc.lease;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
+import kv.api.service.ClientCall;
+import kv.api.service.LeaseService;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.plugin.proxy.grpc.member.Caller;
+import kv.plugin.proxy.grpc.member.Members;
+import kv.plugin.proxy.grpc.member.Refusals;
+
+/// The renewals of clients with the same permissions, which share one stream to a member. Requests
+/// for the same lease are combined if no response has arrived yet. If the member fails, pending
+/// requests are sent to another one. Confined to the executor.
+final class RenewalStream {
+
+    private static final long RETRY_MS = 200;
+
+    private final ScheduledExecutorService thread;
+    private final Members members;
+    private final Caller caller;
+    private final Runnable unused;
+    private final Map<ReplyStream<LeaseKeepAliveResponse>, Client> clients =
+            new IdentityHashMap<>();
+    /// The clients that wait for the renewal of a lease, by lease id.
+    private final Map<Long, List<Client>> waiting = new HashMap<>();
+    private Connection connection;
+
+    private static final class Client {
+
+        private final ReplyStream<LeaseKeepAliveResponse> reply;
+        private int pending;
+        private boolean halfClosed;
+
+        Client(ReplyStream<LeaseKeepAliveResponse> reply) {
+            this.reply = reply;
+        }
+    }
+
+    /// @param unused runs when the last client has left
+    RenewalStream(
+            ScheduledExecutorService thread, Members members, Caller caller, Runnable unused) {
+        this.thread = thread;
+        this.members = members;
+        this.caller = caller;
+        this.unused = unused;
+    }
+
+    void join(ReplyStream<LeaseKeepAliveResponse> reply) {
+        clients.put(reply, new Client(reply));
+    }
+
+    /// Forgets a client and its requests. Does nothing if it has left before.
+    void leave(ReplyStream<LeaseKeepAliveResponse> reply) {
+        Client client = clients.remove(reply);
+        if (client == null) {
+            return;
+        }
+        if (client.pending > 0) {
+            waiting.values().forEach(forLease -> forLease.removeIf(client::equals));
+            waiting.values().removeIf(List::isEmpty);
+        }
+        if (clients.isEmpty()) {
+            unused.run();
+            if (connection != null) {
+                connection.call.cancel();
+                connection = null;
+            }
+        }
+    }
+
+    /// Ends the stream of a client that sends no more requests, as soon as it has all responses.
+    void finish(ReplyStream<LeaseKeepAliveResponse> reply) {
+        Client client = clients.get(reply);
+        if (client != null) {
+            client.halfClosed = true;
+            if (client.pending == 0) {
+                leave(reply);
+                reply.complete();
+            }
+        }
+    }
+
+    void renew(long id, ReplyStream<LeaseKeepAliveResponse> reply) {
+        Client client = clients.get(reply);
+        if (client == null) {
+            return;
+        }
+        client.pending++;
+        List<Client> forLease = waiting.computeIfAbsent(id, _ -> new ArrayList<>());
+        forLease.add(client);
+        if (forLease.size() > 1) {
+            return;
+        }
+        if (connection == null) {
+            connect();
+        } else {
+            connection.send(id);
+        }
+    }
+
+    private void connect() {
+        if (connection == null && !waiting.isEmpty()) {
+            connection = new Connection(members.next());
+            waiting.keySet().forEach(connection::send);
+        }
+    }
+
+    private void received(LeaseKeepAliveResponse response) {
+        List<Client> forLease = waiting.remove(response.getID());
+        for (Client client : forLease == null ? List.<Client>of() : forLease) {
+            client.pending--;
+            client.reply.next(response);
+            if (client.halfClosed) {
+                finish(client.reply);
+            }
+        }
+    }
+
+    /// A refusal does not name its lease, so all clients that wait get it.
+    private void failed(KvException refusal) {
+        members.failed(connection.member, refusal);
+        connection = null;
+        if (Refusals.temporary(refusal)) {
+            thread.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
+            return;
+        }
+        List<Client> refused = waiting.values().stream().flatMap(List::stream).distinct().toList();
+        waiting.clear();
+        for (Client client : refused) {
+            leave(client.reply);
+            client.reply.fail(refusal);
+        }
+    }
+
+    /// A stream of renewals to a member. Its methods are called on the session's thread, except
+    /// [#send].
+    private final class Connection implements ReplyStream<LeaseKeepAliveResponse> {
+
+        private final Members.Member member;
+        private final ClientCall call = caller.call(Long.MAX_VALUE);
+        private final RequestSink<LeaseKeepAliveRequest> requests;
+
+        Connection(Members.Member member) {
+            this.member = member;
+            this.requests = member.service(LeaseService.class).leaseKeepAlive(call, this);
+        }
+
+        void send(long id) {
+            requests.next(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+        }
+
+        private void inTurn(Runnable task) {
+            thread.execute(() -> {
+                if (connection == this) {
+                    task.run();
+                }
+            });
+        }
+
+        @Override
+        public boolean ready() {
+            return true;
+        }
+
+        @Override
+        public void onReady(Runnable action) {
+            // ignored: this stream is always ready, because the responses are small and there is
+            // one for each request
+        }
+
+        @Override
+        public void next(LeaseKeepAliveResponse message) {
+            inTurn(() -> received(message));
+        }
+
+        @Override
+        public void complete() {
+            fail(new KvException(ErrorCode.STOPPED));
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+            inTurn(() -> failed(refusal));
+        }
+    }
+}
