@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
 /// Slows down guessing of passwords. After five wrong ones in a row, a user must wait for a second
 /// at an address, and after each further one twice as long, up to 15 minutes. Thread-safe.
 ///
-/// After 25 wrong ones in a row for any users, the whole address must wait in the same way.
+/// After 25 wrong ones for any users, the whole address must wait in the same way. A correct
+/// password takes back only the failures of its own user, and all counts start again after a day.
 /// Other addresses are not affected, so nobody can lock out a user from elsewhere.
 public final class LockOut {
 
@@ -17,6 +18,7 @@ public final class LockOut {
     private static final int FREE_FOR_ADDRESS = 25;
     private static final int MAX_DOUBLINGS = 10;
     private static final long LONGEST_NS = Duration.ofMinutes(15).toNanos();
+    private static final long KEPT_NS = Duration.ofDays(1).toNanos();
     private static final int MOST = 10_000;
 
     private final LongSupplier clockNs;
@@ -24,7 +26,8 @@ public final class LockOut {
 
     /// @param count the attempts since the last correct password
     /// @param untilNs when the next attempt may be made
-    private record Failures(int count, long untilNs) {
+    /// @param sinceNs when the first of them was made
+    private record Failures(int count, long untilNs, long sinceNs) {
     }
 
     /// @param clockNs a clock like [System#nanoTime()]
@@ -49,22 +52,31 @@ public final class LockOut {
     }
 
     private Failures past(String key, long nowNs) {
-        return failures.getOrDefault(key, new Failures(0, nowNs));
+        Failures past = failures.get(key);
+        return past == null || nowNs - past.sinceNs() > KEPT_NS
+                ? new Failures(0, nowNs, nowNs) : past;
     }
 
     private void fail(String key, int free, long nowNs) {
-        int count = past(key, nowNs).count() + 1;
+        Failures past = past(key, nowNs);
+        int count = past.count() + 1;
         long pauseNs = count < free ? 0
                 : TimeUnit.SECONDS.toNanos(1L << Math.min(MAX_DOUBLINGS, count - free));
-        failures.put(key, new Failures(count, nowNs + Math.min(LONGEST_NS, pauseNs)));
+        failures.put(key,
+                new Failures(count, nowNs + Math.min(LONGEST_NS, pauseNs), past.sinceNs()));
         if (failures.size() > MOST) {
             failures.remove(failures.keySet().iterator().next());
         }
     }
 
-    /// Forgets the wrong passwords after a correct one.
+    /// Forgets the wrong passwords for a user after a correct one.
     public synchronized void succeed(String user, String address) {
-        failures.remove(address + ' ' + user);
-        failures.remove(address);
+        String key = address + ' ' + user;
+        long nowNs = clockNs.getAsLong();
+        Failures all = past(address, nowNs);
+        int others = all.count() - past(key, nowNs).count();
+        failures.remove(key);
+        failures.compute(
+                address, (_, _) -> others > 0 ? new Failures(others, nowNs, all.sinceNs()) : null);
     }
 }

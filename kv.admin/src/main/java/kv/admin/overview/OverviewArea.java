@@ -28,7 +28,7 @@ public final class OverviewArea implements AutoCloseable {
                 Call.read("status/hour", "Returns requests, latencies, size and leader changes of"
                         + " the last hour.")
                         .withoutLogin()
-                        .returns(LastHour.Charts.class, _ -> feed.charts()),
+                        .returns(LastHour.Charts.class, feed::charts),
                 Call.live("status/live", "Sends the state of the cluster every two seconds.")
                         .withoutLogin()
                         .returns(Status.class,

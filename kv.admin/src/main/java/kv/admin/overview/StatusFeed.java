@@ -33,8 +33,9 @@ final class StatusFeed implements AutoCloseable {
         history.start();
     }
 
-    /// The figures of the last hour.
-    LastHour.Charts charts() {
+    /// The figures of the last hour, for a visitor to whom the cluster shows its status.
+    LastHour.Charts charts(Visit visit) {
+        document(visit);
         return history.charts();
     }
 

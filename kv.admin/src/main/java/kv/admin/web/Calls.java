@@ -51,7 +51,9 @@ final class Calls {
         Visit visit = visit(call, session, values);
         if (!call.signature().logged()) {
             Object answer = call.action().answer(visit);
-            return answer instanceof Live live ? new UntilLogout(live, users, session) : answer;
+            return answer instanceof Live live
+                    ? new UntilLogout(live, () -> users.lasts(session), visit, System::nanoTime)
+                    : answer;
         }
         if (call.signature().kind() == Kind.CHANGE) {
             checkWritable();

@@ -41,6 +41,20 @@ class TimeLimitsTest {
     }
 
     @Test
+    void aLoginTakesBackOnlyTheFailuresOfItsUser() {
+        for (int i = 0; i < 24; i++) {
+            assertEquals(0, lockOut.attempt("ann", "here"));
+            lockOut.succeed("ann", "here");
+            assertEquals(0, lockOut.attempt("u" + i, "here"));
+        }
+        assertEquals(0, lockOut.attempt("the 25th", "here"));
+        assertEquals(1, lockOut.attempt("another", "here"));
+        pass(86_401);
+        assertEquals(0, lockOut.attempt("another", "here"));
+        assertEquals(0, lockOut.attempt("another", "here"));
+    }
+
+    @Test
     void aSessionEndsWhenIdleOrOld() {
         String idle = sessions.start("a", "token").id();
         String used = sessions.start("a", "token").id();
