@@ -52,7 +52,7 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
         if (method.getDeclaringClass() == Object.class) {
             return switch (method.getName()) {
                 case "equals" -> proxy == arguments[0];
-                case "hashCode" -> System.identityHashCode(proxy);
+                case "hashCode" -> service.hashCode();
                 default -> service + " behind the gate";
             };
         }

@@ -7,6 +7,7 @@ import com.google.protobuf.MessageLite;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
@@ -94,8 +95,8 @@ class DispatcherTest {
             for (Method<?, ?, ?> method : Methods.ALL) {
                 steps.clear();
                 call(services, method);
-                assertEquals(("[gate, " + method.fullName().split("/")[1] + "]").toLowerCase(),
-                        steps.toString().toLowerCase());
+                assertEquals("[gate, " + method.fullName().toLowerCase(Locale.ROOT).split("/")[1]
+                        + "]", steps.toString().toLowerCase(Locale.ROOT));
             }
         }
     }
