@@ -32,6 +32,10 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.heap</artifactId>
       <scope>test</scope>

@@ -9,6 +9,8 @@ module kv.store {
     requires com.google.protobuf;
     // Rows of members and configuration are JSON, as in etcd.
     requires com.google.gson;
+    // Computes the hashes of passwords.
+    requires org.bouncycastle.provider;
 
     // `kv.server` also opens files and shows metrics, and the tools of `kv.daemon` read and write
     // the files of stopped members.

@@ -1,10 +1,9 @@
 package kv.store.password;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.util.Arrays;
-import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /// Bcrypt password hashes: `$2a$10$`, 22 characters of salt and 31 of hash. Stateless.
 ///
@@ -21,16 +20,15 @@ public final class Bcrypt {
     /// Longest password that can be hashed; bcrypt ignores the bytes after that.
     public static final int MAX_PASSWORD_BYTES = 72;
 
-    private static final int HASH_BYTES = 23;
-    private static final int SALT_CHARACTERS = 22;
-    private static final int HASH_CHARACTERS = 31;
-    private static final int REPETITIONS = 64;
-    private static final byte[] TEXT =
-            "OrpheanBeholderScryDoubt".getBytes(StandardCharsets.US_ASCII);
-    private static final String OURS =
+    private static final String ALPHABET =
             "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-    private static final String STANDARD =
-            "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    /// The last character of a salt has two bits. Bouncy Castle demands that the others are zero.
+    private static final int USED_BITS = 0b110000;
+    /// After the version, which changes nothing in etcd: cost and salt, the last character of the
+    /// salt, and the hash.
+    private static final Pattern HASH = Pattern.compile(
+            "\\$2[abxy]?(\\$(?:0[4-9]|[12]\\d|3[01])\\$@{21})(@)(@{31})"
+                    .replace("@", "[" + ALPHABET + "]"));
 
     private Bcrypt() {
     }
@@ -46,53 +44,16 @@ public final class Bcrypt {
             throw new IllegalArgumentException("password of " + password.length + " bytes, salt of "
                     + salt.length + ", cost " + cost);
         }
-        String head = "$2a$" + (cost < 10 ? "0" : "") + cost + "$";
-        return (head + encode(salt) + encode(digest(password, cost, salt)))
+        return OpenBSDBCrypt.generate("2a", password, salt, cost)
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
     /// Returns whether the hash, from kvd or another program, belongs to the password. Returns
     /// false for bytes that are not a bcrypt hash. Takes the same time for every wrong password.
     public static boolean matches(byte[] password, byte[] hash) {
-        String[] parts = new String(hash, StandardCharsets.ISO_8859_1).split("\\$", -1);
-        if (parts.length != 4 || !parts[0].isEmpty() || !parts[1].matches("2[abxy]?")
-                || !parts[2].matches("\\d\\d")
-                || parts[3].length() != SALT_CHARACTERS + HASH_CHARACTERS
-                || !parts[3].matches("[./A-Za-z0-9]*")) {
-            return false;
-        }
-        int cost = Integer.parseInt(parts[2]);
-        if (cost < MIN_COST || cost > MAX_COST) {
-            return false;
-        }
-        byte[] salt = decode(parts[3].substring(0, SALT_CHARACTERS));
-        byte[] stored = decode(parts[3].substring(SALT_CHARACTERS));
-        return MessageDigest.isEqual(stored, digest(password, cost, salt));
-    }
-
-    private static byte[] digest(byte[] password, int cost, byte[] salt) {
-        byte[] terminated = Arrays.copyOf(password, password.length + 1);
-        int[] words = new int[TEXT.length / Integer.BYTES];
-        ByteBuffer.wrap(TEXT).asIntBuffer().get(words);
-        new EksBlowfish(cost, salt, terminated).encrypt(words, REPETITIONS);
-        ByteBuffer bytes = ByteBuffer.allocate(TEXT.length);
-        bytes.asIntBuffer().put(words);
-        return Arrays.copyOf(bytes.array(), HASH_BYTES);
-    }
-
-    /// Encodes in bcrypt's own base64 alphabet.
-    private static String encode(byte[] bytes) {
-        return translate(Base64.getEncoder().withoutPadding().encodeToString(bytes),
-                STANDARD, OURS);
-    }
-
-    private static byte[] decode(String text) {
-        return Base64.getDecoder().decode(translate(text, OURS, STANDARD));
-    }
-
-    private static String translate(String text, String from, String to) {
-        StringBuilder translated = new StringBuilder(text.length());
-        text.chars().forEach(c -> translated.append(to.charAt(from.indexOf(c))));
-        return translated.toString();
+        Matcher parts = HASH.matcher(new String(hash, StandardCharsets.ISO_8859_1));
+        return parts.matches() && OpenBSDBCrypt.checkPassword("$2a" + parts.group(1)
+                + ALPHABET.charAt(ALPHABET.indexOf(parts.group(2)) & USED_BITS) + parts.group(3),
+                password);
     }
 }

@@ -1,6 +1,7 @@
 /// Bcrypt password hashes, as etcd stores them.
 ///
-/// [Bcrypt] is the entry point. [EksBlowfish] is the cipher; its slow key schedule makes guessing
-/// passwords expensive. The JDK's Blowfish does not support a salt in the key schedule, and no
-/// maintained bcrypt library is a JPMS module, so kvd has its own.
+/// [Bcrypt] has etcd's limits and knows which forms of a hash are accepted. Bouncy Castle computes
+/// the hashes.
+///
+/// Not here: the threads and the cache for logins (kv.member.auth).
 package kv.store.password;

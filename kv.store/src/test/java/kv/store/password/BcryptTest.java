@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +37,36 @@ class BcryptTest {
     void acceptsStandardHashes(String password, String hash) {
         assertTrue(Bcrypt.matches(bytes(password), bytes(hash)));
         assertFalse(Bcrypt.matches(bytes(password + "x"), bytes(hash)));
+    }
+
+    /// Among the passwords are empty ones, NUL bytes, and 72 and 80 bytes.
+    @Test
+    void acceptsTheHashesOfEtcdAndOfReleasedVersions() throws IOException {
+        List<String> lines = Files.readAllLines(
+                Path.of(System.getProperty("kvd.root"), "tests/golden/logins/hashes.tsv"));
+        for (String line : lines.subList(1, lines.size())) {
+            String[] columns = line.split("\t");
+            byte[] password = HexFormat.of().parseHex(columns[1]);
+            assertTrue(Bcrypt.matches(password, bytes(columns[2])), line);
+            byte[] longer = Arrays.copyOf(password, password.length + 1);
+            longer[password.length] = 'x';
+            assertEquals(password.length >= Bcrypt.MAX_PASSWORD_BYTES,
+                    Bcrypt.matches(longer, bytes(columns[2])), line);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2", "2b", "2x", "2y"})
+    void acceptsOtherVersions(String version) {
+        assertTrue(Bcrypt.matches(bytes("abc"), bytes(
+                "$" + version + "$06$If6bvum7DFjUnE9p2uDeDu0YHzrHM6tf.iqN8.yx.jNN1ILEf7h0i")));
+    }
+
+    /// Some programs leave the unused bits of the salt's last character set.
+    @Test
+    void ignoresTheUnusedBitsOfTheSalt() {
+        assertTrue(Bcrypt.matches(bytes("abc"),
+                bytes("$2a$06$If6bvum7DFjUnE9p2uDeDv0YHzrHM6tf.iqN8.yx.jNN1ILEf7h0i")));
     }
 
     @Test
