@@ -82,6 +82,7 @@
     <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.14.0</gson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <nimbus.version>10.10</nimbus.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <mapdb.version>3.1.0</mapdb.version>
     <kotlin.version>2.2.20</kotlin.version>
@@ -329,6 +330,7 @@
       </dependency>
 
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>

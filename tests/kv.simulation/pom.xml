@@ -30,6 +30,7 @@
       --add-exports kv.store/kv.store.range=kv.simulation
       --add-exports kv.member/kv.member=kv.simulation
       --add-exports kv.member/kv.member.apply=kv.simulation
+      --add-exports kv.member/kv.member.auth.token=kv.simulation
       --add-exports kv.daemon/kv.daemon.backup=kv.simulation
       --add-exports kv.member/kv.member.cluster=kv.simulation
       --add-exports kv.member/kv.member.config=kv.simulation
@@ -121,6 +122,8 @@
             <arg>kv.member/kv.member=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.apply=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.auth.token=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.cluster=kv.simulation</arg>
             <arg>--add-exports</arg>

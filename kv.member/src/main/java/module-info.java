@@ -11,6 +11,7 @@ module kv.member {
     requires kv.transport;
     requires com.google.gson;
     requires com.google.protobuf;
+    requires com.nimbusds.jose.jwt;
     requires java.logging;
 
     // None of this is public API. The server starts a member, and the program's tools work on the

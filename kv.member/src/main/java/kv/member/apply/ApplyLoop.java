@@ -25,6 +25,7 @@ import kv.raft.model.Entry;
 import kv.raft.model.InvariantError;
 import kv.raft.model.Payload;
 import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.ReadView;
 import kv.store.mvcc.WriteTxn;
 
 /// Owns all replicated state, on `kvd-apply`. Each turn applies committed entries in log order,
@@ -115,8 +116,10 @@ public final class ApplyLoop implements Loop {
 
     /// Reloads the data that this loop keeps in memory, after a snapshot has replaced the store's
     /// state. Called on this loop's thread.
-    public void reload() {
-        applier.reload(store.view().tables());
+    ///
+    /// @param before the last view of the replaced state
+    public void reload(ReadView before) {
+        applier.reload(before, store.view());
     }
 
     @Override

@@ -9,8 +9,8 @@ import kv.member.cluster.Cluster;
 import kv.member.command.V2Request;
 import kv.member.log.Log;
 import kv.member.version.ApplyRules;
+import kv.store.mvcc.ReadView;
 import kv.store.mvcc.WriteTxn;
-import kv.store.rows.TableRows;
 
 /// Applies commands: checks alarms and permissions, executes the command, and measures the time.
 /// [CommandKind] defines this for each command. Confined to `kvd-apply`.
@@ -31,10 +31,12 @@ final class CommandApplier {
         this.meter = meter;
     }
 
-    /// Reads alarms and members again after a snapshot has replaced the state.
-    void reload(TableRows tables) {
-        alarms.reload(tables);
-        cluster.reload(tables);
+    /// Reads alarms and members again after a snapshot has replaced the state, and ends the tokens
+    /// of replaced passwords.
+    void reload(ReadView before, ReadView after) {
+        tokens.skipped(before.users(), after.users());
+        alarms.reload(after.tables());
+        cluster.reload(after.tables());
     }
 
     /// Applies a command as part of `txn`.

@@ -55,7 +55,7 @@ public final class Logins {
                     account(users, credentials.name()).passwordHash(),
                     right -> call.loop().execute(() -> {
                         if (right) {
-                            propose(call, credentials, reply, users.revision());
+                            propose(call, credentials, reply, users);
                         } else {
                             LOG.info("invalid password", "user-name", credentials.name());
                             refuse(credentials.name(), reply,
@@ -89,7 +89,7 @@ public final class Logins {
     }
 
     private void propose(CallContext call, Credentials credentials,
-            Reply<AuthenticateResponse> reply, long checkedRevision) {
+            Reply<AuthenticateResponse> reply, AuthState checked) {
         InternalAuthenticateRequest login = InternalAuthenticateRequest.newBuilder()
                 .setName(credentials.name()).setSimpleToken(tokens.newPrefix()).build();
         try {
@@ -98,8 +98,8 @@ public final class Logins {
                         @Override
                         public void applied(Object result) {
                             Login applied = (Login) result;
-                            if (applied.user().authRevision() == checkedRevision) {
-                                answer(applied, reply);
+                            if (applied.user().authRevision() == checked.revision()) {
+                                answer(applied, account(checked, credentials.name()), reply);
                             } else {
                                 checkPassword(call, credentials, reply);
                             }
@@ -115,10 +115,11 @@ public final class Logins {
         }
     }
 
-    private void answer(Login login, Reply<AuthenticateResponse> reply) {
+    private void answer(Login login, Account account, Reply<AuthenticateResponse> reply) {
         context.pool().run(() -> reply.complete(AuthenticateResponse.newBuilder()
                 .setHeader(context.header())
-                .setToken(tokens.text(login.prefix(), login.index(), login.user())).build()),
+                .setToken(tokens.text(login.prefix(), login.index(), login.user(),
+                        account.passwordHash())).build()),
                 reply::fail);
     }
 }

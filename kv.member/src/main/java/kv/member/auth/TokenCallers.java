@@ -45,7 +45,7 @@ public final class TokenCallers implements Callers {
         }
         Optional<String> token = Callers.token(call);
         if (token.isPresent()) {
-            return tokens.find(token.get(), users.revision())
+            return tokens.find(token.get(), Tokens.Accounts.of(users))
                     .orElseThrow(() -> new KvException(ErrorCode.INVALID_AUTH_TOKEN));
         }
         return byCertificate && call.metadata(GATEWAY).isEmpty()

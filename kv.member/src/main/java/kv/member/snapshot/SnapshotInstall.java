@@ -26,6 +26,7 @@ import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
 import kv.store.mvcc.EngineState;
 import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.ReadView;
 import kv.store.wal.WalPosition;
 import kv.transport.peer.SnapshotSink;
 
@@ -178,9 +179,10 @@ public final class SnapshotInstall {
     }
 
     private void show(Incoming one) {
+        ReadView before = parts.store().view();
         EngineState old = parts.store().replaceBy(one.state);
         parts.engine().serveLate(old.committer());
-        parts.apply().reload();
+        parts.apply().reload(before);
         parts.retired().add(old);
         incoming.set(null);
         applying = false;

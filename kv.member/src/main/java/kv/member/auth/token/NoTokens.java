@@ -1,5 +1,6 @@
 package kv.member.auth.token;
 
+import com.google.protobuf.ByteString;
 import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -20,12 +21,12 @@ public final class NoTokens implements Tokens {
     }
 
     @Override
-    public String text(String prefix, long index, Identity user) {
+    public String text(String prefix, long index, Identity user, ByteString passwordHash) {
         throw new KvException(ErrorCode.AUTH_FAILED);
     }
 
     @Override
-    public Optional<Identity> find(String token, long authRevision) {
+    public Optional<Identity> find(String token, Accounts accounts) {
         return Optional.empty();
     }
 

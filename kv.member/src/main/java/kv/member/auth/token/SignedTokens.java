@@ -1,16 +1,24 @@
 package kv.member.auth.token;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
+import com.google.protobuf.ByteString;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.util.Base64;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.text.ParseException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.authentication.Identity;
@@ -20,10 +28,10 @@ import kv.member.loop.Clock;
 /// time. Members do not store these tokens: any member with the key can verify them.
 ///
 /// Access to keys requires the current auth revision, so any change of users or roles invalidates
-/// older tokens for keys. Calls that only need the role `root` do not compare the revision. For
-/// them, each member keeps the lowest valid revision per user, raised when the user is deleted or
-/// gets a new password. This is kept in memory only; after a restart it is rebuilt from the log
-/// entries that are applied again.
+/// older tokens for keys. Calls that only need the role `root` do not compare the revision. So
+/// that a new password ends them too, a token names its password by the claim `kvd_login`, a digest
+/// of the salted hash, which etcd ignores. For tokens without it, each member keeps the lowest
+/// valid revision per user in memory, raised when the user is deleted or gets a new password.
 ///
 /// Verifying a signature takes up to 0.5 ms, so verified tokens are cached until they expire. Key
 /// files are checked for changes at most once a second, when a token is created or verified.
@@ -32,7 +40,10 @@ public final class SignedTokens implements Tokens {
     private static final int MAX_VERIFIED = 10_000;
     private static final int MAX_CHANGED = 10_000;
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final double MS_PER_SECOND = 1_000;
+    private static final String LOGIN = "kvd_login";
+    private static final int LOGIN_BYTES = 12;
+    /// The signed header and claims, and the signature. Nimbus would skip other characters.
+    private static final Pattern FORM = Pattern.compile("(([\\w-]+)\\.([\\w-]+))\\.([\\w-]+)");
 
     private final SigningMethod method;
     private final TokenKeys keys;
@@ -45,7 +56,8 @@ public final class SignedTokens implements Tokens {
     private volatile long lowestRevision;
     private volatile long refreshedNs;
 
-    private record Verified(Identity caller, double expiresMs) {
+    /// @param login see [#login]; null if the token does not have this claim
+    private record Verified(Identity caller, long expiresMs, String login) {
     }
 
     /// @param ttlNs lifetime of a token in nanoseconds
@@ -68,40 +80,37 @@ public final class SignedTokens implements Tokens {
     }
 
     @Override
-    public String text(String prefix, long index, Identity user) {
+    public String text(String prefix, long index, Identity user, ByteString passwordHash) {
         refreshKeys();
-        var key = keys.pair().signing().orElseThrow(() -> new KvException(StatusCode.UNKNOWN,
-                "auth: token signing attempted with verify-only key"));
-        JsonObject header = new JsonObject();
-        header.addProperty("alg", method.name());
-        header.addProperty("typ", "JWT");
-        JsonObject claims = new JsonObject();
-        claims.addProperty("exp", TimeUnit.MILLISECONDS.toSeconds(
-                clock.unixMs() + TimeUnit.NANOSECONDS.toMillis(ttlNs)));
-        claims.addProperty("revision", user.authRevision());
-        claims.addProperty("username", user.user());
-        String content = encode(header) + "." + encode(claims);
+        JWSSigner signer = keys.pair().signing().orElseThrow(() -> new KvException(
+                StatusCode.UNKNOWN, "auth: token signing attempted with verify-only key"));
+        Map<String, Object> claims = new TreeMap<>(Map.of(
+                "exp", TimeUnit.MILLISECONDS.toSeconds(
+                        clock.unixMs() + TimeUnit.NANOSECONDS.toMillis(ttlNs)),
+                "revision", user.authRevision(), "username", user.user(),
+                LOGIN, login(passwordHash)));
+        var token = new JWSObject(
+                method.header(), new Payload(JSONObjectUtils.toJSONString(claims)));
         try {
-            return content + "." + encode(method.sign(bytes(content), key));
-        } catch (GeneralSecurityException e) {
+            token.sign(signer);
+            return token.serialize();
+        } catch (JOSEException e) {
             throw new KvException(StatusCode.UNKNOWN, "cannot sign the token: " + e.getMessage());
         }
     }
 
-    private static String encode(JsonObject json) {
-        return encode(json.toString().getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String encode(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.ISO_8859_1);
+    /// Names a password. It does not help to guess the password, because the salt stays secret.
+    private static String login(ByteString passwordHash) {
+        try {
+            return Base64URL.encode(Arrays.copyOf(MessageDigest.getInstance("SHA-256")
+                    .digest(passwordHash.toByteArray()), LOGIN_BYTES)).toString();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 
     @Override
-    public Optional<Identity> find(String token, long authRevision) {
+    public Optional<Identity> find(String token, Accounts accounts) {
         refreshKeys();
         Verified known = verified.get(token);
         if (known == null) {
@@ -118,7 +127,15 @@ public final class SignedTokens implements Tokens {
             verified.remove(token);
             return Optional.empty();
         }
-        return Optional.of(known.caller()).filter(this::notRevoked);
+        return samePassword(known, accounts) && notRevoked(known.caller())
+                ? Optional.of(known.caller()) : Optional.empty();
+    }
+
+    /// A member that has not reached the revision of the login may still have an older password.
+    private static boolean samePassword(Verified token, Accounts accounts) {
+        return token.login() == null || token.caller().authRevision() >= accounts.revision()
+                || accounts.passwordHash(token.caller().user()).map(SignedTokens::login)
+                        .filter(token.login()::equals).isPresent();
     }
 
     private boolean notRevoked(Identity caller) {
@@ -126,60 +143,42 @@ public final class SignedTokens implements Tokens {
                 && caller.authRevision() >= lowestByUser.getOrDefault(caller.user(), 0L);
     }
 
-    /// Verifies the format and the signature of a token.
+    /// Verifies the signature of a token, and parses it only then.
     ///
-    /// @return null if either is wrong
+    /// @return null if the signature or the format is wrong
     private Verified verify(String token) {
-        String[] parts = token.split("\\.", -1);
-        if (parts.length != 3) {
-            return null;
-        }
+        Matcher parts = FORM.matcher(token);
         try {
-            JsonObject header = decode(parts[0]);
-            byte[] signature = Base64.getUrlDecoder().decode(parts[2]);
-            boolean signed = method.name().equals(text(header, "alg"))
-                    && method.verify(bytes(parts[0] + "." + parts[1]), signature,
-                            keys.pair().checking());
-            return signed ? read(decode(parts[1])) : null;
-        } catch (GeneralSecurityException | IllegalArgumentException | JsonParseException
-                | IllegalStateException notOurs) {
+            boolean signed = parts.matches() && keys.pair().checking().verify(method.header(),
+                    parts.group(1).getBytes(StandardCharsets.US_ASCII),
+                    new Base64URL(parts.group(4)));
+            return signed && method.name().equals(decode(parts.group(2)).get("alg"))
+                    ? read(decode(parts.group(3))) : null;
+        } catch (JOSEException | ParseException notOurs) {
             return null;
         }
     }
 
-    private Verified read(JsonObject claims) {
-        String user = text(claims, "username");
-        Double revision = number(claims, "revision");
-        Double expires = time(claims, "exp", Double.POSITIVE_INFINITY);
-        Double begins = time(claims, "nbf", Double.NEGATIVE_INFINITY);
-        if (user == null || revision == null || expires == null || begins == null
-                || clock.unixMs() < begins * MS_PER_SECOND) {
-            return null;
+    private static Map<String, Object> decode(String part) throws ParseException {
+        Map<String, Object> json = JSONObjectUtils.parse(new Base64URL(part).decodeToString());
+        return json == null ? Map.of() : json;
+    }
+
+    /// Reads the claims as etcd does, which demands nothing of those that it does not use.
+    private Verified read(Map<String, Object> claims) {
+        if (claims.get("username") instanceof String user
+                && claims.get("revision") instanceof Number revision
+                && claims.getOrDefault("exp", Long.MAX_VALUE) instanceof Number expires
+                && claims.getOrDefault("nbf", 0) instanceof Number begins
+                && clock.unixMs() >= inMs(begins)) {
+            return new Verified(new Identity(user, revision.longValue()), inMs(expires),
+                    claims.get(LOGIN) instanceof String login ? login : null);
         }
-        return new Verified(new Identity(user, revision.longValue()), expires * MS_PER_SECOND);
+        return null;
     }
 
-    /// Reads an optional claim; null if it is not a number.
-    private static Double time(JsonObject claims, String name, Double ifMissing) {
-        return claims.has(name) ? number(claims, name) : ifMissing;
-    }
-
-    private static JsonObject decode(String part) {
-        String text = new String(Base64.getUrlDecoder().decode(part), StandardCharsets.UTF_8);
-        return JsonParser.parseString(text).getAsJsonObject();
-    }
-
-    /// Reads a claim that must be a string.
-    ///
-    /// @return null if the claim is missing or is not a string
-    private static String text(JsonObject json, String name) {
-        return json.get(name) instanceof JsonPrimitive value && value.isString()
-                ? value.getAsString() : null;
-    }
-
-    private static Double number(JsonObject json, String name) {
-        return json.get(name) instanceof JsonPrimitive value && value.isNumber()
-                ? value.getAsDouble() : null;
+    private static long inMs(Number seconds) {
+        return TimeUnit.SECONDS.toMillis(seconds.longValue());
     }
 
     private void refreshKeys() {

@@ -1,50 +1,50 @@
 package kv.member.auth.token;
 
-import java.security.GeneralSecurityException;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.MACVerifier;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.RSASSAVerifier;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.util.Base64URL;
 import java.security.Key;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.spec.AlgorithmParameterSpec;
-import java.security.spec.MGF1ParameterSpec;
-import java.security.spec.PSSParameterSpec;
+import java.security.interfaces.ECKey;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPublicKey;
+import java.text.ParseException;
 import java.util.Arrays;
 import java.util.Optional;
-import javax.crypto.Mac;
+import java.util.Set;
 
 /// Signature algorithms of JSON Web Tokens (RFC 7518, RFC 8037). The constants have the names used
-/// in token headers and in `sign-method=`. Any thread.
+/// in token headers and in `sign-method=`. Keys may be shorter than the RFC demands, as in etcd.
+/// Any thread.
 enum SigningMethod {
-    RS256(Family.RSA, "SHA256withRSA", null),
-    RS384(Family.RSA, "SHA384withRSA", null),
-    RS512(Family.RSA, "SHA512withRSA", null),
-    PS256(Family.RSA, "RSASSA-PSS", pss("SHA-256", MGF1ParameterSpec.SHA256, 32)),
-    PS384(Family.RSA, "RSASSA-PSS", pss("SHA-384", MGF1ParameterSpec.SHA384, 48)),
-    PS512(Family.RSA, "RSASSA-PSS", pss("SHA-512", MGF1ParameterSpec.SHA512, 64)),
-    ES256(Family.EC, "SHA256withECDSAinP1363Format", null),
-    ES384(Family.EC, "SHA384withECDSAinP1363Format", null),
-    ES512(Family.EC, "SHA512withECDSAinP1363Format", null),
-    EdDSA(Family.ED25519, "Ed25519", null),
-    HS256(Family.HMAC, "HmacSHA256", null),
-    HS384(Family.HMAC, "HmacSHA384", null),
-    HS512(Family.HMAC, "HmacSHA512", null);
+    RS256(Family.RSA), RS384(Family.RSA), RS512(Family.RSA),
+    PS256(Family.RSA), PS384(Family.RSA), PS512(Family.RSA),
+    ES256(Family.EC), ES384(Family.EC), ES512(Family.EC),
+    EdDSA(Family.ED25519),
+    HS256(Family.HMAC), HS384(Family.HMAC), HS512(Family.HMAC);
+
+    /// The smallest block of the hash functions, and the longest secret that Nimbus demands.
+    private static final int BLOCK_BYTES = 64;
+
+    private final Family family;
 
     /// The type of key that an algorithm needs.
     enum Family { RSA, EC, ED25519, HMAC }
 
-    private final Family family;
-    private final String algorithm;
-    private final AlgorithmParameterSpec parameters;
-
-    SigningMethod(Family family, String algorithm, AlgorithmParameterSpec parameters) {
+    SigningMethod(Family family) {
         this.family = family;
-        this.algorithm = algorithm;
-        this.parameters = parameters;
-    }
-
-    private static PSSParameterSpec pss(String digest, MGF1ParameterSpec mask, int saltBytes) {
-        return new PSSParameterSpec(digest, "MGF1", mask, saltBytes, 1);
     }
 
     /// Finds an algorithm by name.
@@ -56,47 +56,50 @@ enum SigningMethod {
         return family;
     }
 
-    /// The JDK's name of the signature algorithm.
-    String algorithm() {
-        return algorithm;
+    /// The header of a token, with its fields in etcd's order.
+    JWSHeader header() {
+        try {
+            return JWSHeader.parse(Base64URL.encode("{\"alg\":\"" + this + "\",\"typ\":\"JWT\"}"));
+        } catch (ParseException e) {
+            throw new IllegalStateException("the header of " + this + " is malformed", e);
+        }
     }
 
-    /// Signs `content`.
-    ///
     /// @param key the private key, or the shared secret for HMAC
-    /// @throws GeneralSecurityException if the key cannot be used with this algorithm
-    byte[] sign(byte[] content, Key key) throws GeneralSecurityException {
-        if (family == Family.HMAC) {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(key);
-            return mac.doFinal(content);
-        }
-        Signature signature = signature();
-        signature.initSign((PrivateKey) key);
-        signature.update(content);
-        return signature.sign();
+    /// @throws JOSEException if the key cannot be used with this algorithm
+    JWSSigner signer(Key key) throws JOSEException {
+        return switch (family) {
+            case RSA -> new RSASSASigner((PrivateKey) key, Set.of(AllowWeakRSAKey.getInstance()));
+            case EC -> hasOwnCurve(key) ? new ECDSASigner((ECPrivateKey) key) : ofJdk(key);
+            case ED25519 -> ofJdk(key);
+            case HMAC -> new MACSigner(padded(key));
+        };
     }
 
-    /// Returns whether `signed` is the signature of `content`.
-    ///
     /// @param key the public key, or the shared secret for HMAC
-    /// @throws GeneralSecurityException if the signature is malformed, or the key cannot be used
-    ///     with this algorithm
-    boolean verify(byte[] content, byte[] signed, Key key) throws GeneralSecurityException {
-        if (family == Family.HMAC) {
-            return MessageDigest.isEqual(sign(content, key), signed);
-        }
-        Signature signature = signature();
-        signature.initVerify((PublicKey) key);
-        signature.update(content);
-        return signature.verify(signed);
+    /// @throws JOSEException if the key cannot be used with this algorithm
+    JWSVerifier verifier(Key key) throws JOSEException {
+        return switch (family) {
+            case RSA -> new RSASSAVerifier((RSAPublicKey) key);
+            case EC -> hasOwnCurve(key) ? new ECDSAVerifier((ECPublicKey) key) : ofJdk(key);
+            case ED25519 -> ofJdk(key);
+            case HMAC -> new MACVerifier(padded(key));
+        };
     }
 
-    private Signature signature() throws GeneralSecurityException {
-        Signature signature = Signature.getInstance(algorithm);
-        if (parameters != null) {
-            signature.setParameter(parameters);
-        }
-        return signature;
+    private boolean hasOwnCurve(Key key) {
+        return Curve.forJWSAlgorithm(JWSAlgorithm.parse(name())).iterator().next()
+                .equals(Curve.forECParameterSpec(((ECKey) key).getParams()));
+    }
+
+    private JdkSignature ofJdk(Key key) {
+        return new JdkSignature(JWSAlgorithm.parse(name()), this == EdDSA ? "Ed25519"
+                : "SHA" + name().substring(2) + "withECDSAinP1363Format", key);
+    }
+
+    /// Nimbus refuses short secrets. HMAC itself fills them with zeros, so these change nothing.
+    private static byte[] padded(Key secret) {
+        byte[] bytes = secret.getEncoded();
+        return Arrays.copyOf(bytes, Math.max(bytes.length, BLOCK_BYTES));
     }
 }

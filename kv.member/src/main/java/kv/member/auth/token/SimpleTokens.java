@@ -1,5 +1,6 @@
 package kv.member.auth.token;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
@@ -82,19 +83,19 @@ public final class SimpleTokens implements Tokens {
     }
 
     @Override
-    public String text(String prefix, long index, Identity user) {
+    public String text(String prefix, long index, Identity user, ByteString passwordHash) {
         return prefix + "." + index;
     }
 
     @Override
-    public Optional<Identity> find(String token, long authRevision) {
+    public Optional<Identity> find(String token, Accounts accounts) {
         Login login = login(token);
         long nowNs = clock.nowNs();
         if (login == null || login.expiresNs - nowNs <= 0) {
             return Optional.empty();
         }
         login.expiresNs = nowNs + ttlNs;
-        return Optional.of(new Identity(login.user, authRevision));
+        return Optional.of(new Identity(login.user, accounts.revision()));
     }
 
     private Login login(String token) {

@@ -1,5 +1,8 @@
 package kv.member.auth.token;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.JWSVerifier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,9 +34,9 @@ final class TokenKeys {
 
     /// The keys for one signing method.
     ///
-    /// @param signing the key that signs tokens; empty if this member can only verify them
-    /// @param checking the public key, or the shared secret for HMAC
-    record Pair(Optional<? extends Key> signing, Key checking) {
+    /// @param signing signs tokens; empty if this member can only verify them
+    /// @param checking verifies tokens
+    record Pair(Optional<JWSSigner> signing, JWSVerifier checking) {
     }
 
     /// Reads a key of the given type (a JDK name) from the bytes of a file.
@@ -92,37 +95,45 @@ final class TokenKeys {
     }
 
     private Pair read() throws IOException, GeneralSecurityException {
-        if (method.family() == Family.HMAC) {
-            return secret();
+        try {
+            return method.family() == Family.HMAC ? secret() : keyPair();
+        } catch (JOSEException e) {
+            throw new GeneralSecurityException(e.getMessage(), e);
         }
-        Optional<PrivateKey> signing = privateFile.isEmpty() ? Optional.empty()
-                : Optional.of(key(privateFile.get(), PrivateKeys::parse));
-        if (publicFile.isEmpty()) {
-            return new Pair(signing, PublicKeys.of(signing.orElseThrow(TokenKeys::missing)));
-        }
-        Key checking = key(publicFile.get(), PublicKeys::parse);
-        if (signing.isPresent() && !fit(signing.get(), checking)) {
-            throw new GeneralSecurityException("auth: public and private keys don't match");
-        }
-        return new Pair(signing, checking);
     }
 
-    private Pair secret() throws IOException, GeneralSecurityException {
+    private Pair keyPair() throws IOException, GeneralSecurityException, JOSEException {
+        Optional<PrivateKey> key = privateFile.isEmpty() ? Optional.empty()
+                : Optional.of(key(privateFile.get(), PrivateKeys::parse));
+        JWSVerifier checking = method.verifier(publicFile.isEmpty()
+                ? PublicKeys.of(key.orElseThrow(TokenKeys::missing))
+                : key(publicFile.get(), PublicKeys::parse));
+        if (key.isEmpty()) {
+            return new Pair(Optional.empty(), checking);
+        }
+        JWSSigner signing = method.signer(key.get());
+        if (publicFile.isPresent() && !fit(signing, checking)) {
+            throw new GeneralSecurityException("auth: public and private keys don't match");
+        }
+        return new Pair(Optional.of(signing), checking);
+    }
+
+    private Pair secret() throws IOException, GeneralSecurityException, JOSEException {
         byte[] bytes = privateFile.isEmpty() ? new byte[0] : Files.readAllBytes(privateFile.get());
         if (bytes.length == 0) {
             throw missing();
         }
-        Key secret = new SecretKeySpec(bytes, method.algorithm());
-        return new Pair(Optional.of(secret), secret);
+        Key secret = new SecretKeySpec(bytes, Family.HMAC.name());
+        return new Pair(Optional.of(method.signer(secret)), method.verifier(secret));
     }
 
     private static GeneralSecurityException missing() {
         return new GeneralSecurityException("auth: missing key data");
     }
 
-    private boolean fit(Key signing, Key checking) throws GeneralSecurityException {
+    private boolean fit(JWSSigner signing, JWSVerifier checking) throws JOSEException {
         byte[] sample = "sample".getBytes(StandardCharsets.US_ASCII);
-        return method.verify(sample, method.sign(sample, signing), checking);
+        return checking.verify(method.header(), sample, signing.sign(method.header(), sample));
     }
 
     private <K extends Key> K key(Path file, KeyParser<K> parser)

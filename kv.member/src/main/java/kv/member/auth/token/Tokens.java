@@ -1,11 +1,39 @@
 package kv.member.auth.token;
 
+import com.google.protobuf.ByteString;
 import java.util.Optional;
 import kv.api.spi.authentication.Identity;
+import kv.store.auth.Account;
+import kv.store.auth.AuthState;
 
 /// Issues and verifies the tokens of one member. A login is a log entry, so every member learns
 /// about it. Any thread, unless a method says otherwise.
 public interface Tokens {
+
+    /// The users at one auth revision.
+    interface Accounts {
+
+        /// The auth revision.
+        long revision();
+
+        /// The hash of a user's password; empty if there is no such user.
+        Optional<ByteString> passwordHash(String user);
+
+        /// The users of a member's state.
+        static Accounts of(AuthState users) {
+            return new Accounts() {
+                @Override
+                public long revision() {
+                    return users.revision();
+                }
+
+                @Override
+                public Optional<ByteString> passwordHash(String user) {
+                    return users.account(user).map(Account::passwordHash);
+                }
+            };
+        }
+    }
 
     /// Returns the random part of a new token. The log entry of the login carries it to all
     /// members.
@@ -23,14 +51,14 @@ public interface Tokens {
     /// @param prefix the random part of the token, from the log entry
     /// @param index see [Login#index]
     /// @param user the user and the auth revision of the login
+    /// @param passwordHash the hash against which the password was checked
     /// @throws kv.api.KvException if this member cannot issue tokens
-    String text(String prefix, long index, Identity user);
+    String text(String prefix, long index, Identity user, ByteString passwordHash);
 
     /// Returns the user of a token; empty if the token is invalid or has expired.
     ///
-    /// @param authRevision the current auth revision, which is used for tokens that do not contain
-    ///     one
-    Optional<Identity> find(String token, long authRevision);
+    /// @param accounts the current users; their revision is used for tokens that do not contain one
+    Optional<Identity> find(String token, Accounts accounts);
 
     /// Returns the index up to which this member must apply the log before it can judge a token, or
     /// 0 if the token can be verified without the log.
@@ -45,4 +73,18 @@ public interface Tokens {
 
     /// Called on kvd-apply when authentication was turned off. Invalidates all tokens.
     void forgetAll();
+
+    /// Called on kvd-apply when a snapshot has replaced the users. Invalidates the tokens that the
+    /// skipped entries would have invalidated.
+    default void skipped(AuthState before, AuthState after) {
+        if (!after.enabled()) {
+            forgetAll();
+        }
+        for (String user : before.userNames()) {
+            if (!Accounts.of(before).passwordHash(user)
+                    .equals(Accounts.of(after).passwordHash(user))) {
+                forget(user, after.revision());
+            }
+        }
+    }
 }

@@ -3,7 +3,8 @@
 /// [Tokens] is the interface, with one implementation per kind of `--auth-token`: [SimpleTokens]
 /// are random and stored by every member, [SignedTokens] are JSON Web Tokens that every member with
 /// the key can verify, and [NoTokens] disables tokens. [TokenOptions] parses the flag.
-/// [SigningMethod] lists the signature algorithms, [TokenKeys] reads the key files.
+/// [SigningMethod] lists the signature algorithms, which Nimbus JOSE computes, and [TokenKeys]
+/// reads the key files.
 ///
 /// Not here: passwords and permissions (kv.member.auth).
 package kv.member.auth.token;

@@ -1,9 +1,12 @@
 package kv.member.auth.token;
 
+import static kv.member.auth.token.OneUser.HASH;
+import static kv.member.auth.token.OneUser.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import kv.api.KvException;
@@ -25,7 +29,9 @@ import kv.member.config.RefusedStart;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SignedTokensTest {
@@ -88,11 +94,45 @@ class SignedTokensTest {
     void issuedByEtcdAreValid() throws IOException {
         Optional<Identity> root = Optional.of(new Identity("root", 4));
         assertEquals(root, tokens("sign-method=ES256,priv-key=" + file("ec", EC_KEY))
-                .find(EC_TOKEN, 99));
+                .find(EC_TOKEN, at(99)));
         assertEquals(root, tokens("sign-method=ES256,pub-key=" + file("pub", EC_PUBLIC_KEY))
-                .find(EC_TOKEN, 99));
+                .find(EC_TOKEN, at(99)));
         assertEquals(root, tokens("sign-method=EdDSA,priv-key=" + file("ed", ED_KEY))
-                .find(ED_TOKEN, 99));
+                .find(ED_TOKEN, at(99)));
+    }
+
+    private static Path recorded(String name) {
+        return Path.of(System.getProperty("kvd.root"), "tests/golden/logins", name);
+    }
+
+    static Stream<Arguments> recordedTokens() throws IOException {
+        return Files.readAllLines(recorded("tokens.tsv")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> Arguments.of((Object[]) line.split("\t")));
+    }
+
+    @ParameterizedTest(name = "{0} {1} {2}")
+    @MethodSource("recordedTokens")
+    void ofOtherProgramsStayValid(String program, String method, String key, String token) {
+        Tokens tokens = tokens("sign-method=" + method + ",priv-key=" + recorded(key + ".key"));
+        assertEquals(Optional.of(new Identity("root", 4)), tokens.find(token, at(5)), program);
+        assertEquals(Optional.empty(), tokens.find(token + "!", at(5)));
+        String own = tokens.text("", 1, ANN, HASH);
+        assertEquals(Optional.of(ANN), tokens.find(own, at(9)));
+        assertEquals(token.split("\\.")[0], own.split("\\.")[0]);
+    }
+
+    @Test
+    void endWithThePasswordAtAMemberThatHasNotSeenItsChange() throws IOException {
+        String options = "sign-method=HS256,priv-key=" + file("secret", "a secret");
+        String token = tokens(options).text("", 1, ANN, HASH);
+        String ofDeleted = tokens(options).text("", 1, new Identity("bob", 9), HASH);
+        Tokens restarted = tokens(options);
+        ByteString other = ByteString.copyFromUtf8("another hash");
+        assertEquals(Optional.of(ANN), restarted.find(token, at(10)));
+        assertEquals(Optional.of(ANN), restarted.find(token, new OneUser(8, other)));
+        assertEquals(Optional.empty(), restarted.find(token, new OneUser(10, other)));
+        assertEquals(Optional.empty(), restarted.find(ofDeleted, at(10)));
     }
 
     @ParameterizedTest
@@ -108,45 +148,45 @@ class SignedTokensTest {
         Path signing = file("key", pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
         Path checking = file("pub", pem("PUBLIC KEY", pair.getPublic().getEncoded()));
         String token = tokens("sign-method=" + method + ",priv-key=" + signing + ",pub-key="
-                + checking).text("", 1, ANN);
+                + checking).text("", 1, ANN, HASH);
         assertEquals(Optional.of(ANN),
-                tokens("sign-method=" + method + ",pub-key=" + checking).find(token, 1));
+                tokens("sign-method=" + method + ",pub-key=" + checking).find(token, at(1)));
     }
 
     @Test
     void areSignedWithASecretToo() throws IOException {
         Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
-        assertEquals(Optional.of(ANN), tokens.find(tokens.text("", 1, ANN), 1));
+        assertEquals(Optional.of(ANN), tokens.find(tokens.text("", 1, ANN, HASH), at(1)));
     }
 
     @Test
     void expire() throws IOException {
         Tokens tokens = tokens("ttl=1m,sign-method=EdDSA,priv-key=" + file("ed", ED_KEY));
-        String token = tokens.text("", 1, ANN);
+        String token = tokens.text("", 1, ANN, HASH);
         clock.pass(59);
-        assertTrue(tokens.find(token, 1).isPresent());
+        assertTrue(tokens.find(token, at(1)).isPresent());
         clock.pass(1);
-        assertEquals(Optional.empty(), tokens.find(token, 1));
+        assertEquals(Optional.empty(), tokens.find(token, at(1)));
     }
 
     @Test
     void endWithTheUsersPassword() throws IOException {
         Tokens tokens = tokens("sign-method=EdDSA,priv-key=" + file("ed", ED_KEY));
-        String old = tokens.text("", 1, ANN);
-        assertEquals(Optional.of(ANN), tokens.find(old, 9));
+        String old = tokens.text("", 1, ANN, HASH);
+        assertEquals(Optional.of(ANN), tokens.find(old, at(9)));
         tokens.forget("bob", 10);
-        assertEquals(Optional.of(ANN), tokens.find(old, 10));
+        assertEquals(Optional.of(ANN), tokens.find(old, at(10)));
         tokens.forget("ann", 11);
-        assertEquals(Optional.empty(), tokens.find(old, 11));
+        assertEquals(Optional.empty(), tokens.find(old, at(11)));
         Identity again = new Identity("ann", 11);
-        assertEquals(Optional.of(again), tokens.find(tokens.text("", 2, again), 11));
+        assertEquals(Optional.of(again), tokens.find(tokens.text("", 2, again, HASH), at(11)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a.b.c", "..", "e30.e30.e30", "bnVsbA.e30.", "\u00e9.b.c"})
     void ofAnotherFormAreNotValid(String token) throws IOException {
         assertEquals(Optional.empty(),
-                tokens("sign-method=EdDSA,priv-key=" + file("ed", ED_KEY)).find(token, 1));
+                tokens("sign-method=EdDSA,priv-key=" + file("ed", ED_KEY)).find(token, at(1)));
     }
 
     /// Another program with the key may sign any claims.
@@ -154,11 +194,12 @@ class SignedTokensTest {
     void withClaimsOfOtherTypesAreNotValid() throws Exception {
         Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
         String valid = "{'username':'ann','revision':9";
-        assertEquals(Optional.of(ANN), tokens.find(signed(valid + "}"), 1));
+        assertEquals(Optional.of(ANN), tokens.find(signed(valid + "}"), at(1)));
         for (String claim : List.of("username", "revision", "exp", "nbf")) {
             for (String value : List.of("null", "true", "[]", "{}", "[".repeat(50_000))) {
-                assertEquals(Optional.empty(),
-                        tokens.find(signed(valid + ",'" + claim + "':" + value + "}"), 1), claim);
+                String claims = valid.replace("'" + claim + "'", "'other'")
+                        + ",'" + claim + "':" + value + "}";
+                assertEquals(Optional.empty(), tokens.find(signed(claims), at(1)), claim);
             }
         }
     }
@@ -166,13 +207,13 @@ class SignedTokensTest {
     @Test
     void withRandomDamageAreNotValid() throws IOException {
         Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
-        String valid = tokens.text("", 1, ANN);
+        String valid = tokens.text("", 1, ANN, HASH);
         var random = new Random(1);
         for (int round = 0; round < 5_000; round++) {
             char[] token = valid.toCharArray();
             // Not the last character, because two of its bits are padding.
             token[random.nextInt(token.length - 1)] ^= (char) random.nextInt(1, 256);
-            assertEquals(Optional.empty(), tokens.find(new String(token), 1));
+            assertEquals(Optional.empty(), tokens.find(new String(token), at(1)));
         }
     }
 
@@ -192,31 +233,31 @@ class SignedTokensTest {
         String claims = Base64.getUrlEncoder().withoutPadding().encodeToString(
                 "{\"username\":\"root\",\"revision\":5}".getBytes());
         assertEquals(Optional.empty(),
-                tokens.find(parts[0] + "." + claims + "." + parts[2], 1));
-        assertEquals(Optional.empty(), tokens.find(EC_TOKEN, 1));
+                tokens.find(parts[0] + "." + claims + "." + parts[2], at(1)));
+        assertEquals(Optional.empty(), tokens.find(EC_TOKEN, at(1)));
         String unsigned = Base64.getUrlEncoder().withoutPadding().encodeToString(
                 "{\"alg\":\"none\"}".getBytes());
-        assertEquals(Optional.empty(), tokens.find(unsigned + "." + claims + ".", 1));
+        assertEquals(Optional.empty(), tokens.find(unsigned + "." + claims + ".", at(1)));
     }
 
     @Test
     void cannotBeIssuedWithAPublicKeyAlone() throws IOException {
         Tokens tokens = tokens("sign-method=ES256,pub-key=" + file("pub", EC_PUBLIC_KEY));
         assertEquals("auth: token signing attempted with verify-only key",
-                assertThrows(KvException.class, () -> tokens.text("", 1, ANN)).getMessage());
+                assertThrows(KvException.class, () -> tokens.text("", 1, ANN, HASH)).getMessage());
     }
 
     @Test
     void followKeyFilesThatChange() throws IOException, GeneralSecurityException {
         Path file = file("ed", ED_KEY);
         Tokens tokens = tokens("sign-method=EdDSA,priv-key=" + file);
-        assertTrue(tokens.find(ED_TOKEN, 1).isPresent());
+        assertTrue(tokens.find(ED_TOKEN, at(1)).isPresent());
         replace(file, "half a key");
-        assertTrue(tokens.find(ED_TOKEN, 1).isPresent());
+        assertTrue(tokens.find(ED_TOKEN, at(1)).isPresent());
         replace(file, pem("PRIVATE KEY", KeyPairGenerator.getInstance("Ed25519")
                 .generateKeyPair().getPrivate().getEncoded()));
-        assertEquals(Optional.empty(), tokens.find(ED_TOKEN, 1));
-        assertEquals(Optional.of(ANN), tokens.find(tokens.text("", 1, ANN), 1));
+        assertEquals(Optional.empty(), tokens.find(ED_TOKEN, at(1)));
+        assertEquals(Optional.of(ANN), tokens.find(tokens.text("", 1, ANN, HASH), at(1)));
     }
 
     private void replace(Path file, String content) throws IOException {

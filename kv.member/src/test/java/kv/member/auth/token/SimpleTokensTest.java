@@ -1,5 +1,7 @@
 package kv.member.auth.token;
 
+import static kv.member.auth.token.OneUser.HASH;
+import static kv.member.auth.token.OneUser.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +10,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
+import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.authentication.Identity;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.store.auth.AuthState;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.WriteTxn;
 import org.junit.jupiter.api.Test;
 
 class SimpleTokensTest {
@@ -23,11 +34,11 @@ class SimpleTokensTest {
     private String logIn(String user, long index) {
         String prefix = tokens.newPrefix();
         tokens.issue(prefix, index, user);
-        return tokens.text(prefix, index, new Identity(user, 1));
+        return tokens.text(prefix, index, new Identity(user, 1), HASH);
     }
 
     private boolean valid(String token) {
-        return tokens.find(token, 7).isPresent();
+        return tokens.find(token, at(7)).isPresent();
     }
 
     @Test
@@ -41,8 +52,8 @@ class SimpleTokensTest {
 
     @Test
     void tellTheUserAtTheCurrentAuthRevision() {
-        assertEquals(Optional.of(new Identity("ann", 7)), tokens.find(logIn("ann", 42), 7));
-        assertEquals(Optional.empty(), tokens.find("gduttGdzlCWkQzho.42", 7));
+        assertEquals(Optional.of(new Identity("ann", 7)), tokens.find(logIn("ann", 42), at(7)));
+        assertEquals(Optional.empty(), tokens.find("gduttGdzlCWkQzho.42", at(7)));
     }
 
     @Test
@@ -98,5 +109,24 @@ class SimpleTokensTest {
         tokens.issue("p", 42, "ann");
         assertEquals(List.of("p.41", "p.42"),
                 Stream.of("p.40", "p.41", "p.42", "p.43", "p").filter(this::valid).toList());
+    }
+
+    @Test
+    void endIfASnapshotBringsAnotherPasswordOrLacksTheUser() {
+        MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
+                _ -> ResponseHeader.getDefaultInstance());
+        WriteTxn txn = store.begin(1, 1);
+        List<String> names = List.of("root", "ann", "bob");
+        names.forEach(name -> txn.userEdits().addUser(
+                AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("b2xk").build()));
+        txn.userEdits().grantRole("root", "root");
+        txn.userEdits().enable();
+        AuthState before = txn.users();
+        List<String> issued = names.stream().map(name -> logIn(name, 42)).toList();
+        txn.userEdits().deleteUser("bob");
+        txn.userEdits().changePassword(AuthUserChangePasswordRequest.newBuilder()
+                .setName("ann").setHashedPassword("bmV3").build());
+        tokens.skipped(before, txn.users());
+        assertEquals(List.of(true, false, false), issued.stream().map(this::valid).toList());
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.member.auth.token.Tokens;
 import kv.raft.Status;
 import kv.simulation.disk.PowerLoss;
 import kv.simulation.member.SnapshotReceiver.Outcome;
@@ -125,6 +126,19 @@ class SnapshotInstallTest {
         receiver.take(SnapshotReceiver.database());
         receiver.forgetSentMessages();
         assertEquals(Outcome.TAKEN, receiver.take(new byte[9]));
+    }
+
+    /// In the snapshot authentication is off.
+    @Test
+    void tokensEndAsIfTheSkippedEntriesHadBeenApplied() throws Exception {
+        SnapshotReceiver receiver = new SnapshotReceiver(1);
+        receiver.start();
+        Tokens tokens = receiver.member().state().tokens();
+        var users = Tokens.Accounts.of(receiver.member().state().store().view().users());
+        tokens.issue("token", 2, "ann");
+        assertTrue(tokens.find("token.1", users).isPresent());
+        receiver.take(SnapshotReceiver.database());
+        assertTrue(tokens.find("token.1", users).isEmpty());
     }
 
     @Test
