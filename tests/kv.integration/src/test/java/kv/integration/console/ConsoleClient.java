@@ -15,13 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /// Calls the console's API with one cookie. Single quotes in JSON stand for double ones.
-final class ConsoleClient {
+public final class ConsoleClient {
 
     private final HttpClient http;
     private final URI console;
     private String cookie;
 
-    ConsoleClient(HttpClient http, URI console, String cookie) {
+    /// @param cookie as `name=value`; empty for none
+    public ConsoleClient(HttpClient http, URI console, String cookie) {
         this.http = http;
         this.console = console;
         this.cookie = cookie;
@@ -32,16 +33,18 @@ final class ConsoleClient {
         return cookie;
     }
 
-    HttpResponse<String> get(String call) {
+    /// Makes a call that reads.
+    public HttpResponse<String> get(String call) {
         return get(call, BodyHandlers.ofString());
     }
 
-    <T> HttpResponse<T> get(String call, HttpResponse.BodyHandler<T> body) {
+    /// Makes a call that reads, with another kind of body.
+    public <T> HttpResponse<T> get(String call, HttpResponse.BodyHandler<T> body) {
         return send(call, HttpRequest.newBuilder(), body);
     }
 
     /// @param headers alternating names and values
-    HttpResponse<String> post(String call, String json, String... headers) {
+    public HttpResponse<String> post(String call, String json, String... headers) {
         var request = HttpRequest.newBuilder().header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(json.replace('\'', '"')));
         for (int i = 0; i < headers.length; i += 2) {
@@ -51,7 +54,7 @@ final class ConsoleClient {
     }
 
     /// Makes a call that must succeed.
-    JsonObject change(String call, String json, String... headers) {
+    public JsonObject change(String call, String json, String... headers) {
         return json(post(call, json, headers));
     }
 

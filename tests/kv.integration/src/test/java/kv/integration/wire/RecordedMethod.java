@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.health.HealthCheckRequest;
@@ -24,7 +23,7 @@ import kv.api.pb.v3lockpb.LockRequest;
 ///
 /// @param name the method's name in the form `package.Service/Method`
 /// @param descriptor the method's definition; null if the method does not exist
-record RecordedMethod(String name, MethodDescriptor descriptor) {
+public record RecordedMethod(String name, MethodDescriptor descriptor) {
 
     private static final List<FileDescriptor> FILES = List.of(
             RangeRequest.getDescriptor().getFile(), LockRequest.getDescriptor().getFile(),
@@ -34,7 +33,8 @@ record RecordedMethod(String name, MethodDescriptor descriptor) {
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames();
 
-    static RecordedMethod of(String name) {
+    /// Finds a method by its name.
+    public static RecordedMethod of(String name) {
         String[] parts = name.split("/");
         MethodDescriptor found = FILES.stream()
                 .flatMap(file -> file.getServices().stream())
@@ -56,7 +56,7 @@ record RecordedMethod(String name, MethodDescriptor descriptor) {
     }
 
     /// Encodes a request.
-    byte[] request(String json) throws InvalidProtocolBufferException {
+    public byte[] request(String json) throws InvalidProtocolBufferException {
         if (descriptor == null) {
             return new byte[0];
         }
@@ -75,7 +75,7 @@ record RecordedMethod(String name, MethodDescriptor descriptor) {
     }
 
     /// Decodes a response and converts it to the JSON form in recordings.
-    JsonElement answer(byte[] bytes) throws InvalidProtocolBufferException {
+    public JsonElement answer(byte[] bytes) throws InvalidProtocolBufferException {
         if (descriptor == null) {
             return new JsonObject();
         }

@@ -1,0 +1,138 @@
+package kv.integration.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import kv.integration.wire.Replay;
+
+/// The permission matrix: calls, callers, and the responses of etcd 3.7.1. Stateless.
+final class AccessTable {
+
+    private static final Path TABLE =
+            Path.of(System.getProperty("kvd.root"), "tests/golden/api/access.tsv");
+    /// The secret of the tokens.
+    static final String KEY = "a secret of thirty-two characters";
+    /// The index of the first caller that has no certificate of its own.
+    static final int FIRST_TOKEN = 4;
+    static final String NO_MESSAGE = "no message";
+    private static final long YEAR_2100_S = 4_102_444_800L;
+
+    /// The user `alice` may read and write the keys from `b` to `c`.
+    private static final List<String> SETUP = List.of(
+            "Auth/UserAdd {'name': 'root', 'password': 'x'}",
+            "Auth/UserGrantRole {'user': 'root', 'role': 'root'}",
+            "Auth/UserAdd {'name': 'alice', 'password': 'x'}",
+            "Auth/RoleAdd {'name': 'reader'}",
+            "Auth/RoleGrantPermission {'name': 'reader',"
+                    + " 'perm': {'permType': 'READWRITE', 'key': 'Yg==', 'range_end': 'Yw=='}}",
+            "Auth/UserGrantRole {'user': 'alice', 'role': 'reader'}",
+            "KV/Put {'key': 'YQ=='}",
+            "KV/Put {'key': 'Yg=='}",
+            "Lease/LeaseGrant {'ID': '7', 'TTL': '6000'}",
+            "Auth/AuthEnable {}");
+
+    private AccessTable() {
+    }
+
+    /// The names of the columns, then a line for each call: method, request and responses.
+    static List<String> lines() throws IOException {
+        return Files.readAllLines(TABLE);
+    }
+
+    /// The tokens of the callers from [#FIRST_TOKEN] on; empty for the one without a login.
+    static List<String> tokens(long revision) throws Exception {
+        return List.of(
+                token("alice", revision, 1, KEY),
+                token("alice", revision, YEAR_2100_S, "another key, just as long as that"),
+                token("alice", revision - 1, YEAR_2100_S, KEY),
+                token("alice", revision, YEAR_2100_S, KEY),
+                "",
+                token("root", revision, YEAR_2100_S, KEY));
+    }
+
+    /// Adds users and keys, turns authentication on, and returns the auth revision.
+    static long prepare(Replay server) throws IOException, InterruptedException {
+        for (String call : SETUP) {
+            String[] parts = call.split(" ", 2);
+            JsonObject answer = server.run(step("etcdserverpb." + parts[0], parts[1]));
+            assertEquals("ok", outcome(answer), call);
+        }
+        return revision(server);
+    }
+
+    static long revision(Replay server) throws IOException, InterruptedException {
+        return server.run(step("etcdserverpb.Auth/AuthStatus", "{}"))
+                .getAsJsonObject("resp").get("authRevision").getAsLong();
+    }
+
+    /// One message is enough to see whether a stream is allowed.
+    static JsonObject step(String method, String request) {
+        JsonObject step = new JsonObject();
+        step.addProperty("rpc", method);
+        if (Replay.streams(method)) {
+            JsonArray send = new JsonArray();
+            send.add(JsonParser.parseString(request));
+            step.add("send", send);
+            step.addProperty("expect", 1);
+            step.addProperty("quiet_ms", 0);
+        } else {
+            step.add("req", JsonParser.parseString(request));
+        }
+        return step;
+    }
+
+    /// Makes a call with a token. Without one, the call is marked as a gateway's, so that no
+    /// certificate names its caller.
+    static String call(Replay server, String method, String request, String token)
+            throws IOException, InterruptedException {
+        JsonObject metadata = new JsonObject();
+        metadata.addProperty(token.isEmpty() ? "grpcgateway-accept" : "token", token);
+        JsonObject step = step(method, request);
+        step.add("md", metadata);
+        return outcome(server.run(step));
+    }
+
+    /// `ok`, `no message` for an empty stream, or the text of the error without etcd's prefix.
+    static String outcome(JsonObject answer) {
+        if (answer.has("recv")) {
+            return ofMessage(answer.getAsJsonArray("recv").get(0).getAsJsonObject());
+        }
+        JsonObject end = answer.getAsJsonObject(answer.has("err") ? "err" : "end");
+        return end == null ? "ok"
+                : end.has("message") ? ofError(end.get("message").getAsString()) : NO_MESSAGE;
+    }
+
+    static String ofMessage(JsonObject message) {
+        return message.has("cancel_reason") ? message.get("cancel_reason").getAsString() : "ok";
+    }
+
+    static String ofError(String text) {
+        return text.replaceFirst("^etcdserver: ", "");
+    }
+
+    private static String token(String user, long revision, long expiresS, String key)
+            throws Exception {
+        String content = encode("{\"alg\":\"HS256\",\"typ\":\"JWT\"}") + "."
+                + encode("{\"username\":\"" + user + "\",\"revision\":" + revision
+                        + ",\"exp\":" + expiresS + "}");
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+        return content + "." + Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(mac.doFinal(content.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String encode(String json) {
+        return Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    }
+}

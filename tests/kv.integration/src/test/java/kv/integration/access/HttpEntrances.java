@@ -1,0 +1,127 @@
+package kv.integration.access;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import kv.integration.wire.RecordedMethod;
+
+/// Makes the calls of [AccessTable] over HTTP. Each method returns the outcome as the table has it.
+///
+/// @param server the client URL
+record HttpEntrances(HttpClient http, URI server) {
+
+    private static final Map<String, String> IRREGULAR = Map.of(
+            "Watch", "watch", "Compact", "kv/compaction",
+            "MoveLeader", "maintenance/transfer-leadership",
+            "UserChangePassword", "auth/user/changepw");
+
+    /// Whether the JSON gateway has a path for a method.
+    static boolean inGateway(String method) {
+        return !method.startsWith("grpc.health") && !method.endsWith("RangeStream");
+    }
+
+    private static String path(String method) {
+        String[] names = method.substring(method.lastIndexOf('.') + 1).split("/");
+        List<String> words = new ArrayList<>(List.of(names[1].split("(?=[A-Z][a-z])")));
+        if (words.size() > 1 && words.getFirst().equals(names[0])) {
+            words.removeFirst();
+        }
+        String rest = names[0].matches("Auth|Cluster")
+                ? String.join("/", words.stream().limit(2).toList()) : String.join("", words);
+        return "/v3/" + IRREGULAR.getOrDefault(
+                names[1], (names[0] + "/" + rest).toLowerCase(Locale.ROOT));
+    }
+
+    private HttpRequest post(String path, byte[] body, String token) {
+        var request = HttpRequest.newBuilder(server.resolve(path))
+                .POST(BodyPublishers.ofByteArray(body));
+        return (token.isEmpty() ? request : request.header("Authorization", token)).build();
+    }
+
+    String json(String method, String request, String token)
+            throws IOException, InterruptedException {
+        HttpRequest post = post(path(method), request.getBytes(StandardCharsets.UTF_8), token);
+        try (Stream<String> lines = http.send(post, BodyHandlers.ofLines()).body()) {
+            return outcome(lines.findFirst().orElse(""));
+        }
+    }
+
+    String webSocket(String method, String request, String token) {
+        var first = new FirstMessage(new StringBuilder(), new CompletableFuture<>());
+        WebSocket.Builder builder = http.newWebSocketBuilder();
+        WebSocket socket = (token.isEmpty() ? builder : builder.subprotocols("Bearer", token))
+                .buildAsync(URI.create("ws://" + server.getAuthority() + path(method)), first)
+                .join();
+        socket.sendText(request, true);
+        String message = first.text().join();
+        socket.abort();
+        return outcome(message);
+    }
+
+    private static String outcome(String message) {
+        if (message.isEmpty()) {
+            return AccessTable.NO_MESSAGE;
+        }
+        JsonObject json = JsonParser.parseString(message).getAsJsonObject();
+        if (json.get("error") instanceof JsonObject error) {
+            return AccessTable.ofError(error.get("message").getAsString());
+        }
+        return json.has("message") ? AccessTable.ofError(json.get("message").getAsString())
+                : AccessTable.ofMessage(json.has("result") ? json.getAsJsonObject("result") : json);
+    }
+
+    /// Makes a call through [CallingPlugin].
+    String plugin(String method, String request, String token)
+            throws IOException, InterruptedException {
+        RecordedMethod messages = RecordedMethod.of(method);
+        HttpResponse<byte[]> response = http.send(
+                post("/call/" + method, messages.request(request), token),
+                BodyHandlers.ofByteArray());
+        return switch (response.statusCode()) {
+            case 200 -> AccessTable.ofMessage(messages.answer(response.body()).getAsJsonObject());
+            case 204 -> AccessTable.NO_MESSAGE;
+            default -> AccessTable.ofError(new String(response.body(), StandardCharsets.UTF_8));
+        };
+    }
+
+    /// @param text the first message; empty if the socket is closed without one
+    private record FirstMessage(StringBuilder pieces, CompletableFuture<String> text)
+            implements WebSocket.Listener {
+
+        @Override
+        public CompletionStage<?> onText(WebSocket socket, CharSequence piece, boolean last) {
+            pieces.append(piece);
+            if (last) {
+                text.complete(pieces.toString());
+            }
+            socket.request(1);
+            return null;
+        }
+
+        @Override
+        public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
+            text.complete("");
+            return null;
+        }
+
+        @Override
+        public void onError(WebSocket socket, Throwable error) {
+            text.completeExceptionally(error);
+        }
+    }
+}
