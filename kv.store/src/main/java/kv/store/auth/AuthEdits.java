@@ -5,7 +5,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
@@ -33,12 +37,19 @@ public final class AuthEdits {
     private final Supplier<AuthState> state;
     private final RowWriter rows;
 
-    /// Writes a row of a small table, in the same storage commit as the entry.
+    /// Writes rows of a small table, in the same storage commit as the entry.
     @FunctionalInterface
     public interface RowWriter {
 
+        /// Copies the table once, however many rows change.
+        ///
+        /// @param changes the new values by their keys; null deletes a row
+        void write(Table table, Map<byte[], byte[]> changes);
+
         /// @param value the new value; null deletes the row
-        void write(Table table, byte[] key, byte[] value);
+        default void write(Table table, byte[] key, byte[] value) {
+            write(table, Collections.singletonMap(key, value));
+        }
     }
 
     /// @param state returns the state that contains all previous writes
@@ -195,20 +206,17 @@ public final class AuthEdits {
         if (state.get().enabled() && userName.equals(Account.ROOT) && role.equals(Account.ROOT)) {
             throw new KvException(ErrorCode.INVALID_AUTH_MGMT);
         }
-        if (!revoke(requireUser(userName), role)) {
-            throw new KvException(ErrorCode.ROLE_NOT_GRANTED);
-        }
+        write(without(requireUser(userName), role)
+                .orElseThrow(() -> new KvException(ErrorCode.ROLE_NOT_GRANTED)));
         raiseRevision();
     }
 
-    private boolean revoke(User user, String role) {
+    /// Removes a role from a user; empty if the user does not have it.
+    private static Optional<User> without(User user, String role) {
         List<String> others =
                 user.getRolesList().stream().filter(name -> !name.equals(role)).toList();
-        if (others.size() == user.getRolesCount()) {
-            return false;
-        }
-        write(user.toBuilder().clearRoles().addAllRoles(others).build());
-        return true;
+        return others.size() == user.getRolesCount() ? Optional.empty()
+                : Optional.of(user.toBuilder().clearRoles().addAllRoles(others).build());
     }
 
     /// Adds a role without permissions.
@@ -234,9 +242,12 @@ public final class AuthEdits {
         }
         requireRole(name);
         rows.write(Table.AUTH_ROLES, AuthRows.key(name), null);
-        for (String user : state.get().userNames()) {
-            revoke(requireUser(user), name);
+        Map<byte[], byte[]> users = new LinkedHashMap<>();
+        for (String userName : state.get().userNames()) {
+            without(requireUser(userName), name).ifPresent(
+                    user -> users.put(user.getName().toByteArray(), user.toByteArray()));
         }
+        rows.write(Table.AUTH_USERS, users);
         raiseRevision();
     }
 

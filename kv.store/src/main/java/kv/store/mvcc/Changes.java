@@ -1,6 +1,7 @@
 package kv.store.mvcc;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.store.index.Hit;
@@ -18,6 +19,8 @@ import kv.store.schema.KeyValueCodec;
 final class Changes {
 
     private static final int DELETED_AT_ONCE = 256;
+    /// Long keys may share nearly all their bytes in the index, but not in a list.
+    private static final int KEY_BYTES_AT_ONCE = 256 << 10;
     private static final int CHANGES_PER_VIEW = 4096;
 
     private final StoreState state;
@@ -84,20 +87,31 @@ final class Changes {
     /// @return the number of deleted keys
     long delete(Interval range, Consumer<List<Hit>> before) {
         long deleted = 0;
-        for (Interval rest = range; ; ) {
-            KeyReads reads = reads();
-            List<Hit> hits = reads.collect(rest, reads.revision(), DELETED_AT_ONCE);
+        for (Interval rest = range; rest != null; ) {
+            List<Hit> hits = new ArrayList<>();
+            rest = collect(rest, hits);
             before.accept(hits);
             for (Hit hit : hits) {
                 write(hit.key(), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY, true);
                 add(new Hit(hit.key(), main, subs, 0, 0, 0), hit.lease());
             }
             deleted += hits.size();
-            if (hits.size() < DELETED_AT_ONCE) {
-                return deleted;
-            }
-            rest = new Interval(Interval.after(hits.getLast().key()), range.to(), false);
         }
+        return deleted;
+    }
+
+    /// Adds the first keys of a range to `hits`.
+    ///
+    /// @return the rest of the range; null if it has no more keys
+    private Interval collect(Interval range, List<Hit> hits) {
+        long[] keyBytes = new long[1];
+        boolean all = reads().allMatch(range, hit -> {
+            hits.add(hit);
+            keyBytes[0] += hit.key().length;
+            return hits.size() < DELETED_AT_ONCE && keyBytes[0] < KEY_BYTES_AT_ONCE;
+        });
+        return all || range.single() ? null
+                : new Interval(Interval.after(hits.getLast().key()), range.to(), false);
     }
 
     /// Writes a row.

@@ -1,6 +1,7 @@
 package kv.store.mvcc;
 
 import java.util.List;
+import java.util.Map;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
@@ -51,13 +52,13 @@ final class StoreState {
         pins = new Pins(compactRevision);
     }
 
-    /// Changes a row of a small table.
+    /// Changes rows of a small table.
     ///
-    /// @param value the new value; null deletes the row
-    void change(Table table, byte[] key, byte[] value) {
-        tables = tables.with(table, key, value);
+    /// @param changes the new values by their keys; null deletes a row
+    void change(Table table, Map<byte[], byte[]> changes) {
+        tables = tables.with(table, changes);
         auth = auth.after(table, tables);
-        batches.open().change(table, key, value);
+        changes.forEach((key, value) -> batches.open().change(table, key, value));
     }
 
     /// Creates the object that finds the rows of this state.

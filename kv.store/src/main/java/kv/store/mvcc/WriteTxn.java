@@ -1,5 +1,6 @@
 package kv.store.mvcc;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -244,12 +245,12 @@ public final class WriteTxn {
 
     /// Sets a row of a small table: members, cluster, alarm, auth, meta.
     public void putRow(Table table, byte[] key, byte[] value) {
-        state.change(table, key, value);
+        state.change(table, Collections.singletonMap(key, value));
     }
 
     /// Deletes a row of a small table.
     public void deleteRow(Table table, byte[] key) {
-        state.change(table, key, null);
+        state.change(table, Collections.singletonMap(key, null));
     }
 
     /// Stores the Raft membership (ConfState) after it has changed.

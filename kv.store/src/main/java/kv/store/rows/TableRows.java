@@ -61,13 +61,15 @@ public final class TableRows {
     ///
     /// @param value the new value; null deletes the row
     public TableRows with(Table table, byte[] key, byte[] value) {
-        NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-        rows.putAll(rows(table));
-        if (value == null) {
-            rows.remove(key);
-        } else {
-            rows.put(key, value);
-        }
+        return with(table, Collections.singletonMap(key, value));
+    }
+
+    /// Returns a copy in which several rows of a table are changed.
+    ///
+    /// @param changes the new values by their keys; null deletes a row
+    public TableRows with(Table table, Map<byte[], byte[]> changes) {
+        NavigableMap<byte[], byte[]> rows = new TreeMap<>(rows(table));
+        changes.forEach((key, value) -> rows.compute(key, (_, _) -> value));
         Map<Table, NavigableMap<byte[], byte[]>> changed = new EnumMap<>(tables);
         changed.put(table, rows);
         return new TableRows(changed);

@@ -35,8 +35,8 @@ class EtcdUsersTest {
 
     private TableRows tables = TableRows.load(new HeapEngine(HeapState.EMPTY).snapshot());
     private AuthState state = AuthState.of(tables);
-    private final AuthEdits edits = new AuthEdits(() -> state, (table, key, value) -> {
-        tables = tables.with(table, key, value);
+    private final AuthEdits edits = new AuthEdits(() -> state, (table, changes) -> {
+        tables = tables.with(table, changes);
         state = state.after(table, tables);
     });
 

@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
 import kv.store.memory.Share;
+import kv.store.range.Interval;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +80,21 @@ class LongEntryTest {
         assertEquals(KEYS, own.getKvsCount());
         assertEquals(3, own.getKvs(0).getModRevision());
         assertEquals(live.view().range(ALL).toBuilder().getKvsList(), own.getKvsList());
+    }
+
+    @Test
+    void aDeletionCopiesFewLongKeysAtOnce() {
+        StoreState state = EngineState.open(new HeapEngine(HeapState.EMPTY), Optional.empty(),
+                options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null).keys();
+        Changes changes = new Changes(state);
+        changes.begin(1, 1, null);
+        for (int i = 0; i < 5; i++) {
+            changes.put(text("k".repeat(200_000) + i).toByteArray(), null, text(""), 0);
+        }
+        List<Integer> groups = new ArrayList<>();
+        assertEquals(5, changes.delete(
+                Interval.of(text("k"), text("l")), hits -> groups.add(hits.size())));
+        assertEquals(List.of(2, 2, 1), groups);
     }
 
     private Object applyObserved(Function<WriteTxn, Object> entry) {
