@@ -36,5 +36,6 @@ module kv.api {
     exports kv.api.spi.protocol;
     exports kv.api.spi.storage;
     exports kv.api.spi.transport;
-    exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell;
+    exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell,
+            kv.plugin.protocol.http2;
 }

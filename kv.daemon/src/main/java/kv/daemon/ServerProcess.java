@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import kv.api.text.Secrets;
+import kv.api.text.Terminal;
 import kv.daemon.process.MemoryLock;
 import kv.daemon.process.OldGeneration;
 import kv.daemon.process.ServiceNotifier;
@@ -16,7 +18,6 @@ import kv.member.config.LogConfig;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.log.Logging;
-import kv.member.log.Terminal;
 import kv.member.loop.Clock;
 import kv.server.Kvd;
 import kv.server.StartException;
@@ -132,7 +133,8 @@ final class ServerProcess implements Host {
     private ExitCode refuse(StartException refusal) {
         hook.disarm();
         if (conversational) {
-            System.err.println("kvd cannot start: " + refusal.summary() + ": " + refusal.reason());
+            System.err.println(Secrets.inText(
+                    "kvd cannot start: " + refusal.summary() + ": " + refusal.reason()));
             refusal.nextStep().ifPresent(step -> System.err.println("Next: " + step));
         } else {
             LOG.fatal(refusal.summary(), "error", refusal.reason(),

@@ -1,5 +1,7 @@
 package kv.daemon;
 
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +11,8 @@ import java.util.OptionalInt;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.storage.StorageProvider;
+import kv.api.text.Terminal;
+import kv.api.text.TerminalText;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.SnapshotProgram;
 import kv.daemon.manual.ProgramModel;
@@ -16,7 +20,6 @@ import kv.daemon.offline.OfflineProgram;
 import kv.daemon.program.ProgramProcess;
 import kv.member.config.LogConfig;
 import kv.member.log.Logging;
-import kv.member.log.Terminal;
 import kv.server.plugin.PluginCatalog;
 import picocli.CommandLine;
 
@@ -26,7 +29,16 @@ final class Tools {
     private static final LogConfig QUIET_LOG =
             new LogConfig(System.Logger.Level.WARNING, Optional.empty(), List.of("stderr"));
 
+    private static final PrintStream OUT = text(System.out, Terminal.onStandardOutput());
+    private static final PrintStream ERR = text(System.err, Terminal.onStandardError());
+
     private Tools() {
+    }
+
+    /// Tools print keys and names from files of any origin, which must not control a terminal.
+    private static PrintStream text(PrintStream stream, boolean terminal) {
+        return terminal ? new PrintStream(new TerminalText(stream), true, StandardCharsets.UTF_8)
+                : stream;
     }
 
     /// Runs the command or the program of a plugin that the first argument names.
@@ -55,19 +67,19 @@ final class Tools {
     /// Runs a command of `kvd snapshot`. Only warnings and errors are logged.
     private static int snapshot(List<String> arguments) {
         Logging.install(QUIET_LOG, Terminal.onStandardError());
-        return new SnapshotProgram(new ToolPlugins(), System.out, System.err).run(arguments);
+        return new SnapshotProgram(new ToolPlugins(), OUT, ERR).run(arguments);
     }
 
     /// Runs `kvd check`. It logs the warnings that a start would log.
     private static int check(List<String> arguments) {
         Logging.install(QUIET_LOG, Terminal.onStandardError());
-        return CheckCommand.run(arguments, System.getenv(), System.out, System.err).number();
+        return CheckCommand.run(arguments, System.getenv(), OUT, ERR).number();
     }
 
     /// Runs a command for the data directory of a stopped member.
     private static int offline(List<String> arguments) {
         Logging.install(QUIET_LOG, Terminal.onStandardError());
-        return new OfflineProgram(new ToolPlugins(), System.out, System.err).run(arguments);
+        return new OfflineProgram(new ToolPlugins(), OUT, ERR).run(arguments);
     }
 
     /// Runs `kvd completion` or `kvd manual`, which print or write the documentation of the
@@ -76,12 +88,12 @@ final class Tools {
         Map<String, CommandLine> commands = new LinkedHashMap<>();
         var plugins = new ToolPlugins();
         commands.put("snapshot",
-                new SnapshotProgram(plugins, System.out, System.err).commands());
+                new SnapshotProgram(plugins, OUT, ERR).commands());
         commands.put(CheckCommand.NAME, CheckCommand.model());
-        commands.putAll(new OfflineProgram(plugins, System.out, System.err).commands());
+        commands.putAll(new OfflineProgram(plugins, OUT, ERR).commands());
         List<ProgramProvider> programs = PluginCatalog.open(PluginCatalog.installed()).programs()
                 .stream().map(PluginCatalog.Plugin::provider).toList();
-        return ProgramModel.of(commands, programs, System.out)
+        return ProgramModel.of(commands, programs, OUT)
                 .execute(arguments.toArray(String[]::new));
     }
 
@@ -93,7 +105,7 @@ final class Tools {
         return plugins.programs().stream()
                 .filter(program -> program.name().equals(arguments.getFirst()))
                 .mapToInt(program -> new ProgramProcess(program.provider(), plugins.forPrograms(),
-                        System.getenv(), System.out, System.err)
+                        System.getenv(), OUT, ERR)
                         .run(arguments.subList(1, arguments.size())))
                 .findFirst();
     }

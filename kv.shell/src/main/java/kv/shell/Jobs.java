@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kv.api.text.TerminalText;
 import kv.shell.command.Kvsh;
 import kv.shell.session.Connection;
 import kv.shell.session.Interrupt;

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import kv.api.text.Terminal;
+import kv.api.text.TerminalText;
 import kv.client.copy.SavedText;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
@@ -51,7 +53,9 @@ public final class Main {
     private static int run(String[] arguments) {
         boolean terminal = StandardInput.isTerminal();
         OutputStream results = new FileOutputStream(FileDescriptor.out);
-        Output output = new Output(terminal ? new TerminalText(results) : results, System.err,
+        Output output = new Output(
+                Terminal.onStandardOutput() ? new TerminalText(results) : results,
+                Terminal.onStandardError() ? new TerminalText(System.err) : System.err,
                 () -> System.exit(ExitCode.CLOSED_OUTPUT.number()));
         BufferedReader input =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

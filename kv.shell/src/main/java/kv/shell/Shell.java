@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import kv.api.text.TerminalText;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
 import kv.shell.complete.ServerNames;
@@ -63,7 +64,7 @@ final class Shell implements AutoCloseable {
 
     /// Returns a text that replaces the current line of a terminal.
     static String inPlace(String text) {
-        return "\r" + text + "\u001b[K";
+        return "\r" + TerminalText.of(text) + "\u001b[K";
     }
 
     /// Whether the terminal can only print text from top to bottom.

@@ -1,3 +1,3 @@
-/// Text formats that the server and the clients share: [GoDuration] and [SizeText]. The package is
-/// exported only to kvd's own modules.
+/// Text that the server and the clients share: the formats [GoDuration] and [SizeText], and the
+/// filters [Secrets] and [TerminalText]. The package is exported only to kvd's own modules.
 package kv.api.text;

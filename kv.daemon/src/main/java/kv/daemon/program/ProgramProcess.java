@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
+import kv.api.text.Secrets;
+import kv.api.text.Terminal;
 import kv.daemon.process.ServiceNotifier;
 import kv.daemon.process.SignalExit;
 import kv.daemon.process.SystemdWatchdog;
 import kv.member.config.LogConfig;
 import kv.member.log.Log;
-import kv.member.log.LoggedArguments;
 import kv.member.log.Logging;
-import kv.member.log.Terminal;
 import kv.member.loop.Clock;
 import kv.server.plugin.ProgramPlugins;
 
@@ -72,7 +72,7 @@ public final class ProgramProcess {
 
     private int serve(ProgramValues values, List<String> arguments) {
         Logging.install(LOGGING, Terminal.onStandardError());
-        LOG.info("Running: ", "args", LoggedArguments.of(arguments));
+        LOG.info("Running: ", "args", Secrets.inArguments(arguments));
         var notifier = new ServiceNotifier(environment);
         var host = new HostedProgram(plugins);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("kvd-stop")

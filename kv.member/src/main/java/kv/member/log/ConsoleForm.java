@@ -1,6 +1,7 @@
 package kv.member.log;
 
 import java.time.format.DateTimeFormatter;
+import kv.api.text.TerminalText;
 
 /// zap's console format: time, level, caller and message separated by tabs, followed by the fields
 /// as JSON.
@@ -12,10 +13,10 @@ final class ConsoleForm implements RecordForm {
     @Override
     public String line(Entry entry) {
         String line = String.join("\t", RecordForm.time(entry.time(), TIME), entry.level(),
-                entry.caller(), entry.message());
+                entry.caller(), TerminalText.of(entry.message()));
         if (!entry.fields().isEmpty()) {
             line += "\t" + JsonForm.object(entry.fields());
         }
-        return line + entry.stack().map(stack -> "\n" + stack).orElse("") + "\n";
+        return line + entry.stack().map(stack -> "\n" + TerminalText.of(stack)).orElse("") + "\n";
     }
 }

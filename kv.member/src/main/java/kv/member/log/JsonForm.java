@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.List;
 import kv.api.text.GoDuration;
+import kv.api.text.Secrets;
 
 /// zap's JSON format: one object per line, with `level`, `ts`, `caller`, `msg` and the fields.
 final class JsonForm implements RecordForm {
@@ -65,8 +66,8 @@ final class JsonForm implements RecordForm {
             case Number number -> json.value(number);
             case Boolean bool -> json.value(bool);
             case Duration duration -> json.value(GoDuration.format(duration));
-            case Throwable failure -> json.value(failure.getMessage() == null
-                    ? failure.toString() : failure.getMessage());
+            case Throwable failure -> value(json,
+                    failure.getMessage() == null ? failure.toString() : failure.getMessage());
             case Collection<?> many -> {
                 json.beginArray();
                 for (Object one : many) {
@@ -74,7 +75,7 @@ final class JsonForm implements RecordForm {
                 }
                 json.endArray();
             }
-            default -> json.value(value.toString());
+            default -> json.value(Secrets.inText(value.toString()));
         }
     }
 }

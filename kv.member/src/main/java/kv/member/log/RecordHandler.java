@@ -13,6 +13,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
+import kv.api.text.Secrets;
 
 /// Formats every record and writes it to each output with a single write call. Thread-safe.
 final class RecordHandler extends Handler {
@@ -68,7 +69,7 @@ final class RecordHandler extends Handler {
                 fields.fatal() ? "fatal" : level(record.getLevel()),
                 record.getInstant(),
                 caller(record),
-                message,
+                Secrets.inText(message),
                 fields.pairs(),
                 Optional.ofNullable(record.getThrown()).map(RecordHandler::stack));
     }
@@ -103,7 +104,7 @@ final class RecordHandler extends Handler {
     private static String stack(Throwable failure) {
         var text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text, true));
-        return text.toString().stripTrailing();
+        return Secrets.inText(text.toString().stripTrailing());
     }
 
     @Override

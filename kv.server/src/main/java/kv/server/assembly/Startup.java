@@ -9,12 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import kv.api.text.Secrets;
 import kv.member.RunningMember;
 import kv.member.config.ProcessConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
-import kv.member.log.LoggedArguments;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
@@ -91,7 +91,7 @@ public final class Startup implements AutoCloseable {
             case Flags.Request.Run given -> given;
         };
         host.configured(run.config(), this::close);
-        LOG.info("Running: ", "args", LoggedArguments.of(arguments));
+        LOG.info("Running: ", "args", Secrets.inArguments(arguments));
         run.notices().forEach(notice ->
                 LOG.write(notice.level(), notice.message(), notice.fields().toArray()));
         return AdvertisedHost.update(run.config(), DefaultHost::find);

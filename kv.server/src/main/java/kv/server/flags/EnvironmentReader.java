@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kv.api.text.Secrets;
 import kv.member.config.RefusedStart;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
@@ -51,12 +52,14 @@ final class EnvironmentReader {
                 left.remove(flag.variable());
                 all.put(flag.name(), checked(flag, value));
                 notices.add(Notice.info("recognized and used environment variable",
-                        "variable-name", flag.variable(), "variable-value", value));
+                        "variable-name", flag.variable(),
+                        "variable-value", Secrets.inSetting(flag.name(), value)));
             }
         }
         new ArrayList<>(left.entrySet()).forEach(entry -> notices.add(
                 Notice.warn("unrecognized environment variable",
-                        "environment-variable", entry.getKey() + "=" + entry.getValue())));
+                        "environment-variable", entry.getKey() + "="
+                                + Secrets.inUnknownVariable(entry.getKey(), entry.getValue()))));
         return all;
     }
 

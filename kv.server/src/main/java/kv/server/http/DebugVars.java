@@ -19,6 +19,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.api.text.Secrets;
 import kv.server.port.DescriptorLimit;
 import kv.transport.http.PlainText;
 
@@ -76,10 +77,8 @@ public final class DebugVars implements HttpHandler {
     private static List<String> commandLine() {
         ProcessHandle.Info process = ProcessHandle.current().info();
         Optional<String[]> arguments = process.arguments();
-        return Stream.concat(process.command().stream(),
-                arguments.stream().flatMap(Stream::of)).map(argument ->
-                        argument.replaceFirst("(?i)(password|discovery-user)([= ]).*", "$1$2***"))
-                .toList();
+        return Secrets.inArguments(Stream.concat(process.command().stream(),
+                arguments.stream().flatMap(Stream::of)).toList());
     }
 
     private static Map<String, Object> memory() {

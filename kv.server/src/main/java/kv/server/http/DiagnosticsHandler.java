@@ -25,7 +25,7 @@ import kv.transport.http.PlainText;
 ///
 /// - `profile?seconds=30` records for that time and returns a flight recording, which JDK Mission
 ///   Control and `jfr` read. One recording at a time. It needs no login, so it contains neither
-///   the environment nor command lines.
+///   the environment, nor command lines, nor the messages of exceptions.
 /// - `threads` returns the stacks of all threads.
 public final class DiagnosticsHandler implements HttpHandler {
 
@@ -39,7 +39,9 @@ public final class DiagnosticsHandler implements HttpHandler {
     private static final Set<String> SECRET_EVENTS = Set.of("jdk.InitialEnvironmentVariable",
             "jdk.InitialSystemProperty", "jdk.JVMInformation", "jdk.StringFlag",
             "jdk.StringFlagChanged", "jdk.JavaAgent", "jdk.NativeAgent", "jdk.ProcessStart",
-            "jdk.SystemProcess");
+            "jdk.SystemProcess",
+            // The message of an exception may quote a request.
+            "jdk.JavaExceptionThrow", "jdk.JavaErrorThrow");
     private static final String INDEX = """
             profile?seconds=30   a flight recording of the next 30 seconds: open it with JDK Mission
                                  Control, or with: jfr summary FILE

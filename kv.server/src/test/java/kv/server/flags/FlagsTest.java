@@ -146,6 +146,16 @@ class FlagsTest {
         }
 
         @Test
+        void isLoggedWithoutSecrets() {
+            var run = (Flags.Request.Run) Flags.read(List.of(), Map.of(
+                    "ETCD_ROOT_PASSWORD", "s3cret", "ETCD_DISCOVERY_PASSWORD", "s3cret",
+                    "ETCD_DISCOVERY_USER", "ann:s3cret"));
+            String logged = run.notices().toString();
+            assertTrue(logged.contains("ETCD_ROOT_PASSWORD=<hidden>")
+                    && logged.contains("ann:<hidden>") && !logged.contains("s3cret"), logged);
+        }
+
+        @Test
         void excludesTheFlag() {
             RefusedStart refusal = assertThrows(RefusedStart.class,
                     () -> Flags.read(List.of("--name", "x"), Map.of("ETCD_NAME", "")));

@@ -121,7 +121,7 @@ public record Words(List<Word> list, int end, char open) {
                 words.add(new Word(";", at, true));
             } else if (quote == NONE && c == '#' && start < 0 && isFirst()) {
                 comment();
-            } else if (c == quote) {
+            } else if (quote != NONE && c == quote) {
                 quote = NONE;
             } else if (quote == NONE && (c == '\'' || c == '"')) {
                 begin(false);

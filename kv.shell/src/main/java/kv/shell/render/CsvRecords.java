@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Prints records as comma-separated values, below one line with the names of the columns.
@@ -19,9 +20,12 @@ final class CsvRecords {
 
     private final PrintStream out;
     private final Gson gson;
+    private final UnaryOperator<String> cells;
     private List<String> columns = List.of();
 
-    CsvRecords(PrintStream out, Gson gson) {
+    /// @param cells converts the text of each cell before it is quoted
+    CsvRecords(PrintStream out, Gson gson, UnaryOperator<String> cells) {
+        this.cells = cells;
         this.out = out;
         this.gson = gson;
     }
@@ -72,7 +76,8 @@ final class CsvRecords {
     }
 
     private String cell(JsonElement value) {
-        String text = value.isJsonPrimitive() ? value.getAsString() : gson.toJson(value);
+        String text =
+                cells.apply(value.isJsonPrimitive() ? value.getAsString() : gson.toJson(value));
         return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

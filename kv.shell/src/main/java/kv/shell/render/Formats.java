@@ -14,7 +14,8 @@ public record Formats(String name, boolean hex, boolean valuesAlone) {
 
     /// The names of all formats.
     public static final List<String> NAMES =
-            List.of("simple", "fields", "json", "table", "protobuf", "jsonl", "yaml", "csv");
+            List.of("simple", "fields", "json", "table", "protobuf", "jsonl", "yaml", "csv",
+                    "spreadsheet");
 
     /// Creates the format. It prints to these streams.
     public Format to(PrintStream out, PrintStream err) {
@@ -33,7 +34,8 @@ public record Formats(String name, boolean hex, boolean valuesAlone) {
             case "protobuf" -> new ProtobufFormat(out);
             case "jsonl" -> RecordFormat.jsonLines(out);
             case "yaml" -> RecordFormat.yaml(out);
-            case "csv" -> RecordFormat.csv(out);
+            case "csv" -> RecordFormat.csv(out, err);
+            case "spreadsheet" -> RecordFormat.spreadsheet(out);
             default -> throw new CommandFailure(
                     ExitCode.BAD_FEATURE, "unsupported output format");
         };

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
@@ -59,10 +60,19 @@ final class RecordFormat extends MessageFormat {
         return new RecordFormat(name, out, print, print);
     }
 
-    /// Creates the CSV format.
-    static RecordFormat csv(PrintStream out) {
-        CsvRecords csv = new CsvRecords(out, GSON);
-        return new RecordFormat("csv", out, csv::print, csv::printEvents);
+    /// Creates the CSV format for programs, with keys and values as they are.
+    static RecordFormat csv(PrintStream out, PrintStream err) {
+        return csv("csv", out, Formulas.warning(err));
+    }
+
+    /// Creates the CSV format in which no cell is a formula.
+    static RecordFormat spreadsheet(PrintStream out) {
+        return csv("spreadsheet", out, Formulas::asText);
+    }
+
+    private static RecordFormat csv(String name, PrintStream out, UnaryOperator<String> cells) {
+        CsvRecords csv = new CsvRecords(out, GSON, cells);
+        return new RecordFormat(name, out, csv::print, csv::printEvents);
     }
 
     @Override

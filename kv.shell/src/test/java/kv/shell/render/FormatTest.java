@@ -2,6 +2,7 @@ package kv.shell.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
@@ -74,6 +75,22 @@ class FormatTest {
         assertEquals("{\"succeeded\":true,\"responses\":"
                         + "[{\"Response\":{\"response_put\":{\"header\":{\"revision\":6}}}}]}\n",
                 printed("json", false, format -> format.txn(txn)));
+    }
+
+    @Test
+    void spreadsheetsGetNoFormulasAndProgramsTheExactText() {
+        RangeResponse.Builder range = RangeResponse.newBuilder();
+        range.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("=1+1"))
+                .setValue(ByteString.copyFromUtf8(" @a")));
+        range.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("a;+b"))
+                .setValue(ByteString.copyFromUtf8("-1.5")));
+        assertEquals("""
+                key,create_revision,mod_revision,version,value,lease
+                '=1+1,0,0,0,' @a,
+                a;'+b,0,0,0,-1.5,
+                """, printed("spreadsheet", false, format -> format.range(range.build())));
+        String csv = printed("csv", false, format -> format.range(range.build()));
+        assertTrue(csv.endsWith("use -w spreadsheet\n=1+1,0,0,0, @a,\na;+b,0,0,0,-1.5,\n"), csv);
     }
 
     @Test

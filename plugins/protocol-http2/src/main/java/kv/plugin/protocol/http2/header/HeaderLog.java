@@ -3,14 +3,13 @@ package kv.plugin.protocol.http2.header;
 import io.netty.util.AsciiString;
 import java.io.PrintStream;
 import java.util.regex.Pattern;
+import kv.api.text.Secrets;
 
 /// Writes the header fields of all requests to standard error if the environment variable `GODEBUG`
 /// contains `http2debug=2`, in the format of Go's HTTP/2 server. Any thread.
 final class HeaderLog {
 
     private static final Pattern SWITCH = Pattern.compile("(^|,)http2debug=2(,|$)");
-    /// Parts of names, because the JSON gateway also takes tokens from `grpc-metadata-token`.
-    private static final Pattern SECRET = Pattern.compile("(?i)authorization|token|cookie");
 
     private final PrintStream out;
 
@@ -26,7 +25,7 @@ final class HeaderLog {
     }
 
     void print(AsciiString name, AsciiString value) {
-        String text = SECRET.matcher(name).find() ? "(hidden)" : value.toString();
+        String text = Secrets.isSecretHeader(name) ? "(hidden)" : value.toString();
         out.println("http2: decoded hpack field header field " + quoted(name.toString()) + " = "
                 + quoted(text));
     }

@@ -1,4 +1,4 @@
-package kv.shell;
+package kv.api.text;
 
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
@@ -9,7 +9,7 @@ import java.util.HexFormat;
 
 /// Prints text on a terminal. Control characters appear as `\x1b`, so that a key or value cannot
 /// change colors or move the cursor. Line feeds and tabs stay.
-final class TerminalText extends FilterOutputStream {
+public final class TerminalText extends FilterOutputStream {
 
     private static final int DELETE = 0x7f;
     /// The first byte of U+0080 to U+00BF in UTF-8. The first half are control characters, too.
@@ -19,8 +19,18 @@ final class TerminalText extends FilterOutputStream {
 
     private boolean afterLatin;
 
-    TerminalText(OutputStream terminal) {
+    public TerminalText(OutputStream terminal) {
         super(terminal);
+    }
+
+    /// Returns a text as such a stream would print it.
+    public static String of(String text) {
+        var shown = new ByteArrayOutputStream();
+        var filter = new TerminalText(shown);
+        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
+            filter.add(Byte.toUnsignedInt(b), shown);
+        }
+        return shown.toString(StandardCharsets.UTF_8);
     }
 
     @Override

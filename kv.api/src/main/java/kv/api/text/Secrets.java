@@ -1,0 +1,87 @@
+package kv.api.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Removes secrets from what is logged or shown without a login. Stateless.
+public final class Secrets {
+
+    private static final String HIDDEN = "<hidden>";
+    /// Names of flags and variables. Those with `token` name a cluster or a method, not a secret.
+    private static final Pattern SETTING = Pattern.compile("(?i)passw(or)?d|secret");
+    /// Parts of names, because the JSON gateway also takes tokens from `grpc-metadata-token`.
+    private static final Pattern HEADER = Pattern.compile("(?i)authorization|token|cookie");
+    private static final Pattern SUSPECT = Pattern.compile("(?i)pass|pw|pin|secret|token|key");
+    private static final Pattern HARMLESS = Pattern.compile("(?i)[0-9]{0,5}|true|false|yes|no");
+    private static final Pattern FLAG = Pattern.compile("(-[^=]*)(=(.*))?", Pattern.DOTALL);
+    /// A setting inside the value of another, as in the options of a Java agent.
+    private static final Pattern INNER =
+            Pattern.compile("(?s)((?:" + SETTING.pattern() + ")=).*");
+    /// Also matches a password with a `/` or `@` that lacks its escape, but not a port and a path.
+    private static final Pattern IN_URL =
+            Pattern.compile("(://[^\\s/:\\[]{0,256}:)(?![0-9]*[/,])((?!://)\\S){1,256}@");
+
+    private Secrets() {
+    }
+
+    /// Hides the passwords of the URLs in a text.
+    public static String inText(String text) {
+        return text.indexOf('@') < 0 ? text : IN_URL.matcher(text).replaceAll("$1" + HIDDEN + "@");
+    }
+
+    /// Hides the passwords in a command line.
+    public static List<String> inArguments(List<String> arguments) {
+        List<String> shown = new ArrayList<>(arguments.size());
+        String pending = "";
+        for (String argument : arguments) {
+            Matcher flag = FLAG.matcher(argument);
+            // The value of a flag may begin with a dash, like the flag after a switch.
+            if (isSecret(pending) || isLogin(pending) || !flag.matches()) {
+                shown.add(inSetting(pending, argument));
+                pending = "";
+            } else if (flag.group(2) == null) {
+                shown.add(argument);
+                pending = argument;
+            } else {
+                shown.add(flag.group(1) + "=" + inSetting(flag.group(1), flag.group(3)));
+                pending = "";
+            }
+        }
+        return shown;
+    }
+
+    /// Hides the secret part of the value of a flag or of its environment variable.
+    public static String inSetting(String name, String value) {
+        if (isSecret(name)) {
+            return HIDDEN;
+        }
+        if (isLogin(name)) {
+            return value.replaceFirst("(?s):.*", ":" + HIDDEN);
+        }
+        String text = INNER.matcher(value).replaceFirst("$1" + HIDDEN);
+        // Some settings take URLs without their scheme.
+        return inText("://" + text).substring("://".length());
+    }
+
+    /// Hides the value of a variable that kvd does not know, and which may therefore be anything.
+    /// Only a switch or a small number is shown.
+    public static String inUnknownVariable(String name, String value) {
+        return HARMLESS.matcher(value).matches() && !SUSPECT.matcher(name).find() ? value : HIDDEN;
+    }
+
+    /// Whether an HTTP header carries a password, a token or a session.
+    public static boolean isSecretHeader(CharSequence name) {
+        return HEADER.matcher(name).find();
+    }
+
+    private static boolean isSecret(String setting) {
+        return SETTING.matcher(setting).find();
+    }
+
+    /// Whether the value may have the form `name:password`.
+    private static boolean isLogin(String setting) {
+        return setting.matches("(?i).*[-_]user");
+    }
+}
