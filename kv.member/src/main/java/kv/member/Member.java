@@ -67,7 +67,8 @@ public final class Member {
         WalDirectory directory = new WalDirectory(world.files(),
                 config.member().walDirectory(), world.limits().segmentBytes());
         boolean forced = config.cluster().state() == ClusterState.FORCED && directory.holdsLog();
-        RecoveredLog found = RecoveredLog.open(directory, engines.current(), bootstrap);
+        RecoveredLog found = RecoveredLog.open(
+                directory, engines.current(), bootstrap, world.limits().tailBytes());
         try {
             Headers headers =
                     new Headers(found.clusterId(), found.memberId(), () -> loops.raft().view());

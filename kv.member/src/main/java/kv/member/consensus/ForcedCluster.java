@@ -37,7 +37,8 @@ final class ForcedCluster {
     static RecoveredLog force(RecoveredLog found, ClusterBootstrap founding) {
         WalState state = found.found().state();
         List<EncodedEntry> entries = new ArrayList<>(kept(found));
-        long last = entries.isEmpty() ? found.applied().index() : entries.getLast().index();
+        long last = Math.max(found.found().lastLeftOnDisk(),
+                entries.isEmpty() ? found.applied().index() : entries.getLast().index());
         List<EncodedEntry> changes = changes(found, founding, entries, last);
         LOG.warn("forcing restart member; entries that only other members had are lost",
                 "local-member-id", Long.toHexString(found.memberId()),
@@ -51,8 +52,8 @@ final class ForcedCluster {
         found.wal().sync();
         WalContents before = found.found();
         return new RecoveredLog(found.memberId(), found.clusterId(), found.wal(),
-                new WalContents(before.metadata(), forced, entries, before.snapshots(),
-                        before.earlier(), before.last(), before.torn()),
+                new WalContents(before.metadata(), forced, entries, before.leftOnDisk(),
+                        before.snapshots(), before.earlier(), before.last(), before.torn()),
                 found.applied(), found.confState());
     }
 

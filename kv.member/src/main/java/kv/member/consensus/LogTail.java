@@ -18,8 +18,8 @@ import kv.store.wal.WalPosition;
 /// ```
 ///
 /// The oldest applied entries are removed from memory when the limit in bytes is exceeded. So are
-/// committed entries, above a higher limit, if they arrive faster than they are applied. Confined to
-/// kvd-raft.
+/// committed entries, above a higher limit, if they arrive faster than they are applied. Confined
+/// to kvd-raft.
 public final class LogTail implements LogStorage {
 
     private static final int FIRST_CAPACITY = 1024;
@@ -93,6 +93,17 @@ public final class LogTail implements LogStorage {
         }
         if (last.index() > this.terms.base()) {
             this.terms.append(last.index(), last.term());
+        }
+    }
+
+    /// Appends committed entries that are only in the segments. Must be called while no entry is in
+    /// memory.
+    ///
+    /// @param positions the first entry of each term, and the last one
+    void appendOnDisk(List<WalPosition> positions) {
+        for (WalPosition position : positions) {
+            terms.append(position.index(), position.term());
+            floor = position.index() + 1;
         }
     }
 

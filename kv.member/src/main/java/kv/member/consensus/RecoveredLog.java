@@ -60,24 +60,30 @@ public record RecoveredLog(
     /// @throws StoreRefusal when log and engine do not fit together, or the log is damaged
     public static RecoveredLog open(WalDirectory directory, StorageEngine engine,
             ClusterBootstrap bootstrap) {
+        return open(directory, engine, bootstrap, Long.MAX_VALUE);
+    }
+
+    /// Opens the log, and keeps no more than `maxBytes` of committed entries in memory.
+    public static RecoveredLog open(WalDirectory directory, StorageEngine engine,
+            ClusterBootstrap bootstrap, long maxBytes) {
         WalPosition applied = appliedTo(engine);
         if (!directory.holdsLog()) {
             refuseEngineWithoutLog(directory, applied);
             found(directory, bootstrap);
         }
-        OpenedWal opened = Wal.check(directory, applied, applied.index());
+        OpenedWal opened = Wal.check(directory, applied, applied.index(), maxBytes);
         Metadata metadata = metadata(directory, opened.contents().metadata());
         return new RecoveredLog(metadata.getNodeID(), metadata.getClusterID(),
                 opened.wal(), opened.contents(), applied, confState(engine));
     }
 
-    /// Checks an engine against the log as [#open] does, and changes neither.
+    /// Checks an engine against the log as `open` does, and changes neither.
     ///
     /// @throws StoreRefusal when they do not fit together, or the log is damaged
     public static void compare(WalDirectory directory, StorageEngine engine) {
         WalPosition applied = appliedTo(engine);
         if (directory.holdsLog()) {
-            Wal.check(directory, applied, applied.index()).wal().close();
+            Wal.check(directory, applied, applied.index(), 0).wal().close();
         } else {
             refuseEngineWithoutLog(directory, applied);
         }
@@ -100,8 +106,11 @@ public record RecoveredLog(
         LogTail empty = new LogTail(initial,
                 new SnapshotMeta(applied.index(), applied.term(), confState), List.of(),
                 limitBytes);
-        return LogTail.reachingBack(
-                empty, found.earlier(), applied, WalLoop.decode(found.entries()));
+        LogTail tail = LogTail.reachingBack(empty, found.earlier(), applied, List.of());
+        tail.appendOnDisk(found.leftOnDisk());
+        tail.append(WalLoop.decode(found.entries().stream()
+                .filter(entry -> entry.index() > found.lastLeftOnDisk()).toList()));
+        return tail;
     }
 
     /// Whether this member is the only voter. This is false if a log entry that the engine has not

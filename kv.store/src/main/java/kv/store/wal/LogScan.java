@@ -25,7 +25,7 @@ final class LogScan {
 
     private final WalDirectory directory;
     private final WalPosition from;
-    private final List<EncodedEntry> entries = new ArrayList<>();
+    private final ScannedEntries entries;
     private final List<WalSnapshot> snapshots = new ArrayList<>();
     private final EntryOffsets offsets = new EntryOffsets();
     private final Passed passed;
@@ -48,9 +48,20 @@ final class LogScan {
         this(directory, from, entry -> false);
     }
 
+    /// @param maxBytes memory for the entries after the position, see [ScannedEntries]
+    LogScan(WalDirectory directory, WalPosition from, long maxBytes) {
+        this(directory, from, entry -> false, maxBytes);
+    }
+
     /// @param from the position up to which entries are skipped
     /// @param wanted selects entries up to that position that are returned nevertheless
     LogScan(WalDirectory directory, WalPosition from, Predicate<EncodedEntry> wanted) {
+        this(directory, from, wanted, Long.MAX_VALUE);
+    }
+
+    private LogScan(WalDirectory directory, WalPosition from, Predicate<EncodedEntry> wanted,
+            long maxBytes) {
+        entries = new ScannedEntries(maxBytes);
         this.directory = directory;
         this.from = from;
         passed = new Passed(wanted);
@@ -161,11 +172,9 @@ final class LogScan {
             passed.keep(entry);
         }
         long kept = index - from.index() - 1;
-        if (kept < entries.size()) {
-            entries.subList((int) Math.max(0, kept), entries.size()).clear();
-        }
+        entries.truncate(Math.max(0, kept));
         if (kept == entries.size()) {
-            entries.add(entry);
+            entries.add(entry, state.commit());
         }
     }
 
@@ -174,6 +183,7 @@ final class LogScan {
             beginAfter(last);
         }
         state = next;
+        entries.committed(next.commit());
     }
 
     /// Whether the first state record was written by `snapshot restore` of etcd or of an earlier
@@ -189,7 +199,7 @@ final class LogScan {
     /// the engine.
     private void beginAfter(WalPosition position) {
         last = position;
-        entries.clear();
+        entries.truncate(0);
         offsets.clear();
         passed.terms.clear();
         passed.kept.clear();
@@ -214,7 +224,7 @@ final class LogScan {
             // The log was restarted after `from`, so there are no entries to compare with.
             return false;
         }
-        long known = kept >= 0 ? entries.get((int) kept).term() : passed.term(snapshot.index());
+        long known = kept >= 0 ? entries.term(snapshot.index()) : passed.term(snapshot.index());
         return known >= 0 && known != snapshot.term();
     }
 
@@ -259,7 +269,11 @@ final class LogScan {
     }
 
     List<EncodedEntry> entries() {
-        return entries;
+        return entries.inMemory();
+    }
+
+    List<WalPosition> leftOnDisk() {
+        return entries.leftOnDisk();
     }
 
     List<WalSnapshot> snapshots() {

@@ -105,7 +105,7 @@ public final class Wal implements AutoCloseable {
         directory.finish(SegmentName.FIRST);
     }
 
-    /// Opens an existing log like [#check], and repairs it.
+    /// Opens an existing log like `check`, and repairs it.
     public static OpenedWal open(WalDirectory directory, WalPosition from, long floor) {
         OpenedWal opened = check(directory, from, floor);
         try {
@@ -126,8 +126,15 @@ public final class Wal implements AutoCloseable {
     ///        it is removed
     /// @throws StoreRefusal if the log is damaged or does not match the engine
     public static OpenedWal check(WalDirectory directory, WalPosition from, long floor) {
+        return check(directory, from, floor, Long.MAX_VALUE);
+    }
+
+    /// Like [#check(WalDirectory, WalPosition, long)], but leaves the oldest committed entries on
+    /// disk if all together take more than `maxBytes`. [#read] returns them.
+    public static OpenedWal check(
+            WalDirectory directory, WalPosition from, long floor, long maxBytes) {
         List<SegmentName> segments = directory.segmentsAfter(from);
-        LogScan scan = new LogScan(directory, from);
+        LogScan scan = new LogScan(directory, from, maxBytes);
         scan.read(segments);
         StoreFile tail = directory.open(segments.getLast(), OpenMode.WRITE);
         try {
@@ -157,7 +164,7 @@ public final class Wal implements AutoCloseable {
         wal.lastIndex = scan.last().index();
         wal.durableIndex = wal.lastIndex;
         return new OpenedWal(wal, new WalContents(scan.metadata(), scan.state(), scan.entries(),
-                scan.snapshots(), scan.earlier(), scan.last(), torn));
+                scan.leftOnDisk(), scan.snapshots(), scan.earlier(), scan.last(), torn));
     }
 
     /// Removes what a crash has left behind: an incomplete write at the end, and unfinished
@@ -289,8 +296,9 @@ public final class Wal implements AutoCloseable {
         scan.read(segments);
         try (StoreFile tail = directory.open(segments.getLast(), OpenMode.READ)) {
             requireUnused(tail, tail.tryLockShared());
-            return new WalContents(scan.metadata(), scan.state(), scan.wanted(), scan.snapshots(),
-                    scan.earlier(), scan.last(), LogRepair.judge(scan, tail, floor));
+            return new WalContents(scan.metadata(), scan.state(), scan.wanted(), List.of(),
+                    scan.snapshots(), scan.earlier(), scan.last(),
+                    LogRepair.judge(scan, tail, floor));
         }
     }
 
@@ -308,8 +316,8 @@ public final class Wal implements AutoCloseable {
                 LogRepair.judge(scan, tail, floor);
             }
         }
-        return new WalContents(scan.metadata(), scan.state(), scan.wanted(), scan.snapshots(),
-                scan.earlier(), scan.last(), Optional.empty());
+        return new WalContents(scan.metadata(), scan.state(), scan.wanted(), List.of(),
+                scan.snapshots(), scan.earlier(), scan.last(), Optional.empty());
     }
 
     static void requireUnused(StoreFile tail, boolean locked) {

@@ -8,8 +8,10 @@ import java.util.Optional;
 ///
 /// @param metadata content of the metadata record, an encoded etcdserverpb.Metadata
 /// @param state the last state record
-/// @param entries entries after the requested position, in order and without gaps; if an index
-///        occurs twice, the later record is valid
+/// @param entries entries after the requested position, in order; if an index occurs twice, the
+///        later record is valid. Of those that are left on disk, only changes of membership
+/// @param leftOnDisk of the first entries, which did not fit into memory: the first of each term,
+///        and the last one
 /// @param snapshots all snapshot records that were read, oldest first
 /// @param earlier positions up to the requested one at which the term changes, starting with the
 ///        first entry that was read
@@ -19,6 +21,7 @@ public record WalContents(
         ByteString metadata,
         WalState state,
         List<EncodedEntry> entries,
+        List<WalPosition> leftOnDisk,
         List<WalSnapshot> snapshots,
         List<WalPosition> earlier,
         WalPosition last,
@@ -28,5 +31,11 @@ public record WalContents(
         entries = List.copyOf(entries);
         snapshots = List.copyOf(snapshots);
         earlier = List.copyOf(earlier);
+        leftOnDisk = List.copyOf(leftOnDisk);
+    }
+
+    /// Index of the last entry that is left on disk; 0 if there is none.
+    public long lastLeftOnDisk() {
+        return leftOnDisk.isEmpty() ? 0 : leftOnDisk.getLast().index();
     }
 }

@@ -59,6 +59,23 @@ class WalTest {
     }
 
     @Test
+    void committedEntriesAboveALimitStayOnDisk() {
+        WalDirectory log = WalDirectory.of(UnsyncedFiles.create(), temp.resolve("limited"));
+        List<EncodedEntry> all = LongStream.rangeClosed(1, 9).mapToObj(index ->
+                EncodedEntry.of(index, 1 + index / 4, index == 2 ? 1 : 0, new byte[100])).toList();
+        Wal.create(log, METADATA, all, new WalState(3, 0, 7)).close();
+
+        OpenedWal opened = Wal.check(log, WalPosition.START, 0, 0);
+        try (Wal wal = opened.wal()) {
+            assertEquals(List.of(all.get(1), all.get(7), all.get(8)), opened.contents().entries());
+            assertEquals(
+                    List.of(new WalPosition(1, 1), new WalPosition(4, 2), new WalPosition(7, 2)),
+                    opened.contents().leftOnDisk());
+            assertEquals(all, wal.read(1, 10, Long.MAX_VALUE));
+        }
+    }
+
+    @Test
     void startsEmptyWithItsMetadata() {
         assertFalse(directory.holdsLog());
         Wal.create(directory, METADATA).close();

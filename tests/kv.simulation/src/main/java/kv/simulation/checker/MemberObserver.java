@@ -11,6 +11,7 @@ import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
 import kv.store.wal.EncodedEntry;
+import kv.store.wal.WalPosition;
 
 /// Observes one member from a start until the next crash: passes everything that its Raft core
 /// sends to the other loops to the checkers.
@@ -40,6 +41,13 @@ public final class MemberObserver implements ConsensusInterceptor {
         given = applied;
         if (applied > 0) {
             log.put(applied, member.state().recoveredLog().applied().term());
+        }
+        long next = applied + 1;
+        for (WalPosition onDisk : member.state().recoveredLog().found().leftOnDisk()) {
+            for (; next < onDisk.index(); next++) {
+                log.put(next, log.get(next - 1));
+            }
+            log.put(next++, onDisk.term());
         }
         for (EncodedEntry entry : member.state().recoveredLog().found().entries()) {
             log.put(entry.index(), entry.term());
