@@ -29,6 +29,7 @@ import kv.member.loop.LoopCall;
 import kv.member.loop.LoopThread;
 import kv.member.service.ReadThreads;
 import kv.member.storage.Engines;
+import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerVersion;
 
@@ -171,6 +172,11 @@ public final class KvServer implements RunningMember {
     @Override
     public Optional<String> clusterVersion() {
         return Optional.of(membership().version()).filter(version -> !version.isEmpty());
+    }
+
+    @Override
+    public Program.Room room() {
+        return services.room().report();
     }
 
     @Override

@@ -47,7 +47,7 @@ final class MemberChecks {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
         member.state().store().orderSnapshot(snapshot -> {
             try (snapshot) {
-                own.complete(new MemberHash(snapshot.hashKv(0), snapshot.view().revision()));
+                own.complete(new MemberHash(snapshot.hashKv(0), snapshot.position().revision()));
             }
         });
         member.state().store().committer().finishBatches(member.loops().wal()::durableIndex);

@@ -6,6 +6,7 @@ import java.util.function.DoubleSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageException;
 import kv.member.apply.Alarms;
+import kv.member.growth.DataRoom;
 import kv.member.lease.LeaseLoop;
 import kv.member.snapshot.SnapshotInstall;
 import kv.store.file.BrokenStore;
@@ -72,6 +73,16 @@ final class MemberMetrics {
                     case StorageException _, BrokenStore _, InconsistentStore _ -> true;
                     case null, default -> false;
                 }));
+    }
+
+    /// Registers the metrics of the memory for stored data.
+    static void bind(MetricRegistry registry, DataRoom room) {
+        gauge(registry, "kvd_data_needed_bytes",
+                "The heap that the stored data needs, including the room to delete it.",
+                room::neededBytes);
+        gauge(registry, "kvd_data_limit_bytes",
+                "The needed heap at which growth is refused, for the member with the least room.",
+                room::limitBytes);
     }
 
     /// Registers the metrics of received snapshots.

@@ -40,6 +40,7 @@ import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
 import kv.member.config.LimitConfig;
 import kv.member.config.Version;
+import kv.member.growth.DataRoom;
 import kv.member.lease.LeaderGate;
 import kv.member.lease.LeaseLoop;
 import kv.member.loop.Wakeup;
@@ -101,7 +102,7 @@ public final class MemberServices {
     private final OpenedMember member;
     private final ServiceContext context;
     private final MemberGate gate;
-    private final Quota quota;
+    private final DataRoom room;
     private final VersionMonitor versions;
     private final LeaseLoop leases;
     private final LeaseRouting leaseRouting;
@@ -118,9 +119,11 @@ public final class MemberServices {
         KeptVersion kept = new KeptVersion(
                 member.world().files(), member.config().member().dataDirectory(), OWN_VERSION);
         MemberSurvey survey = newSurvey(kept);
-        context = newContext(pool, survey);
+        MemberGrowth growth = new MemberGrowth(member, survey);
+        room = growth.room();
+        context = newContext(pool, survey, growth);
         gate = newGate();
-        quota = newQuota();
+        Quota quota = newQuota();
         versions = newVersions(survey, kept);
         leases = newLeases(leaseThread);
         LeaseTimes times = new LeaseTimes(context, leases);
@@ -135,11 +138,11 @@ public final class MemberServices {
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(rules);
         Services basic = Services.none()
-                .with(KvService.class, kv())
+                .with(KvService.class, kv(quota))
                 .with(WatchService.class, watch())
                 .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
                 .with(ClusterService.class, cluster(rules))
-                .with(MaintenanceService.class, maintenance())
+                .with(MaintenanceService.class, maintenance(quota))
                 .with(AuthService.class, auth())
                 .with(HealthService.class, new MemberHealth());
         // The outer call has passed the member's gate, so only the caller's rights remain to check.
@@ -150,7 +153,7 @@ public final class MemberServices {
                 .with(ElectionService.class, new MemberElection(inner));
     }
 
-    private ServiceContext newContext(ReadPool pool, MemberSurvey survey) {
+    private ServiceContext newContext(ReadPool pool, MemberSurvey survey, MemberGrowth growth) {
         MemberLoops.State state = member.state();
         MemberEnvironment world = member.world();
         Callers callers = new TokenCallers(state.tokens(), state.store()::view,
@@ -160,8 +163,8 @@ public final class MemberServices {
                 state.registry(), world.interceptor().proposals(member.loops().raft()::propose),
                 world.clock(), callers, new Proposer.Limits(member::backlog,
                         member.config().limits().maxRequestBytes(), member.requestTimeoutNs(),
-                        new OldestMemberCheck(
-                                survey, state.cluster(), state.alarms(), state.store()::view)));
+                        growth.check(new OldestMemberCheck(
+                                survey, state.cluster(), state.alarms(), state.store()::view))));
         Reads reads = new Reads(member.loops().raft(), world.clock(), member.requestTimeoutNs());
         return new ServiceContext(proposer, callers, reads, pool,
                 state.store()::view, state.cluster(), state.headers());
@@ -184,8 +187,8 @@ public final class MemberServices {
     private Quota newQuota() {
         long configured = member.config().limits().quotaBytes();
         Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
-                () -> member.loops().engine().sizes().inUseBytes(), member.state().alarms(),
-                context.proposer(), member.id());
+                () -> member.loops().engine().sizes().inUseBytes(), room::overfull,
+                member.state().alarms(), context.proposer(), member.id());
         member.state().alarms().onGrowth(made::applied);
         return made;
     }
@@ -239,7 +242,7 @@ public final class MemberServices {
                 new PromotionCounts(member.world().metrics()));
     }
 
-    private ReplicatedKv kv() {
+    private ReplicatedKv kv(Quota quota) {
         LimitConfig limits = member.config().limits();
         return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
                 limits.maxRequestBytes(), quota, member.state().meters()));
@@ -260,13 +263,13 @@ public final class MemberServices {
                 member.world().clock()));
     }
 
-    private MemberMaintenance maintenance() {
+    private MemberMaintenance maintenance(Quota quota) {
         MemberLoops loops = member.loops();
         MvccStore store = member.state().store();
         MemberTimes times = new MemberTimes(member.world());
         return new MemberMaintenance(context,
                 new StatusReport(context, loops.raft(), loops.engine(), member.state().alarms(),
-                        quota.quotaBytes()),
+                        quota.quotaBytes(), room::fault),
                 leadership, snapshots,
                 new StateHashes(context, loops.apply(), store, times.hashes(), times.keyHashes()),
                 new Defragmentation(context, loops.apply(), store, loops.engine()));
@@ -293,6 +296,11 @@ public final class MemberServices {
     /// The objects that all services use.
     public ServiceContext context() {
         return context;
+    }
+
+    /// How far the stored data may grow.
+    public DataRoom room() {
+        return room;
     }
 
     /// The gate that refuses calls which this member cannot serve. It is also a periodic task.

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import kv.api.service.Services;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
+import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 
 /// A member whose files are open. Any thread; only [#start()] and [#close()] may block.
@@ -41,6 +42,9 @@ public interface RunningMember extends AutoCloseable {
     /// determined. It is lower than [Version#ETCD] while the data directory can still be used by an
     /// older etcd.
     String reportedVersion();
+
+    /// The memory for data that the member reports to the others.
+    Program.Room room();
 
     /// The storage version, such as `3.7.0`; `3.5.0` until the cluster version is known.
     String storageVersion();

@@ -3,6 +3,7 @@ package kv.client.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
 
 /// The state of the cluster in one sentence, with what to do about it.
@@ -12,6 +13,9 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 /// @param advice the next safe step; empty if there is nothing to do
 /// @param commands of kvsh that carry out the advice, in this order
 public record Verdict(Level level, String sentence, String advice, List<String> commands) {
+
+    /// The beginning of the error of a kvd member whose memory for data is full.
+    private static final String NO_MEMORY = ErrorCode.NO_SPACE.text() + ": ";
 
     /// The part of the quota above which the used space is reported as a problem.
     private static final double FULL = 0.8;
@@ -82,6 +86,13 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (has(view, "NOSPACE")) {
             faults.add(noSpace());
         }
+        view.members().stream().flatMap(member -> member.status().stream())
+                .flatMap(status -> status.getErrorsList().stream())
+                .filter(error -> error.startsWith(NO_MEMORY)).findFirst()
+                .ifPresent(error -> faults.add(new Verdict(Level.DEGRADED,
+                        "Writes fail, reads work: " + error.substring(NO_MEMORY.length()) + ".",
+                        "After deleting keys that are not needed, remove the history:",
+                        List.of("compact now"))));
     }
 
     /// The verdict if the space quota is used up.

@@ -24,8 +24,8 @@ import kv.raft.model.ConfChange;
 import kv.raft.model.Entry;
 import kv.raft.model.InvariantError;
 import kv.raft.model.Payload;
+import kv.store.auth.AuthState;
 import kv.store.mvcc.MvccStore;
-import kv.store.mvcc.ReadView;
 import kv.store.mvcc.WriteTxn;
 
 /// Owns all replicated state, on `kvd-apply`. Each turn applies committed entries in log order,
@@ -117,8 +117,8 @@ public final class ApplyLoop implements Loop {
     /// Reloads the data that this loop keeps in memory, after a snapshot has replaced the store's
     /// state. Called on this loop's thread.
     ///
-    /// @param before the last view of the replaced state
-    public void reload(ReadView before) {
+    /// @param before the users of the replaced state
+    public void reload(AuthState before) {
         applier.reload(before, store.view());
     }
 
@@ -167,7 +167,8 @@ public final class ApplyLoop implements Loop {
             sealIfDue(nowNs); // kvd-engine was behind when the batch became full
         }
         int count = 0;
-        while (count < MAX_ENTRIES && !store.backlogged() && !store.batchFull()) {
+        while (count < MAX_ENTRIES && !store.backlogged() && !store.batchFull()
+                && !store.compactionFirst()) {
             Entry entry = committed.poll();
             if (entry == null) {
                 break;

@@ -9,6 +9,7 @@ import kv.member.cluster.Cluster;
 import kv.member.command.V2Request;
 import kv.member.log.Log;
 import kv.member.version.ApplyRules;
+import kv.store.auth.AuthState;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.WriteTxn;
 
@@ -33,8 +34,8 @@ final class CommandApplier {
 
     /// Reads alarms and members again after a snapshot has replaced the state, and ends the tokens
     /// of replaced passwords.
-    void reload(ReadView before, ReadView after) {
-        tokens.skipped(before.users(), after.users());
+    void reload(AuthState before, ReadView after) {
+        tokens.skipped(before, after.users());
         alarms.reload(after.tables());
         cluster.reload(after.tables());
     }

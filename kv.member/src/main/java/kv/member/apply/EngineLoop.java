@@ -205,12 +205,6 @@ public final class EngineLoop implements Loop {
         sizes = engine().sizes();
     }
 
-    /// Completes snapshots that were requested from a replaced engine before the new state was
-    /// published. Any thread.
-    public void serveLate(EngineCommitter replaced) {
-        run(() -> replaced.finishBatches(durableLogIndex));
-    }
-
     private void measure() {
         sizes = engine().sizes();
         measured = true;

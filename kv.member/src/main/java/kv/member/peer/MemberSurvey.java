@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ public final class MemberSurvey {
     private final Function<List<URI>, CompletableFuture<Optional<Program>>> remote;
     private final LongUnaryOperator linkedSinceNs;
     private final Map<Long, Response> responses = new ConcurrentHashMap<>();
+    private volatile Consumer<Programs> listener = _ -> { };
 
     /// @param linkedSinceNs when the link to the member was established, as of the request
     private record Response(Program program, long linkedSinceNs) {
@@ -52,11 +54,20 @@ public final class MemberSurvey {
         return own.get();
     }
 
+    /// Sets the receiver of the result of each [#ask()]. It is called on any thread.
+    public void onResponses(Consumer<Programs> receiver) {
+        listener = receiver;
+    }
+
     /// Asks all members. Completes when each has responded or has run out of time.
     public CompletableFuture<Programs> ask() {
         return CompletableFuture.allOf(membership.get().members().stream()
                 .filter(member -> member.id() != selfId).map(this::ask)
-                .toArray(CompletableFuture[]::new)).thenApply(_ -> programs());
+                .toArray(CompletableFuture[]::new)).thenApply(_ -> {
+                    Programs all = programs();
+                    listener.accept(all);
+                    return all;
+                });
     }
 
     /// Asks all members, and once more if one has not responded. On a busy machine, the first

@@ -31,6 +31,10 @@ public final class RemoteCluster {
     public static final String KVD = "kvd";
     /// The field of that response in which they announce [Program#LEVEL].
     public static final String KVD_LEVEL = "kvdLevel";
+    /// The fields of that response with the two numbers of [Program.Room].
+    public static final String KVD_DATA_LIMIT = "kvdDataLimit";
+    /// See [#KVD_DATA_LIMIT].
+    public static final String KVD_DATA_NEEDED = "kvdDataNeeded";
 
     private static final int OK = 200;
 
@@ -71,11 +75,18 @@ public final class RemoteCluster {
                     ? OptionalInt.of(json.has(KVD_LEVEL) ? json.get(KVD_LEVEL).getAsInt() : 0)
                     : OptionalInt.empty();
             return Release.parse(json.get("etcdserver").getAsString())
-                    .map(release -> new Program(release, level));
+                    .map(release -> new Program(release, level, room(json)));
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
                 | NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<Program.Room> room(JsonObject json) {
+        return json.has(KVD_DATA_LIMIT) && json.has(KVD_DATA_NEEDED)
+                ? Optional.of(new Program.Room(json.get(KVD_DATA_LIMIT).getAsLong(),
+                        json.get(KVD_DATA_NEEDED).getAsLong()))
+                : Optional.empty();
     }
 
     /// Requests the cluster version from the member at these URLs.

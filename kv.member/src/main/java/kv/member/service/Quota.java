@@ -1,6 +1,7 @@
 package kv.member.service;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -10,14 +11,19 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.apply.Alarms;
 import kv.member.command.PendingProposal;
 import kv.member.command.Proposer;
+import kv.member.log.Log;
 
 /// Enforces `--quota-backend-bytes`. Refuses client requests that would exceed it, and raises the
 /// alarm `NOSPACE`. Also checks each applied command, because members may differ in their quota and
-/// in the size of their data. Any thread.
+/// in the size of their data. It raises the same alarm if the data outgrows this member's memory.
+/// Any thread.
 public final class Quota {
+
+    private static final Log LOG = Log.of(Quota.class);
 
     private final long quotaBytes;
     private final LongSupplier storedBytes;
+    private final BooleanSupplier overfull;
     private final Alarms alarms;
     private final Proposer proposer;
     private final long memberId;
@@ -26,8 +32,10 @@ public final class Quota {
     /// @param quotaBytes maximum size of the data; 0 or less means no limit
     /// @param storedBytes returns the size of the live data in the storage engine. Free space does
     ///     not count, because the engine reuses it
-    public Quota(long quotaBytes, LongSupplier storedBytes, Alarms alarms, Proposer proposer,
-            long memberId) {
+    /// @param overfull whether the data needs more heap than this member can give it
+    public Quota(long quotaBytes, LongSupplier storedBytes, BooleanSupplier overfull,
+            Alarms alarms, Proposer proposer, long memberId) {
+        this.overfull = overfull;
         this.quotaBytes = quotaBytes;
         this.storedBytes = storedBytes;
         this.alarms = alarms;
@@ -51,11 +59,14 @@ public final class Quota {
         }
     }
 
-    /// Raises the alarm if an applied command exceeds the quota. The command remains applied, as on
-    /// all members.
+    /// Raises the alarm if an applied command exceeds the quota or the memory. The command remains
+    /// applied, as on all members.
     public void applied(long costBytes) {
         if (exceeds(costBytes)) {
             raise();
+        } else if (overfull.getAsBoolean() && raise()) {
+            LOG.error("raising alarm NOSPACE, because the stored data has outgrown the memory;"
+                    + " delete keys and compact, or restart with more memory; then disarm it");
         }
     }
 
@@ -66,9 +77,11 @@ public final class Quota {
 
     /// Proposes to raise the alarm, unless such a proposal is already in progress: many commands
     /// may exceed the quota before the alarm is applied.
-    private void raise() {
+    ///
+    /// @return whether it was proposed
+    private boolean raise() {
         if (alarms.raised(AlarmType.NOSPACE) || !raising.compareAndSet(false, true)) {
-            return;
+            return false;
         }
         AlarmRequest alarm = AlarmRequest.newBuilder()
                 .setMemberID(memberId)
@@ -78,8 +91,10 @@ public final class Quota {
         try {
             proposer.proposeInternal(
                     Runnable::run, InternalRaftRequest.newBuilder().setAlarm(alarm), new Raised());
+            return true;
         } catch (KvException busy) {
             raising.set(false);
+            return false;
         }
     }
 

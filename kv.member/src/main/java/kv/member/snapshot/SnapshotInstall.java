@@ -22,11 +22,12 @@ import kv.member.storage.LoadedSnapshot;
 import kv.member.version.ApplyRules;
 import kv.raft.model.Message;
 import kv.raft.model.SnapshotMeta;
+import kv.store.auth.AuthState;
+import kv.store.engine.EngineCommitter;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
 import kv.store.mvcc.EngineState;
 import kv.store.mvcc.MvccStore;
-import kv.store.mvcc.ReadView;
 import kv.store.wal.WalPosition;
 import kv.transport.peer.SnapshotSink;
 
@@ -65,7 +66,7 @@ public final class SnapshotInstall {
 
         private final Message.InstallSnapshot message;
         private final WalPosition at;
-        private volatile EngineState state;
+        private volatile MvccStore.Prepared state;
 
         Incoming(Message.InstallSnapshot message) {
             this.message = message;
@@ -166,23 +167,23 @@ public final class SnapshotInstall {
     public void install(SnapshotMeta snapshot) {
         Incoming one = incoming.get();
         applying = true;
-        parts.apply().afterAll(() -> {
-            parts.store().seal();
-            parts.engine().run(() -> replaceEngine(one));
-        });
+        parts.apply().afterAll(() -> show(one));
     }
 
-    private void replaceEngine(Incoming one) {
-        parts.engine().replaceBy(one.state.committer(), () -> parts.engines().adopt(one.at));
-        LOG.info("applySnapshot: opened snapshot backend");
-        parts.apply().run(() -> show(one));
-    }
-
+    /// The log has the record of the snapshot, so its state may be shown before its engine is the
+    /// member's: a start would complete the replacement.
     private void show(Incoming one) {
-        ReadView before = parts.store().view();
+        parts.store().seal();
+        AuthState before = parts.store().view().users();
         EngineState old = parts.store().replaceBy(one.state);
-        parts.engine().serveLate(old.committer());
         parts.apply().reload(before);
+        EngineCommitter next = parts.store().committer();
+        parts.engine().run(() -> replaceEngine(one, next, old));
+    }
+
+    private void replaceEngine(Incoming one, EngineCommitter next, EngineState old) {
+        parts.engine().replaceBy(next, () -> parts.engines().adopt(one.at));
+        LOG.info("applySnapshot: opened snapshot backend");
         parts.retired().add(old);
         incoming.set(null);
         applying = false;

@@ -68,7 +68,7 @@ public final class SnapshotSender {
                 .map(stored -> ConfStates.of(ConfStateRow.decode(stored)))
                 .orElse(ConfState.EMPTY);
         return new SnapshotMeta(
-                snapshot.view().appliedIndex(), snapshot.view().term(), members);
+                snapshot.position().appliedIndex(), snapshot.position().term(), members);
     }
 
     /// A snapshot that is being sent. Used by one thread at a time.
@@ -86,7 +86,7 @@ public final class SnapshotSender {
                     .setSnapshot(WireSnapshots.of(place(snapshot)).toBuilder()
                             .setData(ByteString.copyFrom(V2Document.of(members.members(),
                                     members.removed(), members.version(),
-                                    snapshot.view().appliedIndex()))))
+                                    snapshot.position().appliedIndex()))))
                     .build();
         }
 

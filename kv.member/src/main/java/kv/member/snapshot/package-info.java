@@ -11,7 +11,7 @@
 ///   2  loaded into a new engine                      kvd-snapshot-receive
 ///      the Raft core accepts it                      kvd-raft
 ///   3  snapshot record in the log                    kvd-wal
-///   4  the engine becomes the member's               kvd-engine, then kvd-apply shows its state
+///   4  its state and engine become the member's      kvd-apply, then kvd-engine
 ///   5  log reset, and acknowledged                   kvd-raft
 /// ```
 ///

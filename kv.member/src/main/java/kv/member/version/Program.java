@@ -11,11 +11,24 @@ import kv.transport.peer.PeerVersion;
 ///
 /// @param release the release of etcd that it is, or that kvd reports
 /// @param level the level of kvd, which is 0 if it announces none; empty for etcd
-public record Program(Release release, OptionalInt level) {
+/// @param room its memory for data; empty for etcd and for releases of kvd without a limit
+public record Program(Release release, OptionalInt level, Optional<Room> room) {
 
     /// The level of this release of kvd. A release that adds a kind of entry or a rule of apply
     /// raises it, and uses the addition only when [Programs#allHave(int)] that level.
     public static final int LEVEL = 1;
+
+    /// The heap that a member has for stored data.
+    ///
+    /// @param limitBytes how much it has planned
+    /// @param neededBytes how much its data needs now
+    public record Room(long limitBytes, long neededBytes) {
+    }
+
+    /// Creates a program that reports no room.
+    public Program(Release release, OptionalInt level) {
+        this(release, level, Optional.empty());
+    }
 
     /// This release of kvd.
     ///

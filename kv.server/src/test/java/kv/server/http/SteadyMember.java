@@ -12,6 +12,7 @@ import kv.api.KvException;
 import kv.api.service.Services;
 import kv.member.RunningMember;
 import kv.member.lease.LeaderLeases;
+import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 
 /// A member in one of the states in which etcd's responses were recorded.
@@ -75,6 +76,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     @Override
     public Optional<String> clusterVersion() {
         return versions.cluster();
+    }
+
+    @Override
+    public Program.Room room() {
+        return new Program.Room(2_000, 1_000);
     }
 
     @Override

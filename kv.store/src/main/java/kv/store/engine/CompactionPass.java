@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.index.IndexRoot;
+import kv.store.index.KeyIndex;
 import kv.store.rows.EngineBatch;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
@@ -21,6 +21,9 @@ import kv.store.schema.RevisionKey;
 public final class CompactionPass {
 
     private final Order order;
+    private final KeyIndex index;
+    /// The published tree that the current step reads.
+    private IndexRoot tree;
     private final ReachableRows kept;
     private final KvHasher hasher;
     private byte[] next = RevisionKey.of(0, 0);
@@ -49,11 +52,12 @@ public final class CompactionPass {
     }
 
     /// @param order the compaction to run
-    /// @param index returns the newest published index. A pass takes long, and a fixed one would
-    ///     keep all leaves in memory that are replaced meanwhile
-    public CompactionPass(Order order, Supplier<IndexRoot> index) {
+    /// @param index has published the compact revision
+    public CompactionPass(Order order, KeyIndex index) {
         this.order = order;
-        kept = new ReachableRows(index, order.revision(), true);
+        this.index = index;
+        tree = index.published().orElseThrow();
+        kept = new ReachableRows(() -> tree, order.revision(), true);
         hasher = new KvHasher(kept, order.previous());
     }
 
@@ -68,6 +72,14 @@ public final class CompactionPass {
     /// Number of rows that the last batch has deleted.
     int deletedRows() {
         return deletedRows;
+    }
+
+    /// Continues on the newest tree, so that the pass keeps no old one in memory.
+    ///
+    /// @return false if a snapshot has replaced the index, which ends the pass
+    boolean follow() {
+        tree = index.published().orElse(null);
+        return tree != null;
     }
 
     /// Runs one step.

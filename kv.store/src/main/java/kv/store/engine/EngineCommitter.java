@@ -122,6 +122,9 @@ public final class EngineCommitter {
         if (pass == null) {
             pass = passes.poll();
         }
+        if (pass != null && !pass.follow()) {
+            pass = null;
+        }
         if (pass == null || pass.batchSequence() > batches.committedSequence()) {
             changesSinceStep = 0;
             return 0;

@@ -2,6 +2,7 @@ package kv.store.engine;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
@@ -21,14 +22,14 @@ public final class StateHash {
     /// Computes the hash that etcd's `HashKV` request returns.
     ///
     /// @param rows contains every row up to `revision`
-    /// @param index the key index of the same state; the caller prevents a compaction of `revision`
-    ///     meanwhile
+    /// @param index returns the key index of the same or a later state; the caller prevents a
+    ///     compaction of `revision` meanwhile
     /// @param compactRevision the compact revision of the same state
     /// @param revision includes the rows up to this revision; if negative, none
     public static KvHash hashKv(
-            StorageReads rows, IndexRoot index, long compactRevision, long revision) {
+            StorageReads rows, Supplier<IndexRoot> index, long compactRevision, long revision) {
         KvHasher hasher =
-                new KvHasher(new ReachableRows(() -> index, revision, false), compactRevision);
+                new KvHasher(new ReachableRows(index, revision, false), compactRevision);
         if (revision >= 0) {
             rows.scan(Table.KEY, RevisionKey.of(0, 0), RevisionKey.of(revision + 1, 0),
                     (key, value) -> {

@@ -14,6 +14,8 @@ final class Bounds {
     private static final int HEAD_BYTES = 7;
     /// The size in the head of every key that has more bytes than the head.
     private static final int LONGER = HEAD_BYTES + 1;
+    /// A head, a reference and the header of an array.
+    private static final int BOUND_BYTES = 32;
 
     private final byte[] prefix;
     private final long[] heads;
@@ -25,7 +27,7 @@ final class Bounds {
     }
 
     /// Takes the bounds one by one, because each may be a copy of a very long prefix.
-    private Bounds(int count, IntFunction<byte[]> lowOfChild) {
+    Bounds(int count, IntFunction<byte[]> lowOfChild) {
         byte[] first = count == 0 ? new byte[0] : lowOfChild.apply(1);
         prefix = count == 0 ? first
                 : Arrays.copyOf(first, commonPrefix(first, lowOfChild.apply(count)));
@@ -36,6 +38,15 @@ final class Bounds {
             heads[i] = head(low);
             longer[i] = (byte) heads[i] == LONGER ? low : null;
         }
+    }
+
+    /// The heap that the bounds take.
+    long heapBytes() {
+        long sum = prefix.length + (long) heads.length * BOUND_BYTES;
+        for (byte[] low : longer) {
+            sum += low == null ? 0 : low.length;
+        }
+        return sum;
     }
 
     /// Returns the shortest key that separates two keys: above `left`, and at most `right`.

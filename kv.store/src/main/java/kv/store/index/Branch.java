@@ -15,12 +15,28 @@ final class Branch implements Node {
     final Node[] children;
     final int[] live;
     final Bounds bounds;
+    /// The heap that the bounds of this branch and of all below it take.
+    final long boundsBytes;
 
     Branch(long edit, Node[] children, int[] live, Bounds bounds) {
+        this(edit, children, live, bounds, bounds.heapBytes() + boundsBytes(children));
+    }
+
+    private Branch(long edit, Node[] children, int[] live, Bounds bounds, long boundsBytes) {
+        this.boundsBytes = boundsBytes;
         this.edit = edit;
         this.children = children;
         this.live = live;
         this.bounds = bounds;
+    }
+
+    /// The heap that the bounds in some nodes and below them take.
+    static long boundsBytes(Node... nodes) {
+        long sum = 0;
+        for (int i = 0; i < nodes.length && nodes[i] instanceof Branch branch; i++) {
+            sum += branch.boundsBytes;
+        }
+        return sum;
     }
 
     /// Creates a branch over leaves. The writer must copy it before the first change.
@@ -34,7 +50,7 @@ final class Branch implements Node {
 
     /// Returns a copy that the writer may change.
     Branch copy(long newEdit) {
-        return new Branch(newEdit, children.clone(), live.clone(), bounds);
+        return new Branch(newEdit, children.clone(), live.clone(), bounds, boundsBytes);
     }
 
     int size() {

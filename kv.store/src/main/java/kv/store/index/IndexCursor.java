@@ -46,9 +46,7 @@ public final class IndexCursor {
     /// The newest version of the current key at or before a revision, which may be a tombstone;
     /// null if there is none.
     public Hit newest(long revision) {
-        int slot = order[place];
-        int version = path.leaf.newestAt(slot, revision);
-        return version == Versions.NONE ? null : path.leaf.read(version, path.leaf.key(slot));
+        return path.leaf.versionAt(order[place], revision, null);
     }
 
     private void enter() {

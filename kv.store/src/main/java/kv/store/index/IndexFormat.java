@@ -8,10 +8,21 @@ import java.io.IOException;
 /// Stateless.
 public final class IndexFormat {
 
-    /// Must be raised with every change of this class, of [LeafLayout] or of [Versions].
-    public static final int VERSION = 2;
+    /// Must be raised with every change of this class, of [LeafLayout], [Versions] or
+    /// [OldVersions].
+    public static final int VERSION = 3;
+
+    /// The same format without [#LEAF_WITH_OLD_VERSIONS].
+    private static final int OLDEST_VERSION = 2;
+    private static final int LEAF = 0;
+    private static final int LEAF_WITH_OLD_VERSIONS = -1;
 
     private IndexFormat() {
+    }
+
+    /// Whether [#read] understands a version of the format.
+    public static boolean understands(long version) {
+        return version >= OLDEST_VERSION && version <= VERSION;
     }
 
     /// Writes an index that does not change meanwhile.
@@ -30,11 +41,10 @@ public final class IndexFormat {
         return new KeyIndex(node(in, pages), live, pages);
     }
 
-    /// Writes the number of children, 0 for a leaf, and then the node.
+    /// Writes the number of children or the kind of leaf, and then the node.
     private static void write(Node node, DataOutput out) throws IOException {
         if (!(node instanceof Branch branch)) {
-            out.writeInt(0);
-            ((Leaf) node).save(out);
+            writeLeaf((Leaf) node, out);
             return;
         }
         out.writeInt(branch.size());
@@ -48,15 +58,34 @@ public final class IndexFormat {
         }
     }
 
+    private static void writeLeaf(Leaf leaf, DataOutput out) throws IOException {
+        boolean old = leaf.oldBytes() > 0;
+        out.writeInt(old ? LEAF_WITH_OLD_VERSIONS : LEAF);
+        leaf.save(out);
+        for (int slot = 0; old && slot < leaf.size(); slot++) {
+            leaf.old(slot).save(out);
+        }
+    }
+
+    private static Leaf leaf(DataInput in, boolean old) throws IOException {
+        Leaf leaf = Leaf.load(in);
+        for (int slot = 0; old && slot < leaf.size(); slot++) {
+            leaf.setOld(slot, OldVersions.load(in));
+        }
+        return leaf;
+    }
+
     private static Node node(DataInput in, Pages pages) throws IOException {
         int size = in.readInt();
-        if (size == 0) {
-            return pages.loaded(Leaf.load(in));
+        if (size <= LEAF) {
+            return pages.loaded(leaf(in, size == LEAF_WITH_OLD_VERSIONS));
         }
-        byte[][] lows = new byte[size - 1][];
-        for (int i = 0; i < lows.length; i++) {
-            lows[i] = new byte[in.readInt()];
-            in.readFully(lows[i]);
+        // One by one, because each bound may be a copy of a very long prefix.
+        Bounds bounds = new Bounds();
+        for (int child = 1; child < size; child++) {
+            byte[] low = new byte[in.readInt()];
+            in.readFully(low);
+            bounds = bounds.with(child, child, new Bounds(low));
         }
         Node[] children = new Node[size];
         int[] live = new int[size];
@@ -64,6 +93,6 @@ public final class IndexFormat {
             live[child] = in.readInt();
             children[child] = node(in, pages);
         }
-        return new Branch(0, children, live, new Bounds(lows));
+        return new Branch(0, children, live, bounds);
     }
 }

@@ -44,10 +44,11 @@ public final class IndexLoader {
     /// runs are merged early if they take too much of the heap.
     private synchronized void add(SortedRun run) {
         runs.add(run);
-        unmergedBytes += run.sizeBytes();
+        unmergedBytes += run.finish();
         if (unmergedBytes > maxUnmergedBytes) {
             SortedRun merged = new SortedRun();
             merge(merged);
+            merged.finish();
             runs.add(merged);
             unmergedBytes = 0;
         }

@@ -4,30 +4,21 @@ package kv.store.index;
 /// a reader ignores by reading at a published revision. Any thread.
 public final class IndexRoot {
 
-    private final Node root;
+    private volatile Node root;
     private final int live;
-    /// The earlier number of keys if this tree takes the place of another; otherwise -1.
-    private final int earlierLive;
 
     IndexRoot(Node root, int live) {
-        this(root, live, -1);
-    }
-
-    private IndexRoot(Node root, int live, int earlierLive) {
         this.root = root;
         this.live = live;
-        this.earlierLive = earlierLive;
     }
 
-    /// Returns this tree for the readers of an earlier one. They find the same keys in it, but its
-    /// branches count those of a later revision.
-    public IndexRoot insteadOf(IndexRoot earlier) {
-        return new IndexRoot(root, live, earlier.liveKeys());
+    Node root() {
+        return root;
     }
 
-    /// Whether [#count] is exact. After [#insteadOf] it is only an estimate.
-    public boolean counts() {
-        return earlierLive < 0;
+    /// Continues with nodes that give the same results, see [Publications].
+    void renew(Node equivalent) {
+        root = equivalent;
     }
 
     /// Finds a key. Returns its version at a revision, or null if the key does not exist at that
@@ -46,8 +37,7 @@ public final class IndexRoot {
         }
         Leaf leaf = (Leaf) node;
         int slot = leaf.find(key);
-        int version = slot < 0 ? Versions.NONE : leaf.newestAt(slot, revision);
-        return version == Versions.NONE ? null : leaf.read(version, key);
+        return slot < 0 ? null : leaf.versionAt(slot, revision, key);
     }
 
     /// Counts the keys in `from <= key < to` that exist at `revision`, which must be the revision
@@ -81,6 +71,6 @@ public final class IndexRoot {
 
     /// Number of keys that exist at the revision of this tree.
     public int liveKeys() {
-        return counts() ? live : earlierLive;
+        return live;
     }
 }

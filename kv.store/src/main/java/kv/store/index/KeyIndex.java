@@ -1,7 +1,9 @@
 package kv.store.index;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Consumer;
+import kv.store.memory.Footprint;
 
 /// The key index, for its writer: a persistent B+-tree of all keys that have a version.
 /// Publications share the nodes that did not change between them. Confined to kvd-apply; readers
@@ -30,11 +32,14 @@ import java.util.function.Consumer;
 /// counts only two.
 public final class KeyIndex {
 
+    /// A tombstone in a leaf, with the free room that a growing leaf gets for it.
+    private static final int TOMBSTONE_BYTES = 20;
+
     private Node root;
     private int live;
-    private long edit = 1;
+    private final Publications publications = new Publications();
     private long floor = -1;
-    private final Pages pages;
+    private Pages pages;
     private final LeafPacker packer = new LeafPacker();
     /// The path from the root to the key that was searched last, and the key's slot in its leaf.
     /// The key is null if the slot may have changed.
@@ -48,7 +53,7 @@ public final class KeyIndex {
     }
 
     KeyIndex(Pages pages) {
-        this(LeafPacker.empty(), 0, pages);
+        this(pages.loaded(LeafPacker.empty()), 0, pages);
     }
 
     KeyIndex(Node root, int live, Pages pages) {
@@ -59,8 +64,61 @@ public final class KeyIndex {
 
     /// Returns the current tree for readers. It does not show later changes.
     public IndexRoot publish() {
-        edit++;
+        IndexRoot current = current();
+        publications.publish(current);
+        pages.forgetReplaced();
+        return current;
+    }
+
+    /// Like [#publish], for readers that do not hold compactions back: the tree keeps its leaves,
+    /// and the index does not keep the tree.
+    public IndexRoot freeze() {
+        publications.publish(null);
         return current();
+    }
+
+    /// The tree that was published last; empty before the first one and after [#release]. Any
+    /// thread. A long read takes it again and again, because an older tree keeps all pages that the
+    /// writer has replaced since.
+    public Optional<IndexRoot> published() {
+        return publications.newest();
+    }
+
+    /// Forgets all keys, so that their memory is free once the last reader has left.
+    public void release() {
+        pages = pages.emptied();
+        root = pages.loaded(LeafPacker.empty());
+        live = 0;
+        publications.publish(null);
+        sought = null;
+        Arrays.fill(path.branches, null);
+        path.leaf = null;
+    }
+
+    /// Sets whether memory is short. The index then leaves fewer gaps, and its changes take longer.
+    public void tighten(boolean tight) {
+        pages.tighten(tight);
+    }
+
+    /// The heap that the index takes now.
+    public long heapBytes() {
+        return pages.heapBytes() + Branch.boundsBytes(root);
+    }
+
+    /// The heap that the index may take without any more puts, once it is [#tighten]ed: with the
+    /// largest gaps in its pages, and after every key was deleted.
+    public long neededBytes() {
+        return neededBytes(live);
+    }
+
+    /// Like [#neededBytes()], for an index that never gets more than this number of tombstones.
+    public long neededBytes(long tombstones) {
+        return pages.neededBytes(tombstones * TOMBSTONE_BYTES) + Branch.boundsBytes(root);
+    }
+
+    /// Both [#heapBytes] and [#neededBytes].
+    public Footprint footprint() {
+        return new Footprint(heapBytes(), neededBytes());
     }
 
     /// Returns the current tree for reads by the writer itself. It is valid until the next change.
@@ -112,7 +170,7 @@ public final class KeyIndex {
         }
         sought = null;
         if (lived == version.tombstone()) {
-            countLive(lived ? -1 : 1);
+            countLive(lived ? -1 : 1, version.main());
         }
     }
 
@@ -157,6 +215,7 @@ public final class KeyIndex {
         }
         for (Node leaf : leaves.children) {
             pages.added((Leaf) leaf);
+            publications.packed((Leaf) leaf);
         }
         Branch others = leaves;
         int replaced = count;
@@ -165,7 +224,7 @@ public final class KeyIndex {
             others = path.branches[level].with(place, place + replaced, others).parent();
             replaced = 1;
         }
-        root = others.size() == 0 ? LeafPacker.empty() : others;
+        root = others.size() == 0 ? pages.loaded(LeafPacker.empty()) : others;
         while (root instanceof Branch branch && branch.size() == 1) {
             root = branch.children[0];
         }
@@ -185,11 +244,18 @@ public final class KeyIndex {
             path.descend(root, moved.key(0));
             setLeaf(moved);
         }
+        if (pages.muchReplaced()) {
+            publications.renew(root);
+            pages.forgetReplaced();
+        }
         sought = null;
     }
 
     /// Adds `change` to the number of existing keys in each branch of the path.
-    private void countLive(int change) {
+    private void countLive(int change, long main) {
+        int parent = path.depth - 1;
+        publications.counted(path.leaf,
+                parent < 0 ? live : path.branches[parent].live[path.places[parent]], main);
         live += change;
         copyPublishedBranches();
         for (int level = 0; level < path.depth; level++) {
@@ -199,6 +265,7 @@ public final class KeyIndex {
 
     /// Replaces the branches of the path that readers may see by copies.
     private void copyPublishedBranches() {
+        long edit = publications.edit();
         for (int level = 0; level < path.depth; level++) {
             if (path.branches[level].edit != edit) {
                 path.branches[level] = path.branches[level].copy(edit);

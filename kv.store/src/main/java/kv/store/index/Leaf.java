@@ -13,6 +13,8 @@ import kv.store.schema.Varints;
 /// ignores all versions above its revision, and so all keys that were added later. The first keys,
 /// up to [#sorted], are in order; the few after them are not. When there is no more room, a new
 /// leaf replaces this one, see [LeafPacker]. Published trees keep the old one.
+///
+/// A long history continues outside the leaf, in [OldVersions]. The newest version is always here.
 final class Leaf extends LeafLayout implements Node {
 
     /// Maximum number of keys.
@@ -26,16 +28,24 @@ final class Leaf extends LeafLayout implements Node {
     private static final int COUNT_BITS = 16;
     private static final int ALL = (1 << COUNT_BITS) - 1;
     private static final int[] IN_ORDER = new int[MAX_KEYS];
+    private static final OldVersions[] NO_OLD_VERSIONS = {};
 
     static {
         Arrays.setAll(IN_ORDER, slot -> slot);
     }
+
+    /// For [Publications]: the edit in which the leaf was packed or its count has changed, and its
+    /// count before that edit; -1 if that is not known yet.
+    long edit;
+    int publishedLive;
 
     /// The compact revision for which the leaf was last packed.
     private final long floor;
     /// Two numbers in one, so that they change together. Upper half: the number of keys that are in
     /// order. Lower half: the number of all keys.
     private volatile int counts;
+    /// By slot; null or missing for a key without any. Set before readers see the leaf.
+    private OldVersions[] old = NO_OLD_VERSIONS;
 
     /// Creates an empty leaf with an array of its own.
     ///
@@ -53,6 +63,34 @@ final class Leaf extends LeafLayout implements Node {
     Leaf filled(int size) {
         counts = size << COUNT_BITS | size;
         return this;
+    }
+
+    /// Sets the old versions of a key of a new leaf.
+    void setOld(int slot, OldVersions versions) {
+        if (versions != OldVersions.NONE) {
+            old = slot < old.length ? old : Arrays.copyOf(old, slot + 1);
+            old[slot] = versions;
+        }
+    }
+
+    OldVersions old(int slot) {
+        return slot < old.length && old[slot] != null ? old[slot] : OldVersions.NONE;
+    }
+
+    /// The old versions of a key that can be read after a compaction.
+    OldVersions oldAfter(int slot, long compacted) {
+        OldVersions all = old(slot);
+        return all == OldVersions.NONE || newestAt(slot, compacted) != Versions.NONE
+                ? OldVersions.NONE : all.after(compacted);
+    }
+
+    /// The heap that the old versions of all keys take.
+    long oldBytes() {
+        long sum = 0;
+        for (int slot = 0; slot < old.length; slot++) {
+            sum += old(slot).heapBytes();
+        }
+        return sum;
     }
 
     /// Number of keys, including deleted ones.
@@ -157,15 +195,33 @@ final class Leaf extends LeafLayout implements Node {
         return key;
     }
 
-    /// Offset of a key's newest version at or before a revision, or [Versions#NONE].
-    int newestAt(int slot, long revision) {
+    /// A key's newest version at or before a revision, which may be a tombstone; null if there is
+    /// none.
+    ///
+    /// @param key the key for the result; null to copy it from the leaf
+    Hit versionAt(int slot, long revision, byte[] key) {
+        int at = newestAt(slot, revision);
+        if (at == Versions.NONE && old(slot) == OldVersions.NONE) {
+            return null;
+        }
+        byte[] whole = key == null ? key(slot) : key;
+        return at == Versions.NONE ? old(slot).newestAt(revision, whole) : read(at, whole);
+    }
+
+    /// Offset of a key's newest version at or before a revision; [Versions#NONE] if it is not in
+    /// the leaf.
+    private int newestAt(int slot, long revision) {
         return Versions.newestAt(bytes, newest(slot), revision);
     }
 
     /// Whether a key exists at a revision.
     boolean existsAt(int slot, long revision) {
         int at = newestAt(slot, revision);
-        return at != Versions.NONE && !Versions.tombstone(bytes, at);
+        if (at != Versions.NONE) {
+            return !Versions.tombstone(bytes, at);
+        }
+        Hit version = old(slot).newestAt(revision, null);
+        return version != null && !version.tombstone();
     }
 
     /// Whether a key has a lease at the newest revision. Only for the writer.
@@ -180,7 +236,12 @@ final class Leaf extends LeafLayout implements Node {
 
     /// Number of keys that exist at the newest revision. Only for the writer.
     int live() {
-        return existing(0, size(), Long.MAX_VALUE);
+        return liveAt(Long.MAX_VALUE);
+    }
+
+    /// Number of keys that exist at a revision.
+    int liveAt(long revision) {
+        return existing(0, size(), revision);
     }
 
     /// Whether a compaction removes so many versions that the leaf should be packed again.
@@ -188,6 +249,9 @@ final class Leaf extends LeafLayout implements Node {
         int versions = 0;
         int obsolete = 0;
         for (int slot = 0; slot < size(); slot++) {
+            if (oldAfter(slot, compacted) != old(slot)) {
+                return true;
+            }
             versions += versions(slot);
             obsolete += obsolete(slot, compacted);
         }
@@ -275,6 +339,9 @@ final class Leaf extends LeafLayout implements Node {
     private Leaf copyOf(Leaf original) {
         copyBytes(original);
         counts = original.counts;
+        old = original.old;
+        edit = original.edit;
+        publishedLive = original.publishedLive;
         return this;
     }
 
@@ -294,12 +361,12 @@ final class Leaf extends LeafLayout implements Node {
         return leaf;
     }
 
-    /// Number of versions of a key.
+    /// Number of versions of a key in the leaf.
     int versions(int slot) {
         return Versions.olderThan(bytes, newest(slot)) + 1;
     }
 
-    /// Number of versions of a key that a compaction removes.
+    /// Number of versions of a key that a compaction removes from the leaf.
     int obsolete(int slot, long compacted) {
         int last = newestAt(slot, compacted);
         return last == Versions.NONE ? 0 : Versions.olderThan(bytes, last)

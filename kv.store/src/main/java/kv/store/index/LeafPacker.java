@@ -8,7 +8,7 @@ import kv.store.schema.Varints;
 final class LeafPacker {
 
     /// Size in bytes above which the keys of a leaf are divided among several leaves, so that a
-    /// change copies few bytes. A single key with a long history may exceed it.
+    /// change copies few bytes. A single long key may exceed it.
     static final int MAX_BYTES = 32 << 10;
     static final int MIN_SPARE_BYTES = 1 << 10;
     private static final int MAX_SCRATCH_BYTES = 1 << 20;
@@ -25,6 +25,8 @@ final class LeafPacker {
     private int size;
     private byte[] bytes = new byte[2 * MAX_BYTES];
     private int used;
+    /// The offset of the version that was written last.
+    private int newest;
     private long floor;
 
     /// Creates a leaf without keys.
@@ -54,7 +56,9 @@ final class LeafPacker {
     /// packed instead, because it has grown too large or may contain compacted versions.
     static Leaf enlarged(Leaf full, long compacted) {
         boolean large = full.used() > MAX_BYTES;
-        return full.floor() != compacted || large && full.size() > 1 ? null
+        boolean reducible =
+                large && (full.size() > 1 || full.versions(0) > OldVersions.CHUNK_VERSIONS);
+        return full.floor() != compacted || reducible ? null
                 : full.larger(Math.max(full.used() / (large ? 2 : GROWTH_SHARE), MIN_SPARE_BYTES));
     }
 
@@ -124,8 +128,13 @@ final class LeafPacker {
         int prefix = prefix(0, size, added);
         for (int i = 0; i < size; i++) {
             weights[i + 1] = weights[i] + leaves[i].keySize(slots[i]) - prefix
-                    + (long) versions[i] * VERSION_BYTES;
+                    + (long) staying(versions[i]) * VERSION_BYTES;
         }
+    }
+
+    /// How many of a key's versions stay in its leaf. The others become [OldVersions].
+    private static int staying(int versions) {
+        return (versions - 1) % OldVersions.CHUNK_VERSIONS + 1;
     }
 
     private int prefix(int from, int to, byte[] added) {
@@ -153,6 +162,7 @@ final class LeafPacker {
         int prefix = prefix(from, to, added);
         int room = Math.min(Leaf.MAX_KEYS, count * (ascending ? 2 : 1) + Leaf.UNSORTED);
         int[] offsets = new int[2 * count];
+        OldVersions[] old = new OldVersions[count];
         used = 0;
         reserve(prefix);
         System.arraycopy(key(from), 0, bytes, 0, prefix);
@@ -160,8 +170,8 @@ final class LeafPacker {
         for (int i = 0; i < count; i++) {
             offsets[2 * i] = used;
             copyKey(from + i, prefix);
-            offsets[2 * i + 1] =
-                    copyVersions(leaves[from + i], slots[from + i], versions[from + i]);
+            old[i] = copyVersions(leaves[from + i], slots[from + i], versions[from + i]);
+            offsets[2 * i + 1] = newest;
         }
         int spare = ascending ? (int) Math.min((long) used * (room - count) / count, MAX_BYTES)
                 : used / SPARE_SHARE;
@@ -171,6 +181,7 @@ final class LeafPacker {
         leaf.append(bytes, 0, used);
         for (int i = 0; i < count; i++) {
             leaf.setSlot(i, leaf.start + offsets[2 * i], leaf.start + offsets[2 * i + 1]);
+            leaf.setOld(i, old[i]);
         }
         return leaf.filled(count);
     }
@@ -186,30 +197,38 @@ final class LeafPacker {
 
     /// Copies the newest `count` versions of a key.
     ///
-    /// @return the offset of the newest version
-    private int copyVersions(Leaf leaf, int slot, int count) {
+    /// @return the old versions of the key, with those for which the new leaf has no room
+    private OldVersions copyVersions(Leaf leaf, int slot, int count) {
+        OldVersions old = leaf.oldAfter(slot, floor);
         int version = leaf.newest(slot);
+        newest = Versions.NONE;
         if (count == 1) {
-            return write(leaf.read(version, null), Versions.NONE);
+            write(leaf.read(version, null));
+            return old;
         }
         int[] kept = new int[count];
         for (int i = count - 1; i >= 0; i--) {
             kept[i] = version;
             version = leaf.previous(version);
         }
-        int previous = Versions.NONE;
-        for (int from : kept) {
-            previous = write(leaf.read(from, null), previous);
+        int oldest = used;
+        for (int i = 0; i < count; i++) {
+            if (i > 0 && i % OldVersions.CHUNK_VERSIONS == 0) {
+                old = old.with(bytes, oldest, newest, used);
+                used = oldest;
+                newest = Versions.NONE;
+            }
+            write(leaf.read(kept[i], null));
         }
-        return previous;
+        return old;
     }
 
-    /// Appends a version, and returns its offset.
-    private int write(Hit version, int previous) {
+    /// Appends the version that follows the one at [#newest].
+    private void write(Hit version) {
         reserve(Versions.MAX_BYTES);
         int at = used;
-        used = Versions.write(bytes, at, version, previous);
-        return at;
+        used = Versions.write(bytes, at, version, newest);
+        newest = at;
     }
 
     private void reserve(int more) {

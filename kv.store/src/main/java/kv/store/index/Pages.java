@@ -16,14 +16,19 @@ import java.util.SequencedSet;
 ///
 /// A page is filled once, since readers may still use the leaves that were replaced. If the gaps
 /// grow to a quarter of all pages, the leaves of the emptiest page move to the newest one, a few at
-/// a time. The collector frees that page when the last reader has left it.
+/// a time. The collector frees that page when the last reader has left it. While memory
+/// is short, the gaps may only grow to a sixteenth, which takes several times as many moves.
 final class Pages {
 
     /// With the header of the array, this fits into one region of the size in `g1.jvm`.
     private static final int PAGE_BYTES = (4 << 20) - 64;
     private static final int GAPS_SHARE = 4;
-    /// A larger leaf always has its own array. Only huge keys and long histories make one.
+    private static final int TIGHT_GAPS_SHARE = 16;
+    private static final int REPLACED_SHARE = 32;
+    /// A larger leaf always has its own array. Only huge keys make one.
     private static final int MAX_LEAF_BYTES = 128 << 10;
+    /// The heap that a leaf takes apart from its bytes: its object, and the references to it.
+    private static final int LEAF_OBJECT_BYTES = 96;
 
     private final int pageBytes;
     /// The leaves that are not in a page yet, oldest first.
@@ -34,10 +39,15 @@ final class Pages {
     private final Map<byte[], Page> pages = new LinkedHashMap<>();
     /// The size of all leaves in pages.
     private long liveBytes;
+    /// The heap that never moves to a page: large leaves, old versions and the objects of leaves.
+    private long outsideBytes;
+    /// The size of the leaves that were replaced or moved since [#forgetReplaced].
+    private long replacedBytes;
+    private int gapsShare = GAPS_SHARE;
     private Page filling;
     private Page emptying;
-    /// How many bytes may move out of pages now. At most three bytes must move to close a gap of
-    /// one, so four for each byte of a new gap are enough to keep up. What is not needed at once
+    /// How many bytes may move out of pages now. Fewer than [#gapsShare] bytes must move to close a
+    /// gap of one, so that many for each new one are enough. What is not needed at once
     /// expires, which limits the work of one change. Negative after a move that exceeded it.
     private long movableBytes;
 
@@ -63,6 +73,7 @@ final class Pages {
 
     /// Called for a new leaf of the tree.
     void added(Leaf leaf) {
+        outsideBytes += outsideBytes(leaf);
         if (fitsIntoPage(leaf)) {
             young.add(leaf);
             youngBytes += sizeBytes(leaf);
@@ -72,6 +83,7 @@ final class Pages {
     /// Called for a leaf of a tree that is being built. Returns the leaf that the tree must use.
     Leaf loaded(Leaf leaf) {
         if (fitsIntoPage(leaf) && youngBytes + sizeBytes(leaf) > maxYoungBytes()) {
+            outsideBytes += outsideBytes(leaf);
             return copyToPage(leaf);
         }
         added(leaf);
@@ -80,7 +92,39 @@ final class Pages {
 
     /// Called for a leaf that is no longer in the tree.
     void removed(Leaf leaf) {
-        movableBytes += (long) GAPS_SHARE * release(leaf);
+        outsideBytes -= outsideBytes(leaf);
+        movableBytes += (long) gapsShare * release(leaf);
+    }
+
+    /// The heap that the leaves take now.
+    long heapBytes() {
+        return (long) pages.size() * pageBytes + youngBytes + outsideBytes;
+    }
+
+    /// The heap that the leaves may take while memory is short, after they have grown.
+    long neededBytes(long growthBytes) {
+        long all = liveBytes + youngBytes + growthBytes;
+        // The newest page counts as a whole, and no page is needed for a few young leaves.
+        long newestPage = Math.min(pageBytes, 2 * all);
+        return Math.max(heapBytes(), all + all / (TIGHT_GAPS_SHARE - 1) + newestPage + outsideBytes);
+    }
+
+    void tighten(boolean tight) {
+        gapsShare = tight ? TIGHT_GAPS_SHARE : GAPS_SHARE;
+    }
+
+    /// Whether a tree that was current at [#forgetReplaced] keeps much memory of its own.
+    boolean muchReplaced() {
+        return replacedBytes > Math.max(maxYoungBytes(), heapBytes() / REPLACED_SHARE);
+    }
+
+    void forgetReplaced() {
+        replacedBytes = 0;
+    }
+
+    /// Returns an instance without leaves.
+    Pages emptied() {
+        return new Pages(pageBytes);
     }
 
     /// Copies the next leaf that should move to the newest page.
@@ -104,7 +148,7 @@ final class Pages {
     /// Whether the pages other than the newest have too many gaps.
     private boolean tooManyGaps() {
         long all = (pages.size() - 1L) * pageBytes;
-        return GAPS_SHARE * (all - (liveBytes - filling.liveBytes)) > all;
+        return gapsShare * (all - (liveBytes - filling.liveBytes)) > all;
     }
 
     private Page emptiest() {
@@ -133,6 +177,7 @@ final class Pages {
     /// Forgets a leaf, and returns the size of the gap that it leaves in a page.
     private int release(Leaf leaf) {
         int size = sizeBytes(leaf);
+        replacedBytes += size;
         Page page = pages.get(leaf.bytes);
         if (page == null) {
             youngBytes -= young.remove(leaf) ? size : 0;
@@ -154,7 +199,15 @@ final class Pages {
 
     /// A leaf without keys does not move, because the tree finds a leaf by its first key.
     private boolean fitsIntoPage(Leaf leaf) {
-        return leaf.size() > 0 && sizeBytes(leaf) <= Math.min(MAX_LEAF_BYTES, pageBytes / 2);
+        return leaf.size() > 0 && small(leaf);
+    }
+
+    private long outsideBytes(Leaf leaf) {
+        return LEAF_OBJECT_BYTES + leaf.oldBytes() + (small(leaf) ? 0 : sizeBytes(leaf));
+    }
+
+    private boolean small(Leaf leaf) {
+        return sizeBytes(leaf) <= Math.min(MAX_LEAF_BYTES, pageBytes / 2);
     }
 
     private int maxYoungBytes() {

@@ -44,8 +44,10 @@ final class SortedRun implements SortedVersions {
         lastKeySize = keySize;
     }
 
-    /// The memory that the pages take.
-    long sizeBytes() {
+    /// Ends the writing, and returns the memory that the pages take.
+    long finish() {
+        lastKey = new byte[0];
+        lastKeySize = 0;
         return sizeBytes;
     }
 

@@ -8,6 +8,7 @@ import kv.store.index.IndexLoader;
 import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
 import kv.store.index.VersionSorter;
+import kv.store.memory.Footprint;
 import kv.store.schema.BigEndian;
 
 /// The keys of all leases, packed in the same way as the key index. An entry of this index is the
@@ -22,6 +23,8 @@ final class Attachments {
     private static final int MAX_LEAVES = 4;
     /// The size of an entry with its two versions, apart from the key.
     private static final int ENTRY_BYTES = 40;
+    /// The compactions have passed all leaves before one entry in this many is removed.
+    private static final int TOMBSTONE_SHARE = 4;
     private static final int DRAINED_AT_ONCE = 1024;
 
     private final KeyIndex index;
@@ -91,6 +94,20 @@ final class Attachments {
         return null;
     }
 
+    synchronized Footprint footprint() {
+        return new Footprint(index.heapBytes(),
+                index.neededBytes(index.current().liveKeys() / TOMBSTONE_SHARE));
+    }
+
+    synchronized void tighten(boolean tight) {
+        index.tighten(tight);
+    }
+
+    /// Forgets all keys.
+    synchronized void release() {
+        index.release();
+    }
+
     /// Number of keys that are attached to a lease.
     int count(long lease) {
         State state = state();
@@ -98,7 +115,7 @@ final class Attachments {
     }
 
     synchronized State state() {
-        return new State(index.publish(), revision);
+        return new State(index.freeze(), revision);
     }
 
     private Hit attached(long lease, byte[] key) {

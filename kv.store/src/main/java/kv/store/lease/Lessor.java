@@ -11,6 +11,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.store.column.Slots;
 import kv.store.index.KeyIndex;
+import kv.store.memory.Footprint;
 import kv.store.schema.LeaseRow;
 
 /// All leases by id. Changed by kvd-apply only. Any thread may read, and sees changes as soon as
@@ -24,6 +25,10 @@ public final class Lessor {
 
     /// The longest time to live, as in etcd: nine billion seconds.
     public static final long MAX_TTL_SECONDS = 9_000_000_000L;
+
+    /// The heap that a lease may take: a row of the table, and as much again for the timer of a
+    /// leader, or for the table of a snapshot that a follower installs.
+    public static final int LEASE_BYTES = 88;
 
     private final long minTtlSeconds;
     private LeaseTable table;
@@ -75,6 +80,18 @@ public final class Lessor {
                 .mapToObj(slot -> read(listed, slot)).filter(Objects::nonNull);
     }
 
+    /// The heap that the leases and their keys take. The rows of revoked leases count too, because
+    /// they are kept for new ones. Called on kvd-apply.
+    public Footprint footprint() {
+        long rowsBytes = (long) table.slots.end() * LEASE_BYTES;
+        return attachments.footprint().plus(new Footprint(rowsBytes / 2, rowsBytes));
+    }
+
+    /// See [KeyIndex#tighten]. Called on kvd-apply.
+    public void tighten(boolean tight) {
+        attachments.tighten(tight);
+    }
+
     /// Number of leases.
     public synchronized int count() {
         return table.slots.count();
@@ -114,6 +131,11 @@ public final class Lessor {
         table = other.table;
         table.restoredSerial = ++serial;
         attachments = other.attachments;
+    }
+
+    /// Forgets the keys of all leases, to make room for those that [#replaceBy] brings.
+    public void releaseKeys() {
+        attachments.release();
     }
 
     /// Grants a lease. The proposer has chosen the id.

@@ -15,6 +15,8 @@ import kv.api.spi.storage.StorageOptions;
 public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
 
     private static final long MB = 1 << 20;
+    /// A smaller heap has the serial collector, which compacts in place and so needs less room.
+    private static final long G1_HEAP_BYTES = 512 * MB;
     /// Each thread of a pool has buffers, a stack and a malloc arena, so a pool gets at most one
     /// thread for this much memory.
     private static final long BYTES_PER_THREAD = 128 * MB;
@@ -55,21 +57,31 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
             case DATA -> heapBytes - Arrays.stream(Share.values())
                     .filter(other -> other.inHeap() && other != Share.DATA)
                     .mapToLong(this::bytes).sum();
-            case WATCHERS -> ofHeap(3, Long.MAX_VALUE);
-            case BATCHES -> ofHeap(5, 64 * MB);
-            case LOG -> ofHeap(4, 256 * MB);
+            case WATCHERS -> ofHeap(2, Long.MAX_VALUE);
+            case BATCHES -> ofHeap(4, 64 * MB);
+            case LOG -> ofHeap(3, 256 * MB);
             case PROPOSALS -> ofHeap(4, 256 * MB);
-            case REQUESTS -> ofHeap(6, 512 * MB);
-            case RESPONSES -> ofHeap(10, Long.MAX_VALUE);
-            case EVENTS -> ofHeap(6, 2048 * MB);
+            case REQUESTS -> ofHeap(5, 512 * MB);
+            case RESPONSES -> ofHeap(7, Long.MAX_VALUE);
+            case EVENTS -> ofHeap(4, 2048 * MB);
             case RECOVERY -> ofHeap(2, 512 * MB);
-            case COLLECTOR -> ofHeap(18, Long.MAX_VALUE);
+            case COLLECTOR -> ofHeap(heapBytes < G1_HEAP_BYTES ? 11 : 15, Long.MAX_VALUE);
             case BUFFERS -> ofRest(40, 1024 * MB);
             case VALUE_CACHE -> ofRest(10, 16 * MB);
             case ENGINE_CACHE -> ofRest(25, 8192 * MB);
             case ENGINE_WRITES -> ofRest(25, 32 * MB);
             case RUNTIME -> 56 * MB + heapBytes / 20 + threads() * 2 * MB;
         };
+    }
+
+    /// A heap whose share for data has at least this size, rounded up to a few digits.
+    public static long heapForData(long dataBytes) {
+        long heap = 64 * MB;
+        while (heap < Long.MAX_VALUE / 4
+                && new MemoryPlan(2 * heap, heap, 1).bytes(Share.DATA) < dataBytes) {
+            heap += Long.highestOneBit(heap) / 4;
+        }
+        return heap;
     }
 
     /// The number of event loops, and the most threads of any other pool.

@@ -21,7 +21,6 @@ final class Changes {
     private static final int DELETED_AT_ONCE = 256;
     /// Long keys may share nearly all their bytes in the index, but not in a list.
     private static final int KEY_BYTES_AT_ONCE = 256 << 10;
-    private static final int CHANGES_PER_VIEW = 4096;
 
     private final StoreState state;
     private final RevisionParts parts;
@@ -134,8 +133,6 @@ final class Changes {
         if (parts.full()) {
             parts.sealPart(main, subs - 1);
             store.awaitEngine(() -> !state.batches.backlogged());
-            store.renewView();
-        } else if (subs % CHANGES_PER_VIEW == 0) {
             store.renewView();
         }
     }

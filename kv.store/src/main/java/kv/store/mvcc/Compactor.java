@@ -3,12 +3,10 @@ package kv.store.mvcc;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import kv.store.engine.CompactionPass;
 import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
-import kv.store.index.IndexRoot;
 
 /// Removes compacted history, one compaction after the other: first from the index, in short slices
 /// between apply batches, then from the engine with a [CompactionPass]. Confined to kvd-apply.
@@ -30,6 +28,7 @@ final class Compactor {
     private long waitingSinceNs = NOT_WAITING;
     private boolean pruned;
     private byte[] next;
+    private long prunedBytes;
 
     /// @param times receives the duration of each step
     Compactor(StoreState state, EngineCommitter committer, CompactionTimes times) {
@@ -64,6 +63,22 @@ final class Compactor {
         return newest;
     }
 
+    /// Whether a compaction has begun and not ended.
+    boolean running() {
+        return current != null;
+    }
+
+    /// Whether the running compaction or the next one will remove more from the index.
+    boolean hasMoreToPrune() {
+        return current != null && (!pruned || !waiting.isEmpty());
+    }
+
+    /// The heap that the running compaction has freed. A restart would need it again, because the
+    /// engine still has the rows.
+    long prunedBytes() {
+        return Math.max(0, prunedBytes);
+    }
+
     /// Whether the next compaction has not begun.
     boolean waits() {
         return current == null && !waiting.isEmpty();
@@ -80,17 +95,17 @@ final class Compactor {
 
     /// Removes compacted history from some leaves of the index.
     ///
-    /// @param views returns the newest view, on any thread
+    /// @param publishedRevision compact revision of the newest view
     /// @return whether there may be more to do, here or on kvd-engine
-    boolean slice(Supplier<ReadView> views, int leaves) {
-        if (current == null && !begin(views.get().compactRevision())) {
+    boolean slice(long publishedRevision, int leaves) {
+        if (current == null && !begin(publishedRevision)) {
             return false;
         }
         if (pruned) {
             return ended();
         }
         long startNs = times.nowNs();
-        prune(leaves, () -> views.get().reads().index());
+        prune(leaves);
         times.pruned(startNs);
         return true;
     }
@@ -123,17 +138,20 @@ final class Compactor {
             return false;
         }
         current = null;
+        prunedBytes = 0;
         return !waiting.isEmpty();
     }
 
-    private void prune(int leaves, Supplier<IndexRoot> published) {
+    private void prune(int leaves) {
+        long beforeBytes = state.index.neededBytes();
         for (int i = 0; i < leaves && next != null; i++) {
             next = state.index.compact(next, current.revision());
         }
+        prunedBytes += beforeBytes - state.index.neededBytes();
         pruned = next == null;
         if (pruned) {
             sealBatch();
-            committer.add(new CompactionPass(current, published));
+            committer.add(new CompactionPass(current, state.index));
         }
     }
 

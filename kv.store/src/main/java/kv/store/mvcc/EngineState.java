@@ -7,7 +7,10 @@ import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
+import kv.store.index.IndexRoot;
 import kv.store.lease.Lessor;
+import kv.store.memory.Footprint;
+import kv.store.memory.Share;
 import kv.store.range.KeyReads;
 import kv.store.restore.Restored;
 import kv.store.restore.SavedIndex;
@@ -96,6 +99,17 @@ public final class EngineState {
         return txn;
     }
 
+    /// Counts the heap that the data takes, and packs it tightly above half of its share.
+    Footprint measure() {
+        long tablesBytes = keys.tables.heapBytes();
+        Footprint all = keys.index.footprint().plus(keys.lessor.footprint())
+                .plus(new Footprint(tablesBytes, tablesBytes + compactor.prunedBytes()));
+        boolean tight = all.neededBytes() > keys.memory.bytes(Share.DATA) / 2;
+        keys.index.tighten(tight);
+        keys.lessor.tighten(tight);
+        return all;
+    }
+
     void takeLeases() {
         if (keys.lessor != found) {
             keys.lessor.replaceBy(found);
@@ -107,10 +121,23 @@ public final class EngineState {
         compactor.abandon();
     }
 
+    /// Frees the memory of the keys of a retired state, apart from what running reads use.
+    ///
+    /// @return a view without keys, whose readers wait for the next state
+    ReadView release(Supplier<ReadView> newest) {
+        keys.index.release();
+        keys.lessor.releaseKeys();
+        return view(keys.index.freeze(), newest);
+    }
+
     ReadView publish(Supplier<ReadView> newest) {
         txn.published();
+        return view(keys.index.publish(), newest);
+    }
+
+    private ReadView view(IndexRoot tree, Supplier<ReadView> newest) {
         PendingBatch open = keys.batches.open();
-        KeyReads reads = new KeyReads(keys.index.publish(), keys.revision,
+        KeyReads reads = new KeyReads(tree, keys.revision,
                 keys.compactRevision, keys.rows(), keys.pins, keys.responses());
         open.publish();
         return new ReadView(new ReadView.AppliedPoint(open.consistentIndex(), open.term()),
@@ -121,8 +148,10 @@ public final class EngineState {
         keys.batches.seal();
         keys.pins.pin(shown.compactRevision());
         snapshots.incrementAndGet();
+        StateSnapshot.Position position = new StateSnapshot.Position(
+                shown.appliedIndex(), shown.term(), shown.revision(), shown.compactRevision());
         committer.orderSnapshot(keys.batches.sealedSequence(), snapshot ->
-                receiver.accept(new StateSnapshot(shown,
+                receiver.accept(new StateSnapshot(position, keys.index, keys.pins,
                         new CountedSnapshot(snapshot, snapshots::decrementAndGet),
                         committer.hashes())));
     }

@@ -11,8 +11,11 @@ import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
 import kv.store.file.CheckedFile;
 import kv.store.lease.Lessor;
+import kv.store.memory.Footprint;
 import kv.store.memory.Share;
 import kv.store.range.InconsistentStore;
+import kv.store.range.Pins;
+import kv.store.restore.Restored;
 import kv.store.restore.SavedIndex;
 import kv.store.rows.PendingBatch;
 import kv.store.rows.UnfinishedRevision;
@@ -45,11 +48,12 @@ public final class MvccStore {
     private final MvccOptions options;
     private final Headers headers;
     private final WatchFeed watch;
-    private final Supplier<ReadView> newest = this::view;
+    private final Supplier<ReadView> newest = this::readableView;
     private final LongEntry longEntry = new InLongEntry();
     private Consumer<BooleanSupplier> engineWait = this::commitUntil;
     private volatile EngineState state;
     private volatile ReadView view;
+    private volatile Footprint footprint;
 
     private MvccStore(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
             Headers headers) {
@@ -88,30 +92,76 @@ public final class MvccStore {
         }
     }
 
-    /// Loads the state from an engine that will replace the current one. Any thread; takes long.
+    /// An engine with a snapshot from another member, which can replace the current state.
+    public static final class Prepared {
+
+        private final StorageEngine engine;
+        /// Null if there was no room to load it beside the current one.
+        private final EngineState state;
+
+        private Prepared(StorageEngine engine, EngineState state) {
+            this.engine = engine;
+            this.state = state;
+        }
+    }
+
+    /// Checks an engine that will replace the current one. Its state is loaded at once only if the
+    /// current one is so small that the heap has room for both. Any thread; takes long.
     ///
     /// @param engine an engine that contains a snapshot from another member and nothing else
-    public EngineState prepare(StorageEngine engine) {
+    public Prepared prepare(StorageEngine engine) {
+        if (footprint.usedBytes() <= options.memory().bytes(Share.RECOVERY)) {
+            return new Prepared(engine, load(engine));
+        }
+        Restored.check(engine);
+        return new Prepared(engine, null);
+    }
+
+    private EngineState load(StorageEngine engine) {
         return EngineState.open(engine, Optional.empty(), options, headers, lessor());
     }
 
-    /// Replaces the current state by a prepared one without blocking. Reads in progress continue on
-    /// the old engine; new reads see the new state.
+    /// Replaces the current state by a prepared one. Reads in progress continue on the old engine;
+    /// new reads see the new state. If that is not loaded yet, this method drops the old keys and
+    /// then takes long, while new reads wait.
     ///
     /// @return the old state, whose engine may be closed once [EngineState#unused()] is true
-    public EngineState replaceBy(EngineState prepared) {
+    public EngineState replaceBy(Prepared prepared) {
         EngineState old = state;
-        if (prepared.appliedIndex() < old.appliedIndex()) {
-            throw new InconsistentStore("A snapshot at entry " + prepared.appliedIndex()
+        long index = prepared.engine.lastCommit().consistentIndex();
+        if (index < old.appliedIndex()) {
+            throw new InconsistentStore("A snapshot at entry " + index
                     + " would replace the newer state at entry " + old.appliedIndex()
                     + ". Next: report it.");
         }
-        prepared.takeLeases();
-        state = prepared;
-        view = prepared.publish(newest);
-        watch.replaced(view.reads());
         old.retire();
+        EngineState next = prepared.state;
+        if (next == null) {
+            view = old.release(newest);
+            next = load(prepared.engine);
+        }
+        next.takeLeases();
+        state = next;
+        view = next.publish(newest);
+        footprint = next.measure();
+        old.keys().pins.succeeded();
+        watch.replaced(view.reads());
         return old;
+    }
+
+    /// The newest view for a thread that may wait until a snapshot has replaced the state.
+    private ReadView readableView() {
+        Pins pins = view.reads().pins();
+        if (pins.retired()) {
+            pins.awaitSuccessor();
+            pins.requireRunning();
+        }
+        return view;
+    }
+
+    /// The heap that the stored data takes, as of the last publication or compaction. Any thread.
+    public Footprint footprint() {
+        return footprint;
     }
 
     /// Number of reads in progress. Any thread.
@@ -172,6 +222,7 @@ public final class MvccStore {
     /// Makes everything applied so far visible to readers with one volatile write.
     public ReadView publish() {
         view = state.publish(newest);
+        footprint = state.measure();
         watch.published(view.reads());
         return view;
     }
@@ -226,7 +277,20 @@ public final class MvccStore {
     ///
     /// @return whether there may be more to do, here or on kvd-engine
     public boolean compactSlice() {
-        return state.compactor().slice(newest, SLICE_LEAVES);
+        boolean running = state.compactor().running();
+        boolean more = state.compactor().slice(view.compactRevision(), SLICE_LEAVES);
+        if (running || more) {
+            footprint = state.measure();
+        }
+        return more;
+    }
+
+    /// Whether the next entry should wait for [#compactSlice], because the data exceeds its share
+    /// and a compaction is about to free memory. A member that catches up would otherwise hold the
+    /// history that the others have removed beside all that they have stored since.
+    public boolean compactionFirst() {
+        return state.compactor().hasMoreToPrune()
+                && footprint.usedBytes() > options.memory().bytes(Share.DATA);
     }
 
     /// Whether a compaction cannot begin yet, usually because a reader needs its history.
@@ -261,8 +325,7 @@ public final class MvccStore {
 
         @Override
         public void renewView() {
-            StoreState keys = state.keys();
-            view = view.over(keys.index.publish().insteadOf(view.reads().index()), keys.rows());
+            view = view.over(state.keys().rows());
         }
 
         @Override

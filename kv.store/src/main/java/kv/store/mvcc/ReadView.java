@@ -13,7 +13,6 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
-import kv.store.index.IndexRoot;
 import kv.store.lease.Lessor;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
@@ -146,8 +145,14 @@ public final class ReadView {
 
     /// Whether the pairs of a range are larger than `maxBytes`. Does not read them.
     public boolean exceeds(RangeRequest request, long maxBytes) {
-        return reads.exceeds(Interval.of(request.getKey(), request.getRangeEnd()),
-                reads.revision(), maxBytes);
+        KeyReads current = unretired();
+        return current.exceeds(Interval.of(request.getKey(), request.getRangeEnd()),
+                current.revision(), maxBytes);
+    }
+
+    /// The state for a read without a pin. One that a snapshot replaces may have lost its keys.
+    private KeyReads unretired() {
+        return reads.pins().retired() ? newest.get().unretired() : reads;
     }
 
     /// Runs a read at a requested revision, which is pinned during the read.
@@ -200,7 +205,7 @@ public final class ReadView {
     /// @param maxRequestBytes request size limit, from which the chunk size follows
     /// @throws KvException if the requested revision was compacted or does not exist yet
     public RangeChunks rangeStream(RangeRequest request, int maxRequestBytes) {
-        return new RangeChunks(reads, newestReads(newest), request, maxRequestBytes);
+        return new RangeChunks(unretired(), newestReads(newest), request, maxRequestBytes);
     }
 
     /// Runs a transaction that changes nothing, see [RequestChecks#readOnly]. Runs on kvd-read.
@@ -234,10 +239,11 @@ public final class ReadView {
         }
     }
 
-    /// Returns a view of the same state that reads from another index and other batches.
-    ReadView over(IndexRoot index, RowSource rows) {
-        return new ReadView(applied, new KeyReads(index, reads.revision(), reads.compactRevision(),
-                rows, reads.pins(), reads.responses()), tables, users, lessor, newest);
+    /// Returns a view of the same state that reads from other batches.
+    ReadView over(RowSource rows) {
+        return new ReadView(applied, new KeyReads(reads.index(), reads.revision(),
+                reads.compactRevision(), rows, reads.pins(), reads.responses()),
+                tables, users, lessor, newest);
     }
 
     KeyReads reads() {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
@@ -18,26 +19,39 @@ import kv.store.restore.Restored;
 
 /// A published state with a snapshot of the engine at exactly that state. Used by one thread that
 /// may block. Compaction waits until it is closed, so a caller that needs it for long calls
-/// [#releaseHistory()] first.
+/// [#releaseHistory()] first. It keeps no view, which under writes would become a second index.
 public final class StateSnapshot implements AutoCloseable {
 
-    private static final IndexRoot NO_KEYS = new KeyIndex().publish();
-
+    private final Position position;
+    private final KeyIndex index;
+    private final Pins pins;
     private final StorageSnapshot rows;
     private final CompactionHashes hashes;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final AtomicBoolean pinned = new AtomicBoolean(true);
-    private volatile ReadView view;
 
-    StateSnapshot(ReadView view, StorageSnapshot rows, CompactionHashes hashes) {
-        this.view = view;
+    /// Which state a snapshot contains.
+    ///
+    /// @param appliedIndex raft index of its last entry
+    /// @param term term of that entry
+    /// @param revision its newest revision
+    /// @param compactRevision its compact revision; -1 if there was no compaction
+    public record Position(long appliedIndex, long term, long revision, long compactRevision) {
+    }
+
+    /// @param pins have the compact revision pinned for this snapshot
+    StateSnapshot(Position position, KeyIndex index, Pins pins, StorageSnapshot rows,
+            CompactionHashes hashes) {
+        this.position = position;
+        this.index = index;
+        this.pins = pins;
         this.rows = rows;
         this.hashes = hashes;
     }
 
-    /// The published state, without the rows.
-    public ReadView view() {
-        return view;
+    /// Which state this is.
+    public Position position() {
+        return position;
     }
 
     /// All rows of the state.
@@ -58,9 +72,14 @@ public final class StateSnapshot implements AutoCloseable {
         if (left.isPresent()) {
             return left.get();
         }
-        requireHashable(revision, view.compactRevision(), view.revision());
-        return StateHash.hashKv(untilStopped(), view.reads().index(), view.compactRevision(),
-                revision == 0 ? view.revision() : revision);
+        requireHashable(revision, position.compactRevision(), position.revision());
+        return StateHash.hashKv(untilStopped(), this::newestTree, position.compactRevision(),
+                revision == 0 ? position.revision() : revision);
+    }
+
+    private IndexRoot newestTree() {
+        return index.published().orElseThrow(() -> new KvException(StatusCode.UNAVAILABLE,
+                "kvd: this member is installing a snapshot; try again"));
     }
 
     /// Computes the same hash as etcd's `HashKV` request, of stored rows that no server uses.
@@ -70,7 +89,8 @@ public final class StateSnapshot implements AutoCloseable {
     public static KvHash hashKv(StorageReads rows, long revision) {
         Restored state = Restored.sequentially(rows, MemoryPlan.ofProcess());
         requireHashable(revision, state.compactRevision(), state.revision());
-        return StateHash.hashKv(rows, state.index().publish(), state.compactRevision(),
+        IndexRoot tree = state.index().publish();
+        return StateHash.hashKv(rows, () -> tree, state.compactRevision(),
                 revision == 0 ? state.revision() : revision);
     }
 
@@ -98,7 +118,6 @@ public final class StateSnapshot implements AutoCloseable {
 
             @Override
             public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-                Pins pins = view.reads().pins();
                 rows.scan(table, from, to,
                         (key, value) -> !pins.stopped() && visitor.row(key, value));
                 pins.requireRunning();
@@ -106,12 +125,11 @@ public final class StateSnapshot implements AutoCloseable {
         };
     }
 
-    /// Lets compaction remove history from the index, and releases the memory of the view's index.
-    /// From now on only [#rows()] and the metadata of the view may be read, but no keys.
+    /// Lets compaction remove history from the index. From now on [#hashKv(long)] must not be
+    /// called.
     public void releaseHistory() {
         if (pinned.compareAndSet(true, false)) {
-            view.reads().pins().unpin(view.compactRevision());
-            view = view.over(NO_KEYS, view.reads().rows().withoutBatches());
+            pins.unpin(position.compactRevision());
         }
     }
 

@@ -112,7 +112,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         if (range.empty()) {
             return 0;
         }
-        if (at == revision && index.counts()) {
+        if (at == revision) {
             return index.count(range.from(), range.to(), revision);
         }
         long count = 0;
@@ -172,9 +172,6 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         Interval range = Interval.of(request.getKey(), request.getRangeEnd());
         if (range.single() || range.empty()) {
             return RangeSize.SMALL;
-        }
-        if (!index.counts()) {
-            return RangeSize.of(index.liveKeys()).or(RangeSize.LARGE);
         }
         long keys = index.count(range.from(), range.to(), revision);
         if (request.getRevision() > 0) {
@@ -253,7 +250,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         if (range.single() && !request.getCountOnly()) {
             return oneWithoutWaiting(range.from(), at, request.getKeysOnly());
         }
-        if (!range.single() && (at != revision || !index.counts())) {
+        if (!range.single() && at != revision) {
             return null;
         }
         long count = count(range, at);

@@ -1,6 +1,7 @@
 package kv.store.range;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.ErrorCode;
@@ -31,6 +32,7 @@ public final class Pins {
     private volatile long removedBelow;
     private volatile boolean retired;
     private volatile boolean stopped;
+    private final CompletableFuture<Void> succeeded = new CompletableFuture<>();
 
     /// @param floor the compact revision when the state was loaded
     public Pins(long floor) {
@@ -116,6 +118,19 @@ public final class Pins {
         floor = Long.MAX_VALUE;
     }
 
+    /// Called when the state that replaces this one is published.
+    public void succeeded() {
+        succeeded.complete(null);
+    }
+
+    /// Waits while this state is retired and the next one is not published, unless the member
+    /// stops. That may take as long as a start, so an event loop must not call it.
+    public void awaitSuccessor() {
+        if (retired) {
+            succeeded.join();
+        }
+    }
+
     /// Whether another state has replaced this one.
     public boolean retired() {
         return retired;
@@ -124,6 +139,7 @@ public final class Pins {
     /// Ends all reads, also those in progress, because the member stops. Any thread.
     public void stop() {
         stopped = true;
+        succeeded.complete(null);
     }
 
     /// Whether the member stops.

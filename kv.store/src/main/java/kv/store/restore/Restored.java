@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
+import kv.store.auth.AuthState;
 import kv.store.index.KeyIndex;
 import kv.store.lease.LeaseTable;
 import kv.store.lease.Lessor;
@@ -12,6 +13,7 @@ import kv.store.memory.MemoryPlan;
 import kv.store.memory.Share;
 import kv.store.rows.TableRows;
 import kv.store.rows.UnfinishedRevision;
+import kv.store.schema.KeyValueCodec;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.MetaRows;
 
@@ -59,6 +61,23 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
         // A compaction may have deleted the rows of the newest revisions.
         long revision = Math.max(1, Math.max(keys.revision(), compacted));
         return new Restored(keys.index(), lessor, tables, revision, compacted, finished);
+    }
+
+    /// Decodes all rows as [#from] does, and fails where it would, but keeps none in memory.
+    public static void check(StorageReads engine) {
+        TableRows tables = TableRows.load(engine);
+        AuthState.of(tables);
+        mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
+        mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
+        engine.scanBriefly(Table.LEASE, new byte[0], null, (key, keySize, value, valueSize) -> {
+            LeaseRow.decode(Arrays.copyOf(value, valueSize));
+            return true;
+        });
+        engine.scanBriefly(Table.KEY, new byte[0], null, (key, keySize, value, valueSize) -> {
+            RestoredKeys.main(key, keySize);
+            KeyValueCodec.read(value, 0, valueSize);
+            return true;
+        });
     }
 
     private static long mark(TableRows tables, String name) {

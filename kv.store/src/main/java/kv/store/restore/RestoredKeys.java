@@ -84,6 +84,17 @@ final class RestoredKeys {
         return loader.finish();
     }
 
+    /// The main revision in the key of a row.
+    ///
+    /// @throws InconsistentStore if the key is not a revision
+    static long main(byte[] key, int keySize) {
+        if (!RevisionKey.valid(key, keySize) || RevisionKey.main(key) < 0) {
+            throw new InconsistentStore("Table key contains a row whose key is not a revision."
+                    + " Next: replace the data directory from a snapshot.");
+        }
+        return RevisionKey.main(key);
+    }
+
     /// The newest revision of all rows, 0 if there are none.
     synchronized long newest() {
         return newest;
@@ -152,11 +163,7 @@ final class RestoredKeys {
         }
 
         private boolean row(byte[] key, int keySize, byte[] value, int valueSize) {
-            if (!RevisionKey.valid(key, keySize) || RevisionKey.main(key) < 0) {
-                throw new InconsistentStore("Table key contains a row whose key is not a revision."
-                        + " Next: replace the data directory from a snapshot.");
-            }
-            long main = RevisionKey.main(key);
+            long main = main(key, keySize);
             if (main - first >= width) {
                 following = main;
                 return false;

@@ -15,7 +15,7 @@ import kv.store.schema.MetaRows;
 /// keys and values. The file is only a cache: without it, the index is built from the engine.
 ///
 /// It is valid for exactly one commit of the engine. The file names this commit and the
-/// [IndexFormat], and is ignored if either differs.
+/// [IndexFormat], and is ignored if the commit differs or the format is unknown.
 ///
 /// @param index all keys
 /// @param revision the newest revision of the store
@@ -26,6 +26,7 @@ public record SavedIndex(KeyIndex index, long revision) {
     /// @param engine contains the rows of exactly this index, and gets no more commits
     public void write(CheckedFile file, StorageEngine engine) throws IOException {
         file.write(out -> {
+            out.writeLong(IndexFormat.VERSION);
             out.write(header(engine));
             out.writeLong(revision);
             IndexFormat.write(index, out);
@@ -38,7 +39,8 @@ public record SavedIndex(KeyIndex index, long revision) {
     public static SavedIndex read(CheckedFile file, StorageEngine engine) throws IOException {
         return file.read(in -> {
             byte[] header = header(engine);
-            if (!Arrays.equals(header, in.readNBytes(header.length))) {
+            if (!IndexFormat.understands(in.readLong())
+                    || !Arrays.equals(header, in.readNBytes(header.length))) {
                 throw new IOException("it is from another version, or the data has changed since");
             }
             long revision = in.readLong();
@@ -49,7 +51,7 @@ public record SavedIndex(KeyIndex index, long revision) {
     private static byte[] header(StorageEngine engine) {
         CommitPoint commit = engine.lastCommit();
         long term = MetaRows.number(engine.get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
-        return ByteBuffer.allocate(4 * Long.BYTES).putLong(IndexFormat.VERSION)
+        return ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(commit.sequence()).putLong(commit.consistentIndex()).putLong(term).array();
     }
 }

@@ -53,11 +53,6 @@ public final class RowSource {
         return List.of(batches);
     }
 
-    /// Returns a source for the time when all its batches are committed.
-    public RowSource withoutBatches() {
-        return new RowSource(List.of(), cache, engine);
-    }
-
     /// Whether the pending batches begin at or before a revision.
     public boolean pendingSince(long main) {
         for (PendingBatch batch : batches) {

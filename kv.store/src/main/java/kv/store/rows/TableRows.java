@@ -19,10 +19,27 @@ import kv.api.spi.storage.Table;
 /// values from the start.
 public final class TableRows {
 
-    private final Map<Table, NavigableMap<byte[], byte[]>> tables;
+    /// Users and roles are also kept decoded, with objects for each permission. That takes up to
+    /// this many times the size of their rows.
+    private static final int DECODED_FACTOR = 8;
+    private static final int ROW_BYTES = 400;
 
-    private TableRows(Map<Table, NavigableMap<byte[], byte[]>> tables) {
+    private final Map<Table, NavigableMap<byte[], byte[]>> tables;
+    private final long heapBytes;
+
+    private TableRows(Map<Table, NavigableMap<byte[], byte[]>> tables, long heapBytes) {
         this.tables = tables;
+        this.heapBytes = heapBytes;
+    }
+
+    private static long heapBytes(Map<byte[], byte[]> rows) {
+        return rows.entrySet().stream().mapToLong(row -> ROW_BYTES
+                + (long) DECODED_FACTOR * (row.getKey().length + row.getValue().length)).sum();
+    }
+
+    /// An estimate of the heap that the rows take, with the objects that are made of them.
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /// Reads the tables from an engine.
@@ -39,7 +56,8 @@ public final class TableRows {
             });
             tables.put(table, rows);
         }
-        return new TableRows(tables);
+        return new TableRows(tables,
+                tables.values().stream().mapToLong(TableRows::heapBytes).sum());
     }
 
     /// Finds the value of a row, which the caller must not change.
@@ -72,6 +90,6 @@ public final class TableRows {
         changes.forEach((key, value) -> rows.compute(key, (_, _) -> value));
         Map<Table, NavigableMap<byte[], byte[]>> changed = new EnumMap<>(tables);
         changed.put(table, rows);
-        return new TableRows(changed);
+        return new TableRows(changed, heapBytes - heapBytes(rows(table)) + heapBytes(rows));
     }
 }

@@ -61,7 +61,9 @@ class IndexModelTest {
         // Their bounds are about as long as a head.
         PADDED(random -> ("%d%s%d".formatted(random.nextInt(3),
                 "\0".repeat(random.nextInt(3, 9)), random.nextInt(400))).getBytes()),
-        FEW(random -> new byte[] {(byte) (random.nextInt(3) * random.nextInt(40))});
+        FEW(random -> new byte[] {(byte) (random.nextInt(3) * random.nextInt(40))}),
+        // One history outgrows its leaf.
+        HOT(random -> ("k" + (random.nextInt(20) == 0 ? random.nextInt(99) : 50)).getBytes());
 
         private final Function<Random, byte[]> next;
 

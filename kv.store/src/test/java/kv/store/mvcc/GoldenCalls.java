@@ -170,7 +170,7 @@ final class GoldenCalls {
         try (StateSnapshot snapshot = live.snapshot()) {
             KvHash hash = snapshot.hashKv(revision);
             return HashKVResponse.newBuilder()
-                    .setHeader(Headers.REVISION_ONLY.at(snapshot.view().revision()))
+                    .setHeader(Headers.REVISION_ONLY.at(snapshot.position().revision()))
                     .setHash(hash.hash()).setHashRevision(hash.revision())
                     .setCompactRevision(hash.compactRevision()).build();
         }

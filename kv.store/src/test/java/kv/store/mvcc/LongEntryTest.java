@@ -107,7 +107,7 @@ class LongEntryTest {
             assertEquals(before, read(live.view()));
             assertTrue(options.memory().usedBytes(Share.BATCHES) < 3 * BATCH_BYTES);
             if (waits++ > 0) {
-                assertNotSame(first.reads().index(), live.view().reads().index());
+                assertNotSame(first.reads().rows(), live.view().reads().rows());
             }
         });
         Object response = live.apply(entry);

@@ -335,7 +335,7 @@ class MvccStoreTest {
         void snapshotsContainExactlyTheirView() {
             put("a", "1");
             live.store().orderSnapshot(snapshot -> {
-                assertEquals(2, snapshot.view().revision());
+                assertEquals(2, snapshot.position().revision());
                 assertEquals(1, snapshot.rows().point().consistentIndex());
                 snapshot.close();
             });

@@ -44,9 +44,27 @@ class SavedIndexTest {
 
     @Test
     void hasTheSameBytesAsLongAsTheVersionIsTheSame() throws IOException {
-        assertEquals(List.of(2, -1_225_310_792),
+        assertEquals(List.of(3, -619_694_786),
                 List.of(IndexFormat.VERSION, Arrays.hashCode(Files.readAllBytes(file.path()))),
                 "raise IndexFormat.VERSION, so that files of earlier releases are ignored");
+    }
+
+    @Test
+    void isReadInThePreviousVersionButInNoOther() throws IOException {
+        setVersion(2);
+        assertEquals(-1_225_310_792, Arrays.hashCode(Files.readAllBytes(file.path())));
+        assertEquals(3 * KEYS, SavedIndex.read(file, engine).revision());
+        for (long unknown : List.of(1, IndexFormat.VERSION + 1)) {
+            setVersion(unknown);
+            assertThrows(IOException.class, () -> SavedIndex.read(file, engine));
+        }
+    }
+
+    private void setVersion(long version) throws IOException {
+        byte[] content = file.read(
+                in -> in.readNBytes((int) Files.size(file.path()) - Integer.BYTES));
+        BigEndian.put(content, 0, version);
+        file.write(out -> out.write(content));
     }
 
     @Test

@@ -49,7 +49,7 @@ public final class StateHashes {
 
     void hash(CallContext call, Reply<HashResponse> reply) {
         onSnapshot(call, reply, times, snapshot -> HashResponse.newBuilder()
-                .setHeader(context.headers().at(snapshot.view().revision()))
+                .setHeader(context.headers().at(snapshot.position().revision()))
                 .setHash(snapshot.hash())
                 .build());
     }
@@ -58,7 +58,7 @@ public final class StateHashes {
         onSnapshot(call, reply, keyTimes, snapshot -> {
             KvHash hash = snapshot.hashKv(request.getRevision());
             return HashKVResponse.newBuilder()
-                    .setHeader(context.headers().at(snapshot.view().revision()))
+                    .setHeader(context.headers().at(snapshot.position().revision()))
                     .setHash(hash.hash())
                     .setCompactRevision(hash.compactRevision())
                     .setHashRevision(hash.revision())

@@ -1,5 +1,6 @@
 package kv.member.service.maintenance;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.AlarmMember;
@@ -15,8 +16,10 @@ import kv.member.service.ServiceContext;
 /// Creates the response to `Status`. Any thread.
 ///
 /// @param quotaBytes the quota for the response
+/// @param memoryFault returns the reason if writes are refused for lack of memory
 public record StatusReport(ServiceContext context, RaftLoop raft, EngineLoop engine,
-        Alarms alarms, long quotaBytes) implements Supplier<StatusResponse> {
+        Alarms alarms, long quotaBytes, Supplier<Optional<String>> memoryFault)
+        implements Supplier<StatusResponse> {
 
     /// The version reported to clients: the etcd version whose behaviour kvd implements.
     public static final String ETCD_VERSION = "3.7.1";
@@ -48,6 +51,7 @@ public record StatusReport(ServiceContext context, RaftLoop raft, EngineLoop eng
             answer.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID())
                     + " alarm:" + Alarms.name(alarm));
         }
+        memoryFault.get().ifPresent(answer::addErrors);
         return answer.build();
     }
 }

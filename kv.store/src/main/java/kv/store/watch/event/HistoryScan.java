@@ -73,6 +73,7 @@ public final class HistoryScan {
         Pins pins = reads.pins();
         long pinned = pins.pin(from - 1) ? from - 1 : pins.pin(from) ? from : -1;
         if (pinned < 0) {
+            pins.awaitSuccessor();
             return new Unavailable();
         }
         try {

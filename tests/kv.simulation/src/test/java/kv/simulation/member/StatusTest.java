@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import kv.api.pb.health.HealthCheckRequest;
 import kv.api.pb.health.HealthCheckResponse;
 import kv.api.pb.health.HealthCheckResponse.ServingStatus;
@@ -48,7 +49,8 @@ class StatusTest {
                 new LearnerLimit(1));
         ServiceContext context = new ServiceContext(null, null, null, null, state.store()::view,
                 cluster, new Headers(1, SELF, () -> RaftView.UNKNOWN));
-        return new StatusReport(context, loops.raft(), loops.engine(), state.alarms(), 0)
+        return new StatusReport(context, loops.raft(), loops.engine(), state.alarms(), 0,
+                Optional::empty)
                 .get().getIsLearner();
     }
 

@@ -1,0 +1,110 @@
+package kv.store.index;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Arrays;
+
+/// The versions of a key that have left its [Leaf], because there were too many. They are in
+/// chunks, oldest first, so no array limits a history and no change copies one. Immutable.
+final class OldVersions {
+
+    /// Maximum number of versions in a chunk. A leaf that is packed keeps no more of one key.
+    static final int CHUNK_VERSIONS = 2048;
+
+    /// Those of most keys.
+    static final OldVersions NONE = new OldVersions(new Chunk[0], 0);
+
+    /// The heap that a chunk takes apart from its records.
+    private static final int CHUNK_BYTES = 48;
+
+    private final Chunk[] chunks;
+    private final long heapBytes;
+
+    /// @param bytes records of [Versions], of which the oldest is at offset 0
+    /// @param newest offset of the newest record
+    private record Chunk(byte[] bytes, int newest) {
+
+        long heapBytes() {
+            return CHUNK_BYTES + bytes.length;
+        }
+    }
+
+    private OldVersions(Chunk[] chunks, long heapBytes) {
+        this.chunks = chunks;
+        this.heapBytes = heapBytes;
+    }
+
+    private static OldVersions of(Chunk... chunks) {
+        return chunks.length == 0 ? NONE
+                : new OldVersions(chunks, Arrays.stream(chunks).mapToLong(Chunk::heapBytes).sum());
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /// Returns these versions and a copy of the following ones.
+    ///
+    /// @param oldest offset of the first record, which has no previous version
+    /// @param newest offset of the last record
+    /// @param end offset after the last record
+    OldVersions with(byte[] records, int oldest, int newest, int end) {
+        Chunk added = new Chunk(Arrays.copyOfRange(records, oldest, end), newest - oldest);
+        Chunk[] more = Arrays.copyOf(chunks, chunks.length + 1);
+        more[chunks.length] = added;
+        return new OldVersions(more, heapBytes + added.heapBytes());
+    }
+
+    /// The newest version at or before a revision, which may be a tombstone; null if there is none.
+    Hit newestAt(long revision, byte[] key) {
+        int found = chunkAt(revision);
+        if (found < 0) {
+            return null;
+        }
+        Chunk chunk = chunks[found];
+        return Versions.read(
+                chunk.bytes, Versions.newestAt(chunk.bytes, chunk.newest, revision), key);
+    }
+
+    /// Returns the chunks that can be read after a compaction; this instance if all can.
+    OldVersions after(long compacted) {
+        int first = chunkAt(compacted);
+        return first <= 0 ? this : of(Arrays.copyOfRange(chunks, first, chunks.length));
+    }
+
+    /// The last chunk that begins at or before a revision; -1 if there is none.
+    private int chunkAt(long revision) {
+        int low = 0;
+        int high = chunks.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Versions.main(chunks[middle].bytes, 0) <= revision) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+
+    /// Writes the versions in the [IndexFormat].
+    void save(DataOutput out) throws IOException {
+        out.writeInt(chunks.length);
+        for (Chunk chunk : chunks) {
+            out.writeInt(chunk.bytes.length);
+            out.writeInt(chunk.newest);
+            out.write(chunk.bytes);
+        }
+    }
+
+    /// Reads what [#save] has written.
+    static OldVersions load(DataInput in) throws IOException {
+        Chunk[] chunks = new Chunk[in.readInt()];
+        for (int i = 0; i < chunks.length; i++) {
+            chunks[i] = new Chunk(new byte[in.readInt()], in.readInt());
+            in.readFully(chunks[i].bytes);
+        }
+        return of(chunks);
+    }
+}

@@ -1,0 +1,76 @@
+package kv.store.index;
+
+import java.util.Optional;
+
+/// The newest published tree of an index. Confined to the writer, except for [#newest].
+///
+/// A tree keeps its leaves and their pages in memory after the writer has replaced them. One large
+/// deletion or compaction replaces all of them before the next publication. So the published tree
+/// is *renewed* from time to time: it gets the writer's leaves, in which its readers ignore the
+/// newer versions as always, below branches with its own counts.
+final class Publications {
+
+    private volatile IndexRoot newest;
+    /// The edit token. Branches with another one may be visible to readers.
+    private long edit = 1;
+    /// A revision at which exactly the keys of the published tree exist.
+    private long revision = Long.MAX_VALUE;
+
+    long edit() {
+        return edit;
+    }
+
+    Optional<IndexRoot> newest() {
+        return Optional.ofNullable(newest);
+    }
+
+    /// Begins the next edit.
+    ///
+    /// @param tree the tree that is renewed from now on; null for none
+    void publish(IndexRoot tree) {
+        newest = tree;
+        edit++;
+        revision = Long.MAX_VALUE;
+    }
+
+    /// Called before a change at revision `main` creates or deletes a key of a leaf.
+    ///
+    /// @param live number of existing keys in the leaf
+    void counted(Leaf leaf, int live, long main) {
+        revision = Math.min(revision, main - 1);
+        if (leaf.edit != edit) {
+            leaf.edit = edit;
+            leaf.publishedLive = live;
+        }
+    }
+
+    /// Called for a leaf that was packed from others.
+    void packed(Leaf leaf) {
+        leaf.edit = edit;
+        leaf.publishedLive = -1;
+    }
+
+    /// Lets the published tree use the leaves below the writer's root.
+    void renew(Node root) {
+        if (newest != null) {
+            newest.renew(root instanceof Branch branch ? recounted(branch) : root);
+        }
+    }
+
+    private Branch recounted(Branch branch) {
+        Branch copy = branch.copy(0);
+        for (int child = 0; child < copy.size(); child++) {
+            if (copy.children[child] instanceof Branch below) {
+                Branch recounted = recounted(below);
+                copy.children[child] = recounted;
+                copy.live[child] = recounted.totalLive();
+            } else if (copy.children[child] instanceof Leaf leaf && leaf.edit == edit) {
+                if (leaf.publishedLive < 0) {
+                    leaf.publishedLive = leaf.liveAt(revision);
+                }
+                copy.live[child] = leaf.publishedLive;
+            }
+        }
+        return copy;
+    }
+}
