@@ -1,0 +1,79 @@
+package kv.integration.memory;
+
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
+
+/// The call of a row by one client, which discards the responses. Any thread.
+final class Call extends ClientCall.Listener<ByteString> {
+
+    /// The limit of most gRPC libraries. The test could not hold larger responses of a crowd.
+    private static final int CROWD_RESPONSE_BYTES = 4 << 20;
+    private static final String TOO_LARGE_FOR_CLIENT = "gRPC message exceeds maximum size";
+
+    private final ClientCall<ByteString, ByteString> call;
+    private final CompletableFuture<Status> end = new CompletableFuture<>();
+    private int wanted;
+
+    /// Sends the requests. Responses wait at the server until [#read].
+    Call(Channel channel, Row row, int client, String token) {
+        wanted = row.responses();
+        call = channel.newCall(MethodDescriptor.newBuilder(new Discarding(), new Discarding())
+                .setFullMethodName(row.method()).setType(MethodDescriptor.MethodType.UNKNOWN)
+                .build(), CallOptions.DEFAULT.withMaxInboundMessageSize(
+                        client == 0 ? Integer.MAX_VALUE : CROWD_RESPONSE_BYTES));
+        Metadata headers = new Metadata();
+        if (!token.isEmpty()) {
+            headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
+        }
+        call.start(this, headers);
+        row.requests().apply(client).forEach(request -> call.sendMessage(request.toByteString()));
+        call.halfClose();
+    }
+
+    void read() {
+        call.request(Integer.MAX_VALUE);
+    }
+
+    void leave() {
+        call.cancel("the client has left", null);
+    }
+
+    /// Completes when the call has ended; with `OK` also if the client has seen enough of it.
+    CompletableFuture<Status> end() {
+        return end;
+    }
+
+    @Override
+    public void onMessage(ByteString response) {
+        if (--wanted == 0) {
+            end.complete(Status.OK);
+            leave();
+        }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+        boolean begun = String.valueOf(status.getDescription()).contains(TOO_LARGE_FOR_CLIENT);
+        end.complete(begun ? Status.OK : status);
+    }
+
+    private static final class Discarding implements MethodDescriptor.Marshaller<ByteString> {
+
+        @Override
+        public InputStream stream(ByteString request) {
+            return request.newInput();
+        }
+
+        @Override
+        public ByteString parse(InputStream response) {
+            return ByteString.EMPTY;
+        }
+    }
+}

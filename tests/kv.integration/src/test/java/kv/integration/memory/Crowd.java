@@ -1,0 +1,80 @@
+package kv.integration.memory;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import kv.integration.program.Await;
+
+/// Clients of one member, each with its own connection. Used by one thread.
+final class Crowd implements AutoCloseable {
+
+    /// How long clients do not read the responses to slow rows, which the member must then hold.
+    private static final long DEAF_MS = 500;
+    /// How long clients wait for a slow row, once one of them has its answer.
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final List<ManagedChannel> channels;
+
+    /// @param clients the number of clients, in addition to client 0
+    Crowd(URI member, int clients) {
+        channels = IntStream.rangeClosed(0, clients).mapToObj(client -> NettyChannelBuilder
+                .forAddress(member.getHost(), member.getPort()).usePlaintext().build()).toList();
+    }
+
+    /// Sends the request of client 0, and waits for its end.
+    Status alone(Row row, String token) throws IOException {
+        Call call = new Call(channels.getFirst(), row, 0, token);
+        call.read();
+        Await.until(row.method() + " ends", call.end()::isDone);
+        return call.end().join();
+    }
+
+    /// Starts the calls of the first clients, which read nothing yet.
+    List<Call> begin(Row row, String token, int clients) {
+        return IntStream.rangeClosed(1, Math.min(clients, channels.size() - 1))
+                .mapToObj(client -> new Call(channels.get(client), row, client, token)).toList();
+    }
+
+    /// Sends the requests of all other clients at once.
+    ///
+    /// @return the ends of the calls that their clients have waited for
+    List<Status> together(Row row, String token) throws IOException {
+        List<Call> calls = begin(row, token, Integer.MAX_VALUE);
+        Await.pause(row.slow() ? DEAF_MS : 0);
+        calls.forEach(Call::read);
+        long fromNs = System.nanoTime();
+        try {
+            for (int seen = 0; seen < calls.size(); seen = ended(calls).size()) {
+                int before = seen;
+                Await.until("more than " + seen + " calls of " + row.method() + " end",
+                        () -> ended(calls).size() > before);
+                if (row.slow() && System.nanoTime() - fromNs > PATIENCE_NS) {
+                    break;
+                }
+            }
+            return ended(calls);
+        } finally {
+            calls.forEach(Call::leave);
+        }
+    }
+
+    /// Connects again at once, after the member was down.
+    void connectNow() {
+        channels.forEach(ManagedChannel::enterIdle);
+    }
+
+    private static List<Status> ended(List<Call> calls) {
+        return calls.stream().map(Call::end).filter(end -> end.isDone())
+                .map(end -> end.join()).toList();
+    }
+
+    @Override
+    public void close() {
+        channels.forEach(ManagedChannel::shutdownNow);
+    }
+}

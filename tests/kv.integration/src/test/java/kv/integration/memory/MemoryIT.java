@@ -1,0 +1,202 @@
+package kv.integration.memory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.grpc.Status;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.integration.program.Await;
+import kv.integration.program.ClusterMember;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Fills three members until they refuse more, and sends each method in its most expensive form,
+/// alone and from a crowd. Then members are killed, lag behind and need a snapshot. Each call must
+/// get its answer or a clear refusal, and each process must stay within nine tenths of its memory.
+///
+/// It prints a line for each step. The properties `kvd.memory.NAME` change the run: `limit` in
+/// megabytes, `processors` that Java reports, `clients`, `seed`, `methods`, a pattern for those
+/// that the crowd calls, and `wrapper`, a command that replaces itself with its arguments, for
+/// example after it has entered a control group. In it, `{}` stands for the member's name.
+@Tag("long")
+class MemoryIT {
+
+    private static final long MEGABYTES = Long.getLong("kvd.memory.limit", 256);
+    private static final int PROCESSORS = Integer.getInteger("kvd.memory.processors", 64);
+    private static final int CLIENTS = Integer.getInteger("kvd.memory.clients", 300);
+    private static final long SEED = Long.getLong("kvd.memory.seed", 1);
+    private static final Pattern METHODS =
+            Pattern.compile(System.getProperty("kvd.memory.methods", ""));
+    private static final List<String> WRAPPER =
+            Arrays.stream(System.getProperty("kvd.memory.wrapper", "").split(" "))
+                    .filter(word -> !word.isEmpty()).toList();
+    private static final int AUDIENCE = 10;
+    /// More entries than the members keep for one that is down.
+    private static final int MISSED_ENTRIES = 150;
+
+    private final List<String> faults = new ArrayList<>();
+    private SmallCluster cluster;
+    private CostliestCalls calls;
+    private Crowd crowd;
+    private PeakMemory peak;
+    private long stepNs = System.nanoTime();
+
+    @Test
+    void noCallAndNoEntryEndsAMember(@TempDir Path directory) throws IOException {
+        try (var members = new SmallCluster(directory, MEGABYTES, PROCESSORS, WRAPPER);
+                var clients = new Crowd(members.first().client(), CLIENTS);
+                var samples = new PeakMemory(members.members())) {
+            cluster = members;
+            calls = new CostliestCalls(members);
+            crowd = clients;
+            peak = samples;
+            try {
+                run();
+            } finally {
+                cluster.requireAlive();
+            }
+            System.out.printf("peak memory: %d of %d MiB, %d processors, seed %d%n",
+                    peak.overallBytes() >> 20, MEGABYTES, PROCESSORS, SEED);
+            assertEquals(List.of(), faults);
+            assertTrue(peak.overallBytes() <= (MEGABYTES << 20) / 10 * 9, "peak memory");
+        }
+    }
+
+    private void run() throws IOException {
+        elect(cluster.members().get((int) Math.floorMod(SEED, 2L)));
+        var filling = new Filling(cluster.first().rpc(), SEED, 4 * (MEGABYTES << 20));
+        filling.prepare();
+        cluster.addUsers();
+        fill(filling, Filling.LARGE_LEASE);
+        cluster.enableUsers();
+        send(List.of(calls.enable()), calls.reads(), calls.upkeep());
+
+        ClusterMember lagging = cluster.members().getLast();
+        lagging.suspend();
+        send(calls.removals());
+        lagging.resume();
+        awaitRoom();
+        send(calls.writes(), calls.elections(), calls.members(), calls.users());
+        cluster.disableUsers();
+        send(List.of(calls.disable()));
+
+        fill(filling, Filling.LASTING_LEASE);
+        installSnapshot(lagging);
+        killAll();
+        List<Call> audience = crowd.begin(calls.audience(), "", AUDIENCE);
+        send(List.of(calls.deletion(), calls.compaction()));
+        audience.forEach(Call::leave);
+        requireSameData();
+        report("agree", "");
+    }
+
+    private void elect(ClusterMember wanted) throws IOException {
+        for (ClusterMember member : cluster.members()) {
+            member.awaitLeader();
+        }
+        for (ClusterMember member : cluster.members()) {
+            if (member != wanted && member.leads()) {
+                member.transferLeadershipTo(wanted);
+            }
+        }
+        report("start", "");
+    }
+
+    private void fill(Filling filling, long lease) throws IOException {
+        Status refusal = filling.untilRefused(lease);
+        assertTrue(Refusals.isLimit(refusal), "the filling has ended with " + refusal);
+        report("fill", "%.0f keys; %s".formatted(
+                cluster.first().metric("etcd_debugging_mvcc_keys_total"), Refusals.text(refusal)));
+    }
+
+    /// Waits until the members have noticed the room that the removals have made.
+    private void awaitRoom() throws IOException {
+        Row write = calls.writes().getLast();
+        Await.until("the cluster grows again", () -> {
+            cluster.disarm();
+            return crowd.alone(write, cluster.prepare(write)).isOk();
+        });
+        report("catch up", "");
+    }
+
+    private void installSnapshot(ClusterMember member) throws IOException {
+        member.kill();
+        for (int i = 0; i < MISSED_ENTRIES; i++) {
+            cluster.change("KV/DeleteRange",
+                    DeleteRangeRequest.newBuilder().setKey(Filling.text("hot/" + i)));
+        }
+        cluster.start(member);
+        member.awaitLeader();
+        requireSameData();
+        assertTrue(member.metric("etcd_network_snapshot_receive_success") > 0, "no snapshot");
+        report("snapshot", "");
+    }
+
+    private void killAll() throws IOException {
+        cluster.members().forEach(ClusterMember::kill);
+        for (ClusterMember member : cluster.members()) {
+            cluster.start(member);
+        }
+        for (ClusterMember member : cluster.members()) {
+            member.awaitLeader();
+        }
+        crowd.connectNow();
+        requireSameData();
+        report("kill -9", "");
+    }
+
+    private void requireSameData() throws IOException {
+        cluster.prepare(calls.deletion());
+        long revision = cluster.revision();
+        int hash = cluster.first().hashKv(revision);
+        for (ClusterMember member : cluster.members().subList(1, 3)) {
+            assertEquals(hash, member.hashKv(revision), "the data of " + member.name());
+        }
+    }
+
+    @SafeVarargs
+    private void send(List<Row>... groups) throws IOException {
+        for (List<Row> rows : groups) {
+            for (Row row : rows) {
+                String token = cluster.prepare(row);
+                Status alone = crowd.alone(row, token);
+                Map<String, Integer> ends = new TreeMap<>();
+                boolean crowded = METHODS.matcher(row.method()).find();
+                for (Status end : crowded ? crowd.together(row, token) : List.<Status>of()) {
+                    ends.merge(judge(row, end, Refusals.isBusy(end)), 1, Integer::sum);
+                }
+                report(row.method(), judge(row, alone, false) + "; crowd " + ends);
+            }
+        }
+    }
+
+    /// Notes a fault unless a call has ended as it may, and describes the end.
+    private String judge(Row row, Status end, boolean excused) {
+        String text = end.isOk() ? "answered" : Refusals.text(end);
+        boolean foreseen = !row.refusal().isEmpty()
+                && Pattern.compile(row.refusal()).matcher(text).find();
+        String fault = row.method() + ": " + end;
+        if (!end.isOk() && !excused && !foreseen && !Refusals.isLimit(end)
+                && !faults.contains(fault)) {
+            faults.add(fault);
+        }
+        return text.replaceAll("[0-9]+", "N");
+    }
+
+    private void report(String step, String outcome) throws IOException {
+        long nowNs = System.nanoTime();
+        System.out.printf("%-42s %5.1f s %5d MiB  %s%n",
+                step, (nowNs - stepNs) / 1e9, peak.takeRecentBytes() >> 20, outcome);
+        stepNs = nowNs;
+        cluster.requireAlive();
+    }
+}

@@ -1,0 +1,61 @@
+package kv.integration.memory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kv.integration.program.ClusterMember;
+
+/// Samples the memory of running members that the kernel cannot reclaim. Any thread.
+final class PeakMemory implements AutoCloseable {
+
+    private static final Pattern ANONYMOUS_KB = Pattern.compile("RssAnon:\\s+(\\d+)");
+    private static final long SAMPLE_MS = 20;
+
+    private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicLong recent = new AtomicLong();
+    private final AtomicLong overall = new AtomicLong();
+
+    /// @param members members that have been started
+    PeakMemory(List<ClusterMember> members) {
+        sampler.scheduleWithFixedDelay(
+                () -> members.forEach(this::sample), 0, SAMPLE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void sample(ClusterMember member) {
+        long bytes = anonymousBytes(member.pid());
+        recent.accumulateAndGet(bytes, Math::max);
+        overall.accumulateAndGet(bytes, Math::max);
+    }
+
+    private static long anonymousBytes(long pid) {
+        try {
+            Matcher found = ANONYMOUS_KB.matcher(
+                    Files.readString(Path.of("/proc", Long.toString(pid), "status")));
+            return found.find() ? Long.parseLong(found.group(1)) << 10 : 0;
+        } catch (IOException ended) {
+            return 0;
+        }
+    }
+
+    /// The most that one member has had since the last call.
+    long takeRecentBytes() {
+        return recent.getAndSet(0);
+    }
+
+    /// The most that one member has ever had.
+    long overallBytes() {
+        return overall.get();
+    }
+
+    @Override
+    public void close() {
+        sampler.shutdownNow();
+    }
+}
