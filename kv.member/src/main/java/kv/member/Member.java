@@ -88,6 +88,7 @@ public final class Member {
     private static MemberLoops.State state(ServerConfig config, MemberEnvironment world,
             RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
         ProposalBudget budget = new ProposalBudget(world.memory().bytes(Share.PROPOSALS));
+        world.memory().measure(Share.PROPOSALS, budget::usedBytes);
         return new MemberLoops.State(recoveredLog, engines, store,
                 new Cluster(store.view().tables(),
                         new LearnerLimit(config.limits().maxLearners())),
@@ -117,7 +118,8 @@ public final class Member {
     /// until [#beginWriting], so that the caller can still refuse the start.
     static Member check(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
-        return new Member(config, bootstrap, engines, world, wakeups, new ReadPool(reads));
+        return new Member(config, bootstrap, engines, world, wakeups,
+                new ReadPool(reads, world.memory().budget(Share.RESPONSES)));
     }
 
     /// Makes the engine writable and repairs the log. Called before the loops run.

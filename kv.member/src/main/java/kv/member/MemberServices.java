@@ -252,8 +252,7 @@ public final class MemberServices {
         return new MemberWatch(member.state().store().watch(), context,
                 member.world().clock(), MemberWatch.limits(
                         member.config().limits().maxRequestBytes(),
-                        member.config().timing().watchProgressNs(),
-                        member.world().memory().plan()));
+                        member.config().timing().watchProgressNs(), member.world().memory()));
     }
 
     private MemberCluster cluster(ReconfigurationRules rules) {

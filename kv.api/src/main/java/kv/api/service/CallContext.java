@@ -33,6 +33,11 @@ public interface CallContext {
         return false;
     }
 
+    /// The memory that the protocol needs to send a response, as a multiple of its encoded size.
+    default int responseCost() {
+        return 2;
+    }
+
     /// Whether the caller has cancelled the call or disconnected, or the deadline has passed. Any
     /// thread.
     boolean cancelled();

@@ -212,6 +212,8 @@ public final class ApplyLoop implements Loop {
         PendingProposal proposal = registry.take(id);
         if (proposal == null) {
             txn.responseNotNeeded();
+        } else if (proposal.responseBudget() != null) {
+            txn.respondWithin(proposal.responseBudget());
         }
         try {
             Object response = applier.apply(command, txn);

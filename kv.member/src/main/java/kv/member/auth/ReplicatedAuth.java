@@ -109,8 +109,12 @@ public final class ReplicatedAuth implements AuthService {
             ReadView view = context.view().get();
             try {
                 allowed.accept(view.access(context.callers().of(call)));
-                reply.complete(answer.of(
-                        view.users(), context.headers().at(view.revision())));
+                M response = answer.of(view.users(), context.headers().at(view.revision()));
+                // It shares its names and keys with the state until the protocol encodes it.
+                context.pool().memory().reserve(call, response.getSerializedSize(), budget -> {
+                    reply.complete(response);
+                    budget.close();
+                }, reply::fail);
             } catch (KvException refusal) {
                 reply.fail(refusal);
             }

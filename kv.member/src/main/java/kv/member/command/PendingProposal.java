@@ -3,6 +3,7 @@ package kv.member.command;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.KvException;
+import kv.store.range.ReadBudget;
 
 /// A command and the callback for its result. Exactly one party completes it: kvd-apply, the
 /// timeout, or the shutdown. That party
@@ -91,6 +92,11 @@ public final class PendingProposal implements Runnable {
         return loop;
     }
 
+    /// See [Waiter#responseBudget].
+    public ReadBudget responseBudget() {
+        return waiter.responseBudget();
+    }
+
     /// Sets the result of an applied command.
     public void succeed(Object outcome) {
         result = outcome;
@@ -137,6 +143,11 @@ public final class PendingProposal implements Runnable {
                 // the result is not needed
             }
         };
+
+        /// The memory that was reserved for the rows of the response; null if it has none.
+        default ReadBudget responseBudget() {
+            return null;
+        }
 
         /// Called when the command has been applied.
         ///

@@ -5,6 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Limits the bytes of proposals in flight: each proposal reserves its size until it is applied or
 /// has timed out. Any thread.
 ///
+/// Large requests have already waited for memory in their protocol, and less of them fit there than
+/// here. So this limit only refuses thousands of small ones, or those whose clients have left.
+///
 /// One eighth of the limit is reserved for proposals of the member itself, such as lease
 /// revocations and compactions, because they reduce the load that clients cause.
 ///
@@ -36,6 +39,11 @@ public final class ProposalBudget {
     /// @return false if the limit is reached
     public boolean admitInternal(long bytes) {
         return take(bytes, allBytes);
+    }
+
+    /// The bytes of all proposals in flight.
+    public long usedBytes() {
+        return inFlight.get();
     }
 
     /// Releases reserved bytes.

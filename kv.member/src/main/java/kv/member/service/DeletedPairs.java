@@ -11,6 +11,7 @@ import kv.api.service.EncodedMessage;
 import kv.api.spi.storage.Slice;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
+import kv.store.range.ReadBudget;
 
 /// The response to a deletion with many previous pairs, in parts. One thread at a time.
 final class DeletedPairs implements Pieces<DeleteRangeResponse> {
@@ -31,8 +32,8 @@ final class DeletedPairs implements Pieces<DeleteRangeResponse> {
     }
 
     /// Reads the whole response at once.
-    EncodedMessage<DeleteRangeResponse> whole() {
-        return new Part(begin, parts.whole().kvs());
+    EncodedMessage<DeleteRangeResponse> whole(ReadBudget budget) {
+        return new Part(begin, parts.whole(budget).kvs());
     }
 
     /// The error after a deletion. The cause alone would tell the client that nothing was deleted.
@@ -47,8 +48,8 @@ final class DeletedPairs implements Pieces<DeleteRangeResponse> {
     }
 
     @Override
-    public EncodedMessage<DeleteRangeResponse> next(int roomBytes) {
-        Part part = new Part(begin, parts.rows(roomBytes));
+    public EncodedMessage<DeleteRangeResponse> next(int roomBytes, ReadBudget budget) {
+        Part part = new Part(begin, parts.rows(roomBytes, budget));
         begin = DeleteRangeResponse.getDefaultInstance();
         return part;
     }

@@ -19,7 +19,7 @@ import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.member.loop.Clock;
-import kv.store.memory.MemoryPlan;
+import kv.store.memory.MemberMemory;
 import kv.store.range.Interval;
 import kv.store.watch.WatchFeed;
 import kv.store.watch.WatchHub;
@@ -51,9 +51,9 @@ public final class MemberWatch implements WatchService {
     /// @param maxRequestBytes `--max-request-bytes`; larger responses are split if the client
     ///        allows it
     /// @param progressNs `--watch-progress-notify-interval`
-    public static WatchLimits limits(int maxRequestBytes, long progressNs, MemoryPlan plan) {
+    public static WatchLimits limits(int maxRequestBytes, long progressNs, MemberMemory memory) {
         return new WatchLimits(
-                maxRequestBytes + ProtocolLimits.GRPC_OVERHEAD_BYTES, progressNs, plan);
+                maxRequestBytes + ProtocolLimits.GRPC_OVERHEAD_BYTES, progressNs, memory);
     }
 
     @Override

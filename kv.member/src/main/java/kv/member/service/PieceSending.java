@@ -11,6 +11,7 @@ import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.member.loop.StallCheck;
+import kv.store.range.ReadBudget;
 
 /// Sends a response in pieces. Reads them on kvd-read while the stream is ready, and continues when
 /// it is ready again, so no thread waits for a slow client. One thread at a time holds the
@@ -82,17 +83,17 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
     /// cancelled, and after each piece.
     private void resume() {
         if ((call.cancelled() || reply.ready()) && producing.compareAndSet(false, true)) {
-            pool.run(pieces.lane(), this::produce, this::fail);
+            pool.memory().read(call, pieces.lane(), this::produce, this::fail);
         }
     }
 
     /// Sends one piece. The next one is queued behind the other reads, because otherwise a client
     /// that reads fast would occupy the thread until the end of the range.
-    private void produce() {
+    private void produce(ReadBudget budget) {
         if (call.cancelled()) {
             fail(new KvException(ErrorCode.CANCELED));
         } else if (reply.ready()) {
-            send();
+            send(budget);
         }
         if (!ended) {
             producing.set(false);
@@ -100,13 +101,13 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
         }
     }
 
-    private void send() {
-        int roomBytes = reply.roomBytes();
+    private void send(ReadBudget budget) {
+        int roomBytes = Math.min(reply.roomBytes(), pool.memory().pieceBytes());
         if (roomBytes == 0) {
             throw new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: too many clients have not"
                     + " received their responses; try again, or request fewer keys");
         }
-        reply.nextEncoded(pieces.next(roomBytes));
+        reply.nextEncoded(pieces.next(roomBytes, budget));
         sentPieces++;
         if (pieces.done()) {
             end();

@@ -9,6 +9,7 @@ import kv.api.service.EncodedMessage;
 import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
+import kv.store.range.ReadBudget;
 
 /// A response that is read in pieces while it is sent. One thread at a time.
 ///
@@ -18,7 +19,8 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
     /// Reads the next piece. May read from disk.
     ///
     /// @param roomBytes size that the piece should not exceed
-    EncodedMessage<M> next(int roomBytes);
+    /// @param budget counts the piece before anything changes
+    EncodedMessage<M> next(int roomBytes, ReadBudget budget);
 
     /// The threads that read the next piece.
     default ReadLane lane() {
@@ -43,8 +45,8 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
     record OfRange(RangeParts parts, ResponseHeader header) implements Pieces<RangeResponse> {
 
         @Override
-        public EncodedMessage<RangeResponse> next(int roomBytes) {
-            return parts.next(header, roomBytes);
+        public EncodedMessage<RangeResponse> next(int roomBytes, ReadBudget budget) {
+            return parts.next(header, roomBytes, budget);
         }
 
         @Override
@@ -72,8 +74,8 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
             implements Pieces<RangeStreamResponse> {
 
         @Override
-        public EncodedMessage<RangeStreamResponse> next(int roomBytes) {
-            RangeResult chunk = chunks.next(roomBytes);
+        public EncodedMessage<RangeStreamResponse> next(int roomBytes, ReadBudget budget) {
+            RangeResult chunk = chunks.next(roomBytes, budget);
             if (!done()) {
                 return chunk.encodeChunk(null);
             }

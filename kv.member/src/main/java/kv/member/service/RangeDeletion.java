@@ -13,6 +13,7 @@ import kv.store.mvcc.WriteTxn;
 import kv.store.range.Pins;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeSize;
+import kv.store.range.ReadBudget;
 
 /// Deletes a range of keys and sends the response. If it contains many previous pairs, they are
 /// read after the deletion, while they are sent.
@@ -32,8 +33,12 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
     }
 
     void propose() {
-        context.proposer().propose(
-                call, InternalRaftRequest.newBuilder().setDeleteRange(request), this);
+        long expected = context.view().get().expectedRows().of(request);
+        // Larger previous pairs of a range are read after the deletion.
+        ReservedWrite.propose(context, call,
+                InternalRaftRequest.newBuilder().setDeleteRange(request),
+                request.getRangeEnd().isEmpty()
+                        ? expected : Math.min(expected, WriteTxn.LARGE_BYTES), this);
     }
 
     @Override
@@ -63,7 +68,13 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
         DeletedPairs pairs = new DeletedPairs(parts, deletion.response());
         PieceSending.unary(call, context.pool(), pairs,
                 () -> reply.inParts(pairs.sizeBytes(), parts.rowCount()),
-                () -> reply.completeEncoded(pairs.whole()));
+                () -> sendWhole(pairs));
+    }
+
+    private void sendWhole(DeletedPairs pairs) {
+        try (ReadBudget budget = context.pool().memory().withoutWaiting()) {
+            reply.completeEncoded(pairs.whole(budget));
+        }
     }
 
     /// The request that reads what a deletion will delete.

@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageException;
 import kv.member.loop.StallCheck;
 
@@ -13,10 +14,17 @@ import kv.member.loop.StallCheck;
 public final class ReadPool {
 
     private final Executor threads;
+    private final ResponseMemory memory;
     private final StallCheck stalls = new StallCheck();
 
     /// @param threads the executor that runs the reads; may reject them
     public ReadPool(Executor threads) {
+        this(threads, new MemoryBudget(Long.MAX_VALUE));
+    }
+
+    /// @param responses the memory for the responses of all reads
+    public ReadPool(Executor threads, MemoryBudget responses) {
+        memory = new ResponseMemory(responses, this);
         this.threads = threads;
     }
 
@@ -44,6 +52,11 @@ public final class ReadPool {
     /// Returns the threads of a lane, for tasks that report their errors themselves.
     public Executor threads(ReadLane lane) {
         return lane.over(threads);
+    }
+
+    /// Runs reads whose responses may be large.
+    public ResponseMemory memory() {
+        return memory;
     }
 
     /// The task that ends reads whose client does not take the response.

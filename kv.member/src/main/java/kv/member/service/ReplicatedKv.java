@@ -1,5 +1,6 @@
 package kv.member.service;
 
+import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -25,9 +26,11 @@ import kv.member.command.RequestMeters;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.RequestChecks;
 import kv.store.mvcc.WriteTxn;
+import kv.store.range.ExpectedRows;
 import kv.store.range.RangeAnswer;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
+import kv.store.range.ReadBudget;
 
 /// `etcdserverpb.KV`: writes go through consensus, reads are served from the published view. Any
 /// thread. Never blocks the caller, which is an event loop.
@@ -38,6 +41,8 @@ public final class ReplicatedKv implements KvService {
 
     /// Maximum size of the previous pairs in a response. Protocols cannot send more than 2 GiB.
     private static final long MAX_RESPONSE_BYTES = Integer.MAX_VALUE - (1L << 24);
+
+    private static final long NONE = ExpectedRows.NONE;
 
     private final ServiceContext context;
     private final Limits limits;
@@ -80,45 +85,52 @@ public final class ReplicatedKv implements KvService {
             reply.fail(refusal);
             return;
         }
-        if (result.isPresent()) {
+        if (result.isPresent() && context.pool().memory().admits(result.get().rowBytes())) {
             limits.meters().rangeRead(true, readNs);
             answer(request, result.get(), reply, startNs);
         } else {
             ReadLane lane = ReadLane.of(context.view().get().size(request));
-            context.pool().run(lane, () -> serveLarge(call, request, reply, startNs), reply::fail);
+            context.pool().memory().read(call, lane,
+                    budget -> serveLarge(call, request, reply, startNs, budget), reply::fail);
         }
     }
 
     private void serveLarge(CallContext call, RangeRequest request, Reply<RangeResponse> reply,
-            long startNs) {
-        switch (read(call, request)) {
+            long startNs, ReadBudget budget) {
+        switch (read(call, request, budget)) {
             case RangeResult whole -> answer(request, whole, reply, startNs);
             case RangeParts parts -> {
                 ResponseHeader header = context.headers().at(parts.revision());
                 PieceSending.unary(call, context.pool(), new Pieces.OfRange(parts, header),
                         () -> reply.inParts(parts.sizeBytes(header), parts.count()),
-                        () -> reply.completeEncoded(parts.whole().encode(header)));
+                        () -> sendWhole(parts, header, reply));
                 limits.meters().range(request, parts.rowCount(), startNs);
             }
         }
     }
 
-    private RangeAnswer read(CallContext call, RangeRequest request) {
+    private void sendWhole(RangeParts parts, ResponseHeader header, Reply<RangeResponse> reply) {
+        try (ReadBudget budget = context.pool().memory().withoutWaiting()) {
+            reply.completeEncoded(parts.whole(budget).encode(header));
+        }
+    }
+
+    private RangeAnswer read(CallContext call, RangeRequest request, ReadBudget budget) {
         long readNs = limits.meters().start();
-        boolean success = false;
         RangeAnswer result = null;
         try {
-            result = viewFor(call, request).answer(request, WHOLE_BYTES);
+            result = viewFor(call, request).answer(request, WHOLE_BYTES, budget);
             // Check the permission again: after a compaction, the read may have switched to a newer
             // view.
             viewFor(call, request);
-            success = true;
+            limits.meters().rangeRead(true, readNs);
             return result;
-        } finally {
-            limits.meters().rangeRead(success, readNs);
-            if (!success && result != null) {
+        } catch (KvException refusal) {
+            limits.meters().rangeRead(false, readNs);
+            if (result != null) {
                 result.close();
             }
+            throw refusal;
         }
     }
 
@@ -153,8 +165,18 @@ public final class ReplicatedKv implements KvService {
     public void put(CallContext call, PutRequest request, Reply<PutResponse> reply) {
         limits.quota().check(GrowthCost.of(request));
         RequestChecks.check(request);
-        context.proposer().propose(call, InternalRaftRequest.newBuilder().setPut(request),
+        ReservedWrite.propose(context, call, InternalRaftRequest.newBuilder().setPut(request),
+                request.getPrevKv() ? atLeastOwn(expectedRows().of(request), request) : NONE,
                 new CommandReply<>(reply, PutResponse.class::cast));
+    }
+
+    private ExpectedRows expectedRows() {
+        return context.view().get().expectedRows();
+    }
+
+    /// Rows that do not exist yet may come from a concurrent request like this one.
+    private static long atLeastOwn(long rowBytes, MessageLite request) {
+        return rowBytes == NONE ? NONE : Math.max(rowBytes, request.getSerializedSize());
     }
 
     @Override
@@ -178,7 +200,8 @@ public final class ReplicatedKv implements KvService {
         limits.quota().check(GrowthCost.of(request));
         RequestChecks.check(request, limits.maxTxnOps());
         if (!RequestChecks.readOnly(request)) {
-            context.proposer().propose(call, InternalRaftRequest.newBuilder().setTxn(request),
+            ReservedWrite.propose(context, call, InternalRaftRequest.newBuilder().setTxn(request),
+                    atLeastOwn(expectedRows().of(request), request),
                     new CommandReply<>(reply, TxnResponse.class::cast));
         } else if (RequestChecks.serializable(request)) {
             serve(call, request, reply);
@@ -190,9 +213,9 @@ public final class ReplicatedKv implements KvService {
     private void serve(CallContext call, TxnRequest request, Reply<TxnResponse> reply) {
         long startNs = limits.meters().start();
         ReadLane lane = ReadLane.of(context.view().get().size(request));
-        context.pool().run(lane, () -> {
+        context.pool().memory().read(call, lane, budget -> {
             TxnResponse response = context.viewFor(call, access -> access.txn(request))
-                    .txn(request, context.headers());
+                    .txn(request, context.headers(), budget);
             context.viewFor(call, access -> access.txn(request));
             reply.complete(response);
             limits.meters().txn(request, response, startNs);

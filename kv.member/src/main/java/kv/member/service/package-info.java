@@ -4,6 +4,7 @@
 ///   when it has been applied.
 /// - A linearizable read waits in [Reads] for the read index and is then served from the published
 ///   view.
+/// - Both wait in [ResponseMemory] before they read the rows of a large response.
 ///
 /// The other services follow the same pattern. [Headers] creates the header of each response.
 /// Nothing in this package changes the replicated state; only kv.member.apply does.

@@ -46,7 +46,10 @@ final class StoredKeys {
     ///
     /// @param threads runs reads that must not run on the event loop
     ServiceContext context(Proposer proposer, Executor threads) {
-        return new ServiceContext(proposer, Callers.UNKNOWN, null, new ReadPool(threads),
-                store::view, null, null);
+        return context(proposer, new ReadPool(threads));
+    }
+
+    ServiceContext context(Proposer proposer, ReadPool pool) {
+        return new ServiceContext(proposer, Callers.UNKNOWN, null, pool, store::view, null, null);
     }
 }

@@ -121,7 +121,7 @@ record HttpPaths(ServerConfig config, PluginCatalog plugins, AssemblyPlan plan,
         return new HttpProtocol(
                 HttpConfig.standard(access).withMaxBodyBytes(inBase64(
                         config.limits().maxRequestBytes() + ProtocolLimits.GRPC_OVERHEAD_BYTES)),
-                handlers, metrics.registry());
+                handlers, metrics.registry(), memory);
     }
 
     /// The size of a request in JSON, where byte strings are encoded in base64.

@@ -40,6 +40,11 @@ record StreamContext(CallContext call, SpanEnds ends) implements CallContext {
     }
 
     @Override
+    public int responseCost() {
+        return call.responseCost();
+    }
+
+    @Override
     public boolean cancelled() {
         return call.cancelled();
     }

@@ -51,7 +51,8 @@ public final class MemberMemory {
 
     /// The budgets for protocols.
     public ClientMemory clients() {
-        return new ClientMemory(budget(Share.REQUESTS), budget(Share.RESPONSES));
+        return new ClientMemory(
+                budget(Share.REQUESTS), budget(Share.UNREAD), budget(Share.RESPONSES));
     }
 
     /// Adds memory that is not counted in the budget to the use of a share.

@@ -62,6 +62,7 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
             case LOG -> ofHeap(3, 256 * MB);
             case PROPOSALS -> ofHeap(4, 256 * MB);
             case REQUESTS -> ofHeap(5, 512 * MB);
+            case UNREAD -> ofHeap(3, 512 * MB);
             case RESPONSES -> ofHeap(7, Long.MAX_VALUE);
             case EVENTS -> ofHeap(4, 2048 * MB);
             case RECOVERY -> ofHeap(2, 512 * MB);

@@ -17,6 +17,8 @@ public enum Share {
     PROPOSALS(true),
     /// Requests of clients.
     REQUESTS(true),
+    /// The first bytes of requests that wait for memory.
+    UNREAD(true),
     /// Responses that are being read or sent.
     RESPONSES(true),
     /// Watch events: the newest ones, and those that wait for slow clients.

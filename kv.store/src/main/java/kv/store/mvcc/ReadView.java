@@ -14,6 +14,7 @@ import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
 import kv.store.lease.Lessor;
+import kv.store.range.ExpectedRows;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.range.RangeAnswer;
@@ -119,20 +120,20 @@ public final class ReadView {
     /// its size is not limited by memory.
     ///
     /// @param wholeBytes maximum size of rows that are read at once
-    public RangeAnswer answer(RangeRequest request, long wholeBytes) {
+    public RangeAnswer answer(RangeRequest request, long wholeBytes, ReadBudget budget) {
         return read(request.getRevision(), (reads, at) ->
-                reads.answer(request, at, newestReads(newest), wholeBytes));
+                reads.answer(request, at, newestReads(newest), wholeBytes, budget));
     }
 
-    /// Reads the rows of a range in parts, at a revision that [kv.store.range.Pins#keep] protects.
-    /// It may have been compacted meanwhile.
+    /// Reads the rows of a range in key order and in parts, at a revision that
+    /// [kv.store.range.Pins#keep] protects. It may have been compacted meanwhile.
     ///
     /// @throws KvException if its history is already removed
     public RangeParts parts(RangeRequest request, long at) {
         Supplier<KeyReads> states = newestReads(newest);
         KeyReads pinned = KeyReads.pinned(states, at);
         try {
-            return pinned.parts(request, at, states);
+            return pinned.parts(request, at, states, ReadBudget.UNLIMITED);
         } finally {
             pinned.pins().unpin(at);
         }
@@ -183,6 +184,11 @@ public final class ReadView {
         return reads.pins().floor() > at ? Optional.empty() : Optional.ofNullable(result);
     }
 
+    /// Estimates the responses to writes.
+    public ExpectedRows expectedRows() {
+        return new ExpectedRows(reads);
+    }
+
     /// Estimates the size of a range.
     public RangeSize size(RangeRequest request) {
         return reads.size(request);
@@ -212,12 +218,12 @@ public final class ReadView {
     ///
     /// @throws KvException if a range in the executed branch has a compacted or future revision, or
     ///         if the response exceeds a [ReadBudget]
-    public TxnResponse txn(TxnRequest request, Headers headers) {
+    public TxnResponse txn(TxnRequest request, Headers headers, ReadBudget budget) {
         for (ReadView view = this;; view = newest.get()) {
             KeyReads reads = view.reads;
             if (reads.pins().pin(reads.compactRevision())) {
                 try {
-                    return txn(request, reads, headers);
+                    return txn(request, reads, headers, budget);
                 } finally {
                     reads.pins().unpin(reads.compactRevision());
                 }
@@ -225,18 +231,15 @@ public final class ReadView {
         }
     }
 
-    private TxnResponse txn(TxnRequest request, KeyReads pinned, Headers headers) {
-        ResponseRows rows = new ResponseRows(reads().responses());
-        try {
-            TxnResponse.Builder response = new TxnRunner(() -> pinned, null, lessor, rows)
-                    .run(TxnPath.of(request, pinned));
-            rows.refusal().ifPresent(refusal -> {
-                throw refusal;
-            });
-            return response.setHeader(headers.at(pinned.revision())).build();
-        } finally {
-            rows.end();
-        }
+    private TxnResponse txn(
+            TxnRequest request, KeyReads pinned, Headers headers, ReadBudget budget) {
+        ResponseRows rows = new ResponseRows(budget);
+        TxnResponse.Builder response = new TxnRunner(() -> pinned, null, lessor, rows)
+                .run(TxnPath.of(request, pinned));
+        rows.refusal().ifPresent(refusal -> {
+            throw refusal;
+        });
+        return response.setHeader(headers.at(pinned.revision())).build();
     }
 
     /// Returns a view of the same state that reads from other batches.

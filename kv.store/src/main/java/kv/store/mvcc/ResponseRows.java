@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import kv.api.KvException;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.spi.memory.MemoryBudget;
 import kv.store.index.Hit;
 import kv.store.range.KeyReads;
 import kv.store.range.ReadBudget;
@@ -18,24 +17,33 @@ import kv.store.range.ReadBudget;
 /// skipped, the changes are made, and the client gets [#refusal()] instead of the response.
 final class ResponseRows {
 
+    private final ReadBudget usual;
     private ReadBudget budget;
     private boolean needed = true;
     private KvException refusal;
 
-    ResponseRows(MemoryBudget responses) {
-        budget = ReadBudget.of(responses);
+    /// @param usual counts the rows of a request that has no budget of its own
+    ResponseRows(ReadBudget usual) {
+        this.usual = usual;
+        budget = usual;
     }
 
-    /// Begins the next request. The responses to the previous ones are still in memory.
+    /// Begins the next request.
     void begin() {
-        budget = budget.next();
+        end();
+        budget = usual.withoutWaiting();
         needed = true;
         refusal = null;
     }
 
-    /// Called when the responses are sent. Other requests may use their memory from now on.
+    /// Counts the rows of this request in its own budget, which its caller closes.
+    void countIn(ReadBudget own) {
+        budget = own.withoutWaiting();
+    }
+
+    /// Releases the memory of a request that has no budget of its own.
     void end() {
-        budget.close();
+        usual.close();
     }
 
     /// Skips all rows of this request, because this member sends no response.

@@ -27,6 +27,7 @@ import kv.store.lease.Lease;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
+import kv.store.range.ReadBudget;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.MetaRows;
@@ -40,7 +41,7 @@ import kv.store.schema.MetaRows;
 public final class WriteTxn {
 
     /// Size above which previous pairs are read after the deletion.
-    private static final long LARGE_BYTES = 1 << 20;
+    public static final long LARGE_BYTES = 1 << 20;
 
     private final StoreState state;
     private final Compactor compactor;
@@ -55,7 +56,7 @@ public final class WriteTxn {
         this.state = state;
         this.compactor = compactor;
         this.headers = headers;
-        rows = new ResponseRows(state.responses());
+        rows = new ResponseRows(ReadBudget.of(state.responses()));
         changes = new Changes(state);
         ops = new KvOps(changes, state.lessor, rows);
         txns = new TxnRunner(changes::reads, ops, state.lessor, rows);
@@ -74,9 +75,13 @@ public final class WriteTxn {
         rows.skip();
     }
 
-    /// The error to send if the response to this entry needs more memory than a
-    /// [kv.store.range.ReadBudget] allows. The entry has nevertheless been applied, as on the other
-    /// members.
+    /// Counts the response to this entry in memory that was reserved before it was proposed.
+    public void respondWithin(ReadBudget budget) {
+        rows.countIn(budget);
+    }
+
+    /// The error to send if the response to this entry needs more memory than a [ReadBudget]
+    /// allows. The entry has nevertheless been applied, as on the other members.
     public Optional<KvException> responseTooLarge() {
         return rows.refusal().map(refusal -> new KvException(refusal.status(),
                 "kvd: the request was applied, but its response is too large to be sent; request"

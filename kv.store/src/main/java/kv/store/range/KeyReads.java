@@ -211,32 +211,41 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     ///
     /// @param newest returns the newest state, from which the parts are read
     /// @param wholeBytes maximum size of rows that are read at once
-    public RangeAnswer answer(
-            RangeRequest request, long at, Supplier<KeyReads> newest, long wholeBytes) {
+    public RangeAnswer answer(RangeRequest request, long at, Supplier<KeyReads> newest,
+            long wholeBytes, ReadBudget budget) {
         if (request.getCountOnly() || request.getRangeEnd().isEmpty()) {
+            Hit hit = request.getCountOnly() ? null : find(request.getKey().toByteArray(), at);
+            budget.need(hit == null ? 0 : sizeInResponse(hit, request));
             return range(request, at, ReadBudget.UNLIMITED);
         }
-        RangeParts parts = parts(request, at, newest);
-        if (parts.rowBytes() > wholeBytes) {
+        RangeParts parts = parts(request, at, newest, budget);
+        boolean sent = false;
+        try {
+            if (parts.rowBytes() <= wholeBytes) {
+                budget.need(parts.rowBytes() + parts.rowCount() * ReadBudget.OBJECT_BYTES);
+                return parts.whole(this, ReadBudget.UNLIMITED);
+            }
+            parts.outlive(budget, responses.scarce());
+            sent = true;
             return parts;
+        } finally {
+            if (!sent) {
+                parts.close();
+            }
         }
-        try (parts) {
-            return parts.whole(this);
-        }
+    }
+
+    static int sizeInResponse(Hit hit, RangeRequest request) {
+        return request.getKeysOnly() ? hit.sizeWithoutValue(0) : hit.rowBytes();
     }
 
     /// Selects the rows of a range request, to be read in parts.
     ///
     /// @param newest returns the newest state, from which the parts are read
-    public RangeParts parts(RangeRequest request, long at, Supplier<KeyReads> newest) {
-        ReadBudget budget = ReadBudget.of(responses);
-        try {
-            return new RangeParts(newest, this,
-                    RangeSelection.of(this, request, at, budget), at, budget);
-        } catch (RuntimeException | Error e) {
-            budget.close();
-            throw e;
-        }
+    /// @param budget counts the references to sorted rows
+    public RangeParts parts(
+            RangeRequest request, long at, Supplier<KeyReads> newest, ReadBudget budget) {
+        return new RangeParts(newest, this, RangeSelection.of(this, request, at, budget), at);
     }
 
     /// Executes a small range request in key order without reading from disk.
@@ -272,13 +281,14 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     }
 
     /// Collects the first keys of a range. Returns null if too many index entries would have to be
-    /// examined.
+    /// examined, or if the keys are too long.
     private List<Hit> collectFew(Interval range, long at, int size) {
         List<Hit> hits = new ArrayList<>(size);
         if (size == 0) {
             return hits;
         }
         IndexCursor cursor = index.cursor(range.from(), range.to());
+        int keyBytes = 0;
         for (int step = 0; step < LOOP_STEPS; step++) {
             if (!cursor.next()) {
                 return hits;
@@ -286,6 +296,10 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
             Hit hit = cursor.at(at);
             if (hit != null) {
                 hits.add(hit);
+                keyBytes += hit.key().length;
+            }
+            if (keyBytes > LOOP_BYTES) {
+                return null;
             }
             if (hits.size() == size) {
                 return hits;
@@ -299,19 +313,21 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         if (hit == null) {
             return new RangeResult(List.of(), 0, false, revision);
         }
+        if ((keysOnly ? key.length : hit.rowBytes()) > LOOP_BYTES) {
+            return null;
+        }
         Slice kv = keysOnly ? Slice.of(hit.encodeWithoutValue(0))
                 : rows.findWithoutWaiting(hit.main(), hit.sub());
-        return kv == null || kv.length() > LOOP_BYTES ? null
-                : new RangeResult(List.of(kv), 1, false, revision);
+        return kv == null ? null : new RangeResult(List.of(kv), 1, false, revision);
     }
 
     private List<Slice> fetchWithoutWaiting(List<Hit> hits) {
         List<Slice> kvs = new ArrayList<>(hits.size());
         int bytes = 0;
         for (Hit hit : hits) {
-            Slice kv = rows.findWithoutWaiting(hit.main(), hit.sub());
-            bytes += kv == null ? 0 : kv.length();
-            if (kv == null || bytes > LOOP_BYTES) {
+            bytes += hit.rowBytes();
+            Slice kv = bytes > LOOP_BYTES ? null : rows.findWithoutWaiting(hit.main(), hit.sub());
+            if (kv == null) {
                 return null;
             }
             kvs.add(kv);
@@ -331,18 +347,6 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
             pairs.add(RangeResult.message(row(hit)));
         }
         return pairs;
-    }
-
-    /// The encoded KeyValues of the first versions, up to a total size, but at least one.
-    List<Slice> fetchUpTo(List<Hit> hits, long sizeBytes) {
-        List<Slice> kvs = new ArrayList<>();
-        long bytes = 0;
-        for (int at = 0; at < hits.size() && (at == 0 || bytes < sizeBytes); at++) {
-            Slice kv = row(hits.get(at));
-            bytes += kv.length();
-            kvs.add(kv);
-        }
-        return kvs;
     }
 
     /// Reads the value and the lease of a version that was found in the index. May read from disk.

@@ -1,5 +1,6 @@
 package kv.store.range;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
@@ -7,6 +8,7 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
+import kv.store.index.IndexCursor;
 
 /// Reads a range in several chunks. One thread at a time. Nothing is held between chunks, so a slow
 /// receiver neither takes memory nor delays compaction; if the revision is compacted meanwhile, the
@@ -15,10 +17,10 @@ import kv.store.index.Hit;
 /// Together the chunks are the response of a plain range request. Only the last has `more` and
 /// `count`. The first has at most ten keys. The number of keys doubles after a chunk smaller than
 /// half of the request size limit, and halves after one larger than twice the limit. A chunk in key
-/// order ends early at four times the limit, so that large values do not fill the heap. A chunk in
-/// another order fails if it exceeds a [ReadBudget]. A request with a negative limit gets a single
-/// chunk, as in etcd. If the request has a sort target but no order, the keys are sorted within
-/// each chunk.
+/// order ends early at four times the limit, so that large values do not fill the heap. A request
+/// with a negative limit gets a single chunk, as in etcd. That one, and a chunk in another order,
+/// fails if it exceeds a [ReadBudget]. If the request has a sort target but no order, the keys are
+/// sorted within each chunk.
 public final class RangeChunks {
 
     private static final int FIRST_KEYS = 10;
@@ -65,39 +67,34 @@ public final class RangeChunks {
     /// Reads the next chunk. May read from disk.
     ///
     /// @param roomBytes size at which the chunk should end, because there is no room for more
-    /// @throws KvException if the revision was compacted
-    public RangeResult next(long roomBytes) {
+    /// @throws KvException if the revision was compacted, or the chunk exceeds the budget
+    public RangeResult next(long roomBytes, ReadBudget budget) {
         KeyReads reads = KeyReads.pinned(newest, at);
         try {
             if (reads.compactRevision() > at) {
                 throw new KvException(ErrorCode.COMPACTED);
             }
-            return piece(reads, roomBytes);
+            return piece(reads, roomBytes, budget);
         } finally {
             reads.pins().unpin(at);
         }
     }
 
-    private RangeResult piece(KeyReads reads, long roomBytes) {
+    private RangeResult piece(KeyReads reads, long roomBytes, ReadBudget budget) {
         if (request.getCountOnly()) {
             done = true;
             return new RangeResult(List.of(), count, false, revision);
         }
         long left = request.getLimit() > 0 ? request.getLimit() - delivered : Long.MAX_VALUE;
         long wanted = Math.min(keys, left);
-        Interval rest = new Interval(next, range.to(), range.single());
-        List<Hit> hits = reads.collect(rest, at, wanted + 1);
-        boolean beyond = hits.size() > wanted;
-        List<Hit> taken = beyond ? hits.subList(0, (int) wanted) : hits;
-        List<Slice> kvs;
-        if (mayEndEarly()) {
-            kvs = reads.fetchUpTo(taken, Math.min(roomBytes, LONGEST_PIECE * maxBytes));
-            done = kvs.size() == taken.size() && (!beyond || wanted == left);
-            taken = taken.subList(0, kvs.size());
-        } else {
-            done = !beyond || wanted == left;
-            kvs = ordered(reads, done ? hits : taken, taken.size());
-        }
+        long endBytes = mayEndEarly()
+                ? Math.min(roomBytes, LONGEST_PIECE * maxBytes) : Long.MAX_VALUE;
+        List<Hit> hits = new ArrayList<>();
+        boolean beyond = collect(reads, hits, wanted, endBytes, budget);
+        List<Hit> taken = beyond ? hits.subList(0, hits.size() - 1) : hits;
+        boolean last = !beyond || taken.size() == left;
+        List<Slice> kvs = rows(reads, last && !mayEndEarly() ? hits : taken, taken.size(), budget);
+        done = last;
         delivered += taken.size();
         if (done) {
             return new RangeResult(kvs, count < 0 ? delivered : count, beyond, revision);
@@ -107,18 +104,50 @@ public final class RangeChunks {
         return new RangeResult(kvs, 0, false, revision);
     }
 
-    /// The rows of the first `size` keys in the order of the request.
-    private List<Slice> ordered(KeyReads reads, List<Hit> hits, int size) {
-        try (ReadBudget budget = ReadBudget.of(reads.responses())) {
-            SelectedRows rows = SelectedRows.of(request, reads, at, budget);
-            hits.forEach(rows::add);
-            budget.take(rows.end(reads));
-            return rows.first(size, reads);
+    /// Finds the keys of a chunk and the one after them, and counts the memory for both.
+    ///
+    /// @param endBytes size at which the chunk ends early
+    /// @return whether there is a key after the chunk
+    private boolean collect(
+            KeyReads reads, List<Hit> hits, long wanted, long endBytes, ReadBudget budget) {
+        IndexCursor cursor = reads.index().cursor(next, range.end());
+        long bytes = 0;
+        while (!range.empty() && cursor.next()) {
+            reads.pins().requireRunning();
+            Hit hit = cursor.at(at);
+            if (hit == null) {
+                continue;
+            }
+            hits.add(hit);
+            if (hits.size() > wanted || hits.size() > 1 && bytes >= endBytes) {
+                return true;
+            }
+            int rowBytes = KeyReads.sizeInResponse(hit, request);
+            long heapBytes = rowBytes + hit.key().length + 2L * ReadBudget.OBJECT_BYTES;
+            bytes += rowBytes;
+            if (mayEndEarly()) {
+                budget.need(heapBytes);
+            } else {
+                budget.take(heapBytes);
+            }
         }
+        return false;
+    }
+
+    /// The rows of the first `size` keys in the order of the request.
+    private List<Slice> rows(KeyReads reads, List<Hit> hits, int size, ReadBudget budget) {
+        if (RangeOrder.inKeyOrder(request)) {
+            return hits.subList(0, size).stream().map(hit -> request.getKeysOnly()
+                    ? Slice.of(hit.encodeWithoutValue(0)) : reads.row(hit)).toList();
+        }
+        SelectedRows rows = SelectedRows.of(request, reads, at, budget);
+        hits.forEach(rows::add);
+        rows.end(reads);
+        return rows.first(size, reads);
     }
 
     private boolean mayEndEarly() {
-        return request.getLimit() >= 0 && !request.getKeysOnly() && RangeOrder.inKeyOrder(request);
+        return request.getLimit() >= 0 && RangeOrder.inKeyOrder(request);
     }
 
     private void adapt(List<Slice> kvs) {

@@ -23,7 +23,8 @@ public final class RangeParts implements RangeAnswer {
 
     private final Supplier<KeyReads> newest;
     private final RangeSelection selection;
-    private final ReadBudget budget;
+    /// The memory of the selection and of one part; unlimited if the selection is small.
+    private ReadBudget held = ReadBudget.UNLIMITED;
     private final long at;
     private final long revision;
     private Pins.Kept kept;
@@ -34,16 +35,27 @@ public final class RangeParts implements RangeAnswer {
     /// @param newest returns the newest state
     /// @param reads the state from which the rows were selected, in which `at` is pinned
     /// @param at the revision of the request
-    /// @param budget the memory for references to the rows; released at the end
-    RangeParts(Supplier<KeyReads> newest, KeyReads reads, RangeSelection selection, long at,
-            ReadBudget budget) {
+    RangeParts(Supplier<KeyReads> newest, KeyReads reads, RangeSelection selection, long at) {
         this.newest = newest;
         this.selection = selection;
-        this.budget = budget;
         this.at = at;
         revision = reads.revision();
         left = selection.rowCount();
         kept = reads.pins().keep(at);
+    }
+
+    /// Called before the parts are read. A large selection keeps its memory until [#close]. It then
+    /// also reserves that of a part, because it must not wait while it holds memory.
+    void outlive(ReadBudget budget, boolean scarce) {
+        budget.need(2L * selection.longestKey());
+        if (budget.counts()) {
+            budget.need(Math.min(rowBytes(), Math.max(LARGEST_BYTES, selection.longestRow())));
+            budget.keep();
+            held = budget;
+        }
+        if (scarce) {
+            selection.rows().shrink();
+        }
     }
 
     /// The store's revision at the time of the read.
@@ -74,20 +86,20 @@ public final class RangeParts implements RangeAnswer {
                 + part(List.of(), true).encode(header).sizeBytes();
     }
 
-    /// Reads all rows at once, instead of in parts.
+    /// Reads all rows at once, instead of in parts. The caller closes the budget.
     ///
     /// @throws KvException if they exceed the [ReadBudget], or if the revision was compacted
-    public RangeResult whole() {
+    public RangeResult whole(ReadBudget budget) {
         KeyReads reads = KeyReads.pinned(newest, at);
         try {
-            return whole(reads);
+            return whole(reads, budget);
         } finally {
             reads.pins().unpin(at);
         }
     }
 
     /// Reads all rows from a state in which the revision is pinned.
-    RangeResult whole(KeyReads reads) {
+    RangeResult whole(KeyReads reads, ReadBudget budget) {
         return part(selection.whole(reads, budget).kvs(), true);
     }
 
@@ -106,9 +118,10 @@ public final class RangeParts implements RangeAnswer {
     /// @param header the response's header, for the first part
     /// @param maxBytes maximum size of the part, unless a single row is larger
     /// @throws KvException if the revision was compacted
-    public EncodedMessage<RangeResponse> next(ResponseHeader header, int maxBytes) {
+    public EncodedMessage<RangeResponse> next(
+            ResponseHeader header, int maxBytes, ReadBudget budget) {
         ResponseHeader first = begun ? null : header;
-        List<Slice> kvs = rows(maxBytes);
+        List<Slice> kvs = rows(maxBytes, budget);
         return part(kvs, done()).encode(first);
     }
 
@@ -116,7 +129,11 @@ public final class RangeParts implements RangeAnswer {
     ///
     /// @param maxBytes maximum size of the rows, unless a single one is larger
     /// @throws KvException if the revision was compacted
-    public List<Slice> rows(int maxBytes) {
+    public List<Slice> rows(int maxBytes, ReadBudget budget) {
+        int partBytes = Math.min(usualBytes, maxBytes);
+        if (held == ReadBudget.UNLIMITED) {
+            budget.need(Math.max(partBytes, selection.longestRow()));
+        }
         begun = true;
         KeyReads reads = KeyReads.pinned(newest, at);
         if (!kept.in(reads.pins())) {
@@ -124,7 +141,10 @@ public final class RangeParts implements RangeAnswer {
             kept = reads.pins().keep(at);
         }
         try {
-            List<Slice> kvs = selection.rows().next(reads, Math.min(usualBytes, maxBytes));
+            List<Slice> kvs = selection.rows().next(reads, partBytes);
+            if (reads.responses().scarce()) {
+                selection.rows().shrink();
+            }
             usualBytes = Math.min(2 * usualBytes, LARGEST_BYTES);
             left -= kvs.size();
             return kvs;
@@ -142,6 +162,6 @@ public final class RangeParts implements RangeAnswer {
     @Override
     public void close() {
         kept.close();
-        budget.close();
+        held.close();
     }
 }

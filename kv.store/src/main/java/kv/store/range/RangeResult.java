@@ -50,4 +50,13 @@ public record RangeResult(List<Slice> kvs, long count, boolean more, long revisi
             throw new InconsistentStore("A stored row is not a KeyValue: " + e.getMessage());
         }
     }
+
+    /// Size of the rows in bytes.
+    public long rowBytes() {
+        long bytes = 0;
+        for (Slice kv : kvs) {
+            bytes += kv.length();
+        }
+        return bytes;
+    }
 }

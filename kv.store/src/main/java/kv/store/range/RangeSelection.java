@@ -12,8 +12,10 @@ import kv.store.index.IndexCursor;
 /// @param rowBytes size of the response's fields that contain the rows
 /// @param count number of keys in the range, without limit and filters
 /// @param more whether the limit excluded keys
-record RangeSelection(
-        SelectedRows rows, long rowCount, long rowBytes, long count, boolean more) {
+/// @param longestKey length of the longest key among the candidates for the rows
+/// @param longestRow the same for their rows
+record RangeSelection(SelectedRows rows, long rowCount, long rowBytes, long count, boolean more,
+        int longestKey, int longestRow) {
 
     /// Selects the rows of a request that does not only count keys.
     static RangeSelection of(KeyReads reads, RangeRequest request, long at, ReadBudget budget) {
@@ -24,6 +26,8 @@ record RangeSelection(
         SelectedRows rows = SelectedRows.of(request, reads, at, budget);
         long found = 0;
         long kept = 0;
+        int longestKey = 0;
+        int longestRow = 0;
         IndexCursor cursor = reads.index().cursor(range.from(), range.end());
         while (!(early && kept > limit) && !range.empty() && cursor.next()) {
             reads.pins().requireRunning();
@@ -32,11 +36,14 @@ record RangeSelection(
             if (hit != null && filter.keeps(hit)) {
                 kept++;
                 rows.add(hit);
+                longestKey = Math.max(longestKey, hit.key().length);
+                longestRow = Math.max(longestRow, hit.rowBytes());
             }
         }
         boolean more = kept > limit;
         long count = early && more ? reads.count(range, at) : found;
-        return new RangeSelection(rows, Math.min(kept, limit), rows.end(reads), count, more);
+        return new RangeSelection(rows, Math.min(kept, limit), rows.end(reads), count, more,
+                longestKey, request.getKeysOnly() ? longestKey : longestRow);
     }
 
     /// Reads all rows.

@@ -81,6 +81,17 @@ final class RowsInKeyOrder implements SelectedRows {
         return rows;
     }
 
+    @Override
+    public void shrink() {
+        if (ahead.size() > 1) {
+            boolean pending = place < ahead.size();
+            Hit last = ahead.get(pending ? place : place - 1);
+            ahead.clear();
+            ahead.add(last);
+            place = pending ? 0 : 1;
+        }
+    }
+
     private Hit peek(KeyReads reads) {
         if (place == ahead.size()) {
             findMore(reads.index().cursor(Interval.after(ahead.getLast().key()), null));

@@ -35,6 +35,11 @@ interface SelectedRows {
     /// @return an empty list after the last row
     List<Slice> next(KeyReads reads, long maxBytes);
 
+    /// Drops what was only kept to find the next rows faster.
+    default void shrink() {
+        // nothing to drop by default
+    }
+
     /// Reads the first rows at once.
     default List<Slice> first(long count, KeyReads reads) {
         List<Slice> rows = next(reads, Long.MAX_VALUE);

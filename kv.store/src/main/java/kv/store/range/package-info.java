@@ -7,8 +7,8 @@
 /// [RangeChunks] a response of several messages. [Pins] keep compaction from removing history that
 /// is being read.
 ///
-/// Rows that a response holds on the heap are counted by a [ReadBudget]; a chunk of a stream ends
-/// at four times the request limit.
+/// Rows that a response holds on the heap are counted by a [ReadBudget] before they are read.
+/// [ExpectedRows] estimates them for a write, which cannot wait when it is applied.
 ///
 /// Deliberately not here: which state a reader gets, and changes (kv.store.mvcc).
 package kv.store.range;

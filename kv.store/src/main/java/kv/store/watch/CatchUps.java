@@ -38,6 +38,7 @@ final class CatchUps {
     private final Set<WatchStream> awaitingProgress = new LinkedHashSet<>();
     private boolean reading;
     private boolean gathering;
+    private int awaitingMemory;
 
     CatchUps(WatchHub hub, WatchFeed feed) {
         this.hub = hub;
@@ -56,6 +57,13 @@ final class CatchUps {
     void remove(WatchStream stream) {
         queue.remove(stream);
         awaitingProgress.remove(stream);
+    }
+
+    void awaitsMemory(boolean waits) {
+        awaitingMemory += waits ? 1 : -1;
+        if (!waits && !queue.isEmpty()) {
+            hub.wake();
+        }
     }
 
     void awaitProgress(WatchStream stream) {
@@ -85,6 +93,9 @@ final class CatchUps {
     /// @return whether there is more to do now
     boolean run() {
         for (int pass = 0; pass < PASSES_PER_TURN && !queue.isEmpty(); pass++) {
+            if (awaitingMemory > 0 && hub.counts().waitingBytes() >= hub.limits().waitingBytes()) {
+                return false; // further events could only be queued too
+            }
             Group group = new Group();
             gathering = true;
             group.gather();

@@ -79,6 +79,15 @@ public final class WatchHub {
         return new WatchStream(this, reply, shared.limits(), feed.nextStream());
     }
 
+    Executor loop() {
+        return loop;
+    }
+
+    /// Called when a stream begins or ends to wait for the memory of a response.
+    void awaitsMemory(boolean waits) {
+        catchUps.awaitsMemory(waits);
+    }
+
     /// Schedules a turn if none is scheduled. Any thread.
     void wake() {
         if (called.compareAndSet(false, true)) {

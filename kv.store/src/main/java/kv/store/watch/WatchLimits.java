@@ -1,7 +1,8 @@
 package kv.store.watch;
 
 import java.util.concurrent.TimeUnit;
-import kv.store.memory.MemoryPlan;
+import kv.api.spi.memory.MemoryBudget;
+import kv.store.memory.MemberMemory;
 import kv.store.memory.Share;
 
 /// Limits for watch streams.
@@ -13,8 +14,10 @@ import kv.store.memory.Share;
 ///         that would need more is canceled
 /// @param waitingBytes memory for all responses that are queued for slow clients
 /// @param progressNs time between two progress notifications
+/// @param watchers the memory for the watchers of all streams
+/// @param responses the memory for the responses of all calls
 public record WatchLimits(int fragmentBytes, int responseBytes, long revisionBytes,
-        long waitingBytes, long progressNs) {
+        long waitingBytes, long progressNs, MemoryBudget watchers, MemoryBudget responses) {
 
     /// etcd's interval of progress notifications.
     public static final long PROGRESS_NS = TimeUnit.MINUTES.toNanos(10);
@@ -25,9 +28,10 @@ public record WatchLimits(int fragmentBytes, int responseBytes, long revisionByt
     private static final long MAX_REVISION_BYTES = 1L << 30;
 
     /// Creates the limits of a server.
-    public WatchLimits(int fragmentBytes, long progressNs, MemoryPlan plan) {
+    public WatchLimits(int fragmentBytes, long progressNs, MemberMemory memory) {
         this(fragmentBytes, RESPONSE_BYTES,
-                Math.min(MAX_REVISION_BYTES, plan.bytes(Share.EVENTS)), plan.bytes(Share.EVENTS),
-                progressNs);
+                Math.min(MAX_REVISION_BYTES, memory.bytes(Share.EVENTS)),
+                memory.bytes(Share.EVENTS), progressNs, memory.budget(Share.WATCHERS),
+                memory.budget(Share.RESPONSES));
     }
 }

@@ -9,6 +9,7 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.ReplyStream;
 import kv.store.watch.event.EventsResponse;
 import kv.store.watch.event.Selection;
+import kv.store.watch.ranges.WatchedKeys;
 
 /// One client's watch stream, with its watchers and the responses that the client has not accepted
 /// yet. Confined to its hub's event loop.
@@ -23,6 +24,8 @@ public final class WatchStream {
     private static final long CATCH_UP_BYTES = 256L << 10;
     /// Maximum size in bytes of a response's fields before the events.
     private static final int RESPONSE_HEAD_BYTES = 128;
+    /// Memory of a watcher without its keys.
+    private static final int WATCHER_BYTES = 100;
     private static final long NO_WATCHER = -1;
     private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
     private static final String DUPLICATE_ID =
@@ -38,6 +41,7 @@ public final class WatchStream {
     private boolean catchUpQueued;
     private boolean closed;
     private final StreamTimes times;
+    private final SendTurn turn;
 
     WatchStream(WatchHub hub, ReplyStream<WatchResponse> reply, WatchLimits limits, long number) {
         this.hub = hub;
@@ -45,6 +49,7 @@ public final class WatchStream {
         this.limits = limits;
         watchers = new StreamWatchers(hub.table(), this, number);
         times = new StreamTimes(hub, this, limits.progressNs(), number);
+        turn = new SendTurn(hub, this::drain);
         reply.onReady(this::drain);
     }
 
@@ -61,6 +66,11 @@ public final class WatchStream {
             refuse(EMPTY_RANGE);
         } else if (wantedId != 0 && watchers.find(wantedId) != null) {
             refuse(DUPLICATE_ID);
+        } else if (!limits.watchers().tryTake(
+                WATCHER_BYTES + WatchedKeys.sizeBytes(options.interval()))) {
+            refuse("kvd: too many watchers: they and their keys fill this member's "
+                    + (limits.watchers().limitBytes() >> 10) + " KiB for them; cancel some, watch"
+                    + " on another member, or give this one more memory");
         } else {
             add(wantedId == 0 ? freeId() : wantedId, options);
         }
@@ -113,6 +123,7 @@ public final class WatchStream {
     }
 
     private void remove(Watcher watcher) {
+        limits.watchers().release(WATCHER_BYTES + hub.table().keys.sizeBytes(watcher.slot()));
         hub.unregister(watcher);
         watchers.remove(watcher);
     }
@@ -171,6 +182,7 @@ public final class WatchStream {
         }
         closed = true;
         times.stop();
+        turn.close();
         removeAll();
         waiting.forEach(response -> account(response, -1));
         waiting.clear();
@@ -186,12 +198,16 @@ public final class WatchStream {
     public boolean hasRoom() {
         return waiting.size() < QUEUED_RESPONSES + QUEUED_PER_WATCHER * watchers.size()
                 && waitingBytes < QUEUED_BYTES
-                && (hub.counts().waitingBytes() < limits.waitingBytes() || reply.ready());
+                && (hub.counts().waitingBytes() < limits.waitingBytes() || ready());
+    }
+
+    private boolean ready() {
+        return reply.ready() && !turn.waits();
     }
 
     /// Whether the client is ready and few responses are queued, so that watchers may catch up.
     private boolean canCatchUp() {
-        return reply.ready() && waiting.size() <= (QUEUED_RESPONSES + watchers.size()) / 2
+        return ready() && waiting.size() <= (QUEUED_RESPONSES + watchers.size()) / 2
                 && waitingBytes <= CATCH_UP_BYTES;
     }
 
@@ -264,7 +280,7 @@ public final class WatchStream {
         if (closed) {
             return;
         }
-        if (waiting.isEmpty() && reply.ready()) {
+        if (waiting.isEmpty() && reply.ready() && turn.admits(response.sizeBytes())) {
             transmit(response);
         } else {
             waiting.add(response.detached());
@@ -277,6 +293,7 @@ public final class WatchStream {
     private void transmit(Outgoing response) {
         try {
             response.sendTo(reply);
+            turn.sent();
         } catch (RuntimeException failure) {
             close();
             hub.wake(); // the exception ends the delivery to the other streams
@@ -293,7 +310,7 @@ public final class WatchStream {
 
     /// Called when the client is ready for more responses.
     private void drain() {
-        while (!waiting.isEmpty() && reply.ready()) {
+        while (!waiting.isEmpty() && reply.ready() && turn.admits(waiting.peek().sizeBytes())) {
             Outgoing response = waiting.poll();
             account(response, -1);
             transmit(response);
@@ -310,6 +327,9 @@ public final class WatchStream {
     /// fall behind. The remaining fragments of a partly sent response are kept, and so are
     /// `created` and `canceled` responses.
     void dropEvents() {
+        if (turn.waits()) {
+            return; // it is not the client that delays them
+        }
         boolean begun = false;
         for (Iterator<Outgoing> responses = waiting.iterator(); responses.hasNext();) {
             Outgoing response = responses.next();

@@ -1,5 +1,7 @@
 package kv.store.mvcc;
 
+import static kv.store.range.ReadBudget.UNLIMITED;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -113,7 +115,7 @@ final class GoldenCalls {
         RangeChunks chunks = live.view().rangeStream(request, MAX_REQUEST_BYTES);
         RangeResponse.Builder joined = RangeResponse.newBuilder();
         while (!chunks.done()) {
-            RangeResult chunk = chunks.next(Long.MAX_VALUE);
+            RangeResult chunk = chunks.next(Long.MAX_VALUE, UNLIMITED);
             joined.mergeFrom(chunk.encodeChunk(chunks.done()
                     ? Headers.REVISION_ONLY.at(chunk.revision()) : null)
                     .decode().getRangeResponse());
@@ -134,7 +136,7 @@ final class GoldenCalls {
     private TxnResponse txn(TxnRequest request) {
         RequestChecks.check(request, MAX_OPS);
         return RequestChecks.readOnly(request)
-                ? live.view().txn(request, Headers.REVISION_ONLY)
+                ? live.view().txn(request, Headers.REVISION_ONLY, UNLIMITED)
                 : live.apply(txn -> txn.txn(request));
     }
 

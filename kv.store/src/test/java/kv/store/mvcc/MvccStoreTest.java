@@ -1,5 +1,6 @@
 package kv.store.mvcc;
 
+import static kv.store.range.ReadBudget.UNLIMITED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,6 +26,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
 import kv.store.range.InconsistentStore;
@@ -32,6 +34,7 @@ import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
 import kv.store.range.RangeSize;
+import kv.store.range.ReadBudget;
 import kv.store.rows.PendingBatches.SealLimits;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MetaRows;
@@ -147,7 +150,7 @@ class MvccStoreTest {
         RangeChunks chunks = live.view().rangeStream(ALL, 1_000);
         List<ByteString> keys = new ArrayList<>();
         while (!chunks.done()) {
-            RangeResult piece = chunks.next(Long.MAX_VALUE);
+            RangeResult piece = chunks.next(Long.MAX_VALUE, UNLIMITED);
             assertTrue(piece.kvs().stream().mapToInt(Slice::length).sum() < 5_000);
             piece.toBuilder().getKvsList().forEach(kv -> keys.add(kv.getKey()));
         }
@@ -160,8 +163,8 @@ class MvccStoreTest {
         put("a", "1");
         put("b", "2");
         RangeChunks chunks = live.view().rangeStream(ALL, 0);
-        assertEquals(1, chunks.next(Long.MAX_VALUE).kvs().size());
-        assertEquals(1, chunks.next(Long.MAX_VALUE).kvs().size());
+        assertEquals(1, chunks.next(Long.MAX_VALUE, UNLIMITED).kvs().size());
+        assertEquals(1, chunks.next(Long.MAX_VALUE, UNLIMITED).kvs().size());
         assertTrue(chunks.done());
     }
 
@@ -181,11 +184,34 @@ class MvccStoreTest {
         deletion.before().close();
         live.settle();
         assertEquals(2, deletion.response().getDeleted());
-        assertEquals(1 << 20, RangeResult.message(pairs.rows(9).getFirst()).getValue().size());
-        assertEquals("y", RangeResult.message(pairs.rows(9).getFirst()).getValue().toStringUtf8());
+        assertEquals(1 << 20,
+                RangeResult.message(pairs.rows(9, UNLIMITED).getFirst()).getValue().size());
+        assertEquals("y",
+                RangeResult.message(pairs.rows(9, UNLIMITED).getFirst()).getValue().toStringUtf8());
         pairs.close();
         live.settle();
         assertTrue(live.store().compactions().isDone());
+    }
+
+    @Test
+    void refusesASingleChunkThatIsTooLarge() {
+        for (int i = 0; i < 10; i++) {
+            put("k" + i, "x".repeat(200_000));
+        }
+        RangeChunks chunks = live.view().rangeStream(ALL.toBuilder().setLimit(-1).build(), 1_000);
+        ReadBudget budget = ReadBudget.of(new MemoryBudget(1 << 20));
+        assertEquals(StatusCode.RESOURCE_EXHAUSTED, assertThrows(KvException.class,
+                () -> chunks.next(Long.MAX_VALUE, budget)).status());
+    }
+
+    @Test
+    void readsLongKeysOneByOneAndNotOnTheEventLoop() {
+        for (int i = 0; i < 3; i++) {
+            put("k".repeat(100_000) + i, "");
+        }
+        RangeRequest keys = ALL.toBuilder().setKeysOnly(true).build();
+        assertEquals(Optional.empty(), live.view().rangeInline(keys));
+        assertEquals(1, live.view().rangeStream(keys, 1 << 20).next(9, UNLIMITED).kvs().size());
     }
 
     /// So many bytes are not sorted in memory at once.

@@ -1,5 +1,6 @@
 package kv.store.mvcc;
 
+import static kv.store.range.ReadBudget.UNLIMITED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
@@ -165,7 +166,8 @@ class RandomHistoryTest {
             RangeResult result = live.view().range(request);
             return result.encode(Headers.REVISION_ONLY.at(result.revision())).decode();
         });
-        same(() -> naive.range(request), () -> joined(live.view().answer(request, 40)));
+        same(() -> naive.range(request),
+                () -> joined(live.view().answer(request, 40, UNLIMITED)));
         try {
             live.view().rangeInline(request).ifPresent(result -> assertEquals(
                     naive.range(request).toBuilder().clearHeader().build(),
@@ -188,7 +190,8 @@ class RandomHistoryTest {
             RangeResponse.Builder joined = RangeResponse.newBuilder();
             long sizeBytes = 0;
             while (!parts.done()) {
-                EncodedMessage<RangeResponse> part = parts.next(header, random.nextInt(200));
+                EncodedMessage<RangeResponse> part =
+                        parts.next(header, random.nextInt(200), UNLIMITED);
                 sizeBytes += part.sizeBytes();
                 joined.mergeFrom(part.decode());
                 live.store().compactSlice();
@@ -234,7 +237,7 @@ class RandomHistoryTest {
         RangeChunks chunks = live.view().rangeStream(request, 200);
         RangeResponse.Builder joined = RangeResponse.newBuilder();
         while (!chunks.done()) {
-            RangeResult chunk = chunks.next(Long.MAX_VALUE);
+            RangeResult chunk = chunks.next(Long.MAX_VALUE, UNLIMITED);
             joined.mergeFrom(chunk.encodeChunk(chunks.done()
                     ? Headers.REVISION_ONLY.at(chunk.revision()) : null)
                     .decode().getRangeResponse());

@@ -3,6 +3,8 @@ package kv.store.range;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.ArrayList;
+import java.util.List;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.memory.MemoryBudget;
@@ -12,9 +14,11 @@ class ReadBudgetTest {
 
     private static final long ROW = (1 << 20) + ReadBudget.OBJECT_BYTES;
 
+    private final MemoryBudget shared = new MemoryBudget(3 << 20);
+
     @Test
     void rejectsAResponseAboveTheLimit() {
-        ReadBudget budget = new ReadBudget(3 << 20, new MemoryBudget(1 << 30));
+        ReadBudget budget = ReadBudget.of(shared);
         budget.take(ROW);
         budget.take(ROW);
         KvException refusal = assertThrows(KvException.class, () -> budget.take(ROW));
@@ -24,43 +28,38 @@ class ReadBudgetTest {
     }
 
     @Test
-    void limitsAllResponsesTogether() {
-        var shared = new MemoryBudget(4 << 20);
-        var first = new ReadBudget(1 << 30, shared);
-        first.take(ROW);
-        first.take(ROW);
-        try (var second = new ReadBudget(1 << 30, shared)) {
-            second.take(ROW);
-            second.take(ROW);
-            KvException refusal = assertThrows(KvException.class, () -> second.take(ROW));
+    void limitsResponsesThatCannotWaitTogether() {
+        ReadBudget first = ReadBudget.of(shared);
+        first.take(2 * ROW);
+        try (ReadBudget second = ReadBudget.of(shared); ReadBudget third = ReadBudget.of(shared)) {
+            second.take(2 * ROW);
+            KvException refusal = assertThrows(KvException.class, () -> third.take(ROW));
             assertEquals(StatusCode.RESOURCE_EXHAUSTED, refusal.status());
             first.close();
-            second.take(ROW);
+            third.take(ROW);
         }
-        try (var later = new ReadBudget(1 << 30, shared)) {
-            later.take(ROW);
-            later.take(ROW);
-            later.take(ROW);
-        }
+        assertEquals(0, shared.usedBytes());
     }
 
-    /// The responses to several log entries are sent together.
     @Test
-    void countsEarlierResponsesUntilTheLastIsSent() {
-        var shared = new MemoryBudget(4 << 20);
-        var first = new ReadBudget(1 << 30, shared);
-        for (int i = 0; i < 3; i++) {
-            first.take(ROW);
-        }
-        ReadBudget second = first.next();
-        second.take(ROW);
-        assertThrows(KvException.class, () -> second.take(ROW));
-        second.close();
+    void countsAllButTinyResponses() {
+        ReadBudget.of(shared).take(1_000);
+        assertEquals(0, shared.usedBytes());
+        ReadBudget.of(shared, "client", 2).take(10_000);
+        assertEquals(20_000, shared.usedBytes());
+    }
 
-        try (var later = new ReadBudget(1 << 30, shared)) {
-            for (int i = 0; i < 4; i++) {
-                later.take(ROW);
-            }
-        }
+    @Test
+    void aReadIsRepeatedWhenThereIsMemory() {
+        ReadBudget first = ReadBudget.of(shared, "a", 2);
+        ReadBudget second = ReadBudget.of(shared, "b", 2);
+        first.take(ROW);
+        assertThrows(ReadBudget.Shortage.class, () -> second.take(ROW));
+        List<Runnable> loop = new ArrayList<>();
+        second.await(loop::add, () -> second.take(ROW));
+        assertEquals(List.of(), loop);
+        first.close();
+        loop.getFirst().run();
+        assertEquals(2 * ROW, shared.usedBytes());
     }
 }

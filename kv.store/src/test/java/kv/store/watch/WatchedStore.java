@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.Headers;
@@ -20,7 +21,8 @@ final class WatchedStore {
 
     /// Limits that a few hundred bytes reach.
     static final WatchLimits LIMITS =
-            new WatchLimits(1000, 2000, 1 << 20, 1 << 20, TimeUnit.SECONDS.toNanos(10));
+            new WatchLimits(1000, 2000, 1 << 20, 1 << 20, TimeUnit.SECONDS.toNanos(10),
+                    new MemoryBudget(1L << 40), new MemoryBudget(1L << 40));
 
     private final HeapEngine engine;
     final MvccStore store;
@@ -50,6 +52,11 @@ final class WatchedStore {
 
     WatchHub hub() {
         return hub(store.watch());
+    }
+
+    WatchHub hub(WatchLimits limits) {
+        return new WatchHub(
+                store.watch(), loop, new WatchHub.Shared(readTasks::add, () -> nowNs, limits));
     }
 
     WatchHub hub(WatchFeed feed) {

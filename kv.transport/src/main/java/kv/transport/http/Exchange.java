@@ -45,7 +45,7 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
     private final boolean keepAlive;
     private final String path;
     private final Map<String, List<String>> query;
-    private final byte[] body;
+    private volatile byte[] body;
     private final AtomicBoolean answered = new AtomicBoolean();
     private final List<Runnable> onClose = new ArrayList<>();
     private Progress progress = Progress.WAITING;
@@ -215,6 +215,8 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     private void beginStream(int status, Map<String, String> headers) {
         progress = Progress.STREAMING;
+        body = new byte[0]; // its memory is released
+        connection.streaming();
         var response = new DefaultHttpResponse(
                 head.protocolVersion(), HttpResponseStatus.valueOf(status));
         boolean chunked = head.protocolVersion().isKeepAliveDefault();

@@ -43,6 +43,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private final HttpProtocol protocol;
     private final RequestClock clock;
+    private final RequestMemory memory;
     private final Deque<FullHttpRequest> waiting = new ArrayDeque<>();
     private ChannelHandlerContext ctx;
     private HttpSite site;
@@ -52,7 +53,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private boolean ending;
     private boolean inputClosed;
 
-    HttpConnection(HttpProtocol protocol, RequestClock clock) {
+    HttpConnection(HttpProtocol protocol, RequestClock clock, RequestMemory memory) {
+        this.memory = memory;
         this.protocol = protocol;
         this.clock = clock;
     }
@@ -104,11 +106,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean canTake() {
-        return current == null && !ending && !waiting.isEmpty() && ctx.channel().isWritable();
+        return current == null && !ending && !waiting.isEmpty() && ctx.channel().isWritable()
+                && memory.admits(waiting.element().content().readableBytes(), this::takeRequests);
     }
 
     private void takeNext() {
         FullHttpRequest request = waiting.remove();
+        memory.take(request.content().readableBytes());
         try {
             take(request);
         } finally {
@@ -142,7 +146,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         clock.stop();
         change(Map.of("upgrade", upgrade.upgradeName()), () -> {
             upgrade.upgrade(ctx.channel(), request);
-            ctx.pipeline().remove(clock);
+            ctx.pipeline().remove(clock).remove(memory);
         });
     }
 
@@ -155,7 +159,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return Optional.empty();
         }
         return Handshake.accept(request, subprotocol).map(headers -> {
-            var socket = new SocketConnection(ctx.channel(), clock::awaitMessage);
+            var socket = new SocketConnection(ctx.channel(), new SocketMessages(clock, memory));
             clock.requestBegan();
             change(headers, () -> socket.install(site.maxBodyBytes()));
             return socket;
@@ -186,9 +190,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ReadGate.of(pipeline.channel()).hold(pipeline.channel(), false);
     }
 
+    /// Called by the exchange when a streamed response begins.
+    void streaming() {
+        memory.answered();
+    }
+
     /// Called by the exchange when its response has been written.
     void finished(ChannelFuture answer, boolean keepAlive) {
         current = null;
+        memory.answered();
         lastWrite = answer;
         if (ending || !keepAlive || inputClosed && waiting.isEmpty()) {
             ending = true;

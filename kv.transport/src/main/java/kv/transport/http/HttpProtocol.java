@@ -16,11 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kv.api.spi.http.HttpHandler;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.Claim;
 import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.ReadGate;
+import kv.transport.netty.UnsentBytes;
 
 /// HTTP/1.1 for one port: claims connections that begin like a request, and passes the requests to
 /// the path handlers. It may be closed from any thread; all else runs on the channels' event loops.
@@ -40,6 +42,7 @@ public final class HttpProtocol implements NettyProtocol {
     private static final int CHUNK_BYTES = 64 * 1024;
 
     private final HttpConfig config;
+    private final ClientMemory memory;
     private final HttpCounts counts;
     private final HttpSite site;
     private final Set<String> streamedPaths;
@@ -53,6 +56,15 @@ public final class HttpProtocol implements NettyProtocol {
     /// @throws IllegalArgumentException if two handlers have the same prefix; the message names
     ///         both
     public HttpProtocol(HttpConfig config, List<HttpHandler> handlers, MetricRegistry metrics) {
+        this(config, handlers, metrics, ClientMemory.of(Long.MAX_VALUE));
+    }
+
+    /// Creates the protocol for a port of clients, whose requests and responses count in `memory`.
+    ///
+    /// @throws IllegalArgumentException if two handlers have the same prefix
+    public HttpProtocol(HttpConfig config, List<HttpHandler> handlers, MetricRegistry metrics,
+            ClientMemory memory) {
+        this.memory = memory;
         this.config = config;
         this.counts = new HttpCounts(metrics);
         this.site = new HttpSite(config, handlers, counts);
@@ -115,15 +127,18 @@ public final class HttpProtocol implements NettyProtocol {
         // A client that has shut down its sending half still expects the response.
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         var clock = new RequestClock(config, counts);
+        var requests = new RequestMemory(memory.requests(), config.maxBodyBytes(), clock);
         channel.pipeline().addLast(
+                new UnsentBytes(memory.responses()),
                 clock,
+                requests,
                 new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(config.maxHeaderBytes())
                         .setMaxHeaderSize(config.maxHeaderBytes())
                         .setMaxChunkSize(CHUNK_BYTES)),
                 new BodyStream(streamedPaths),
-                new BodyLimit(config.maxBodyBytes()),
-                new HttpConnection(this, clock));
+                new BodyLimit(config.maxBodyBytes(), requests),
+                new HttpConnection(this, clock, requests));
         ReadGate.of(channel).replay(firstBytes);
     }
 

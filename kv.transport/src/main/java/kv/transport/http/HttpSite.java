@@ -55,6 +55,12 @@ public final class HttpSite {
         return config.maxBodyBytes();
     }
 
+    /// The memory to reserve for a request with a body of this size, which is collected, copied,
+    /// decoded and copied into the log.
+    public static long requestBytes(long bodyBytes) {
+        return 3 * bodyBytes;
+    }
+
     /// Serves a request.
     ///
     /// @param request the request line and header fields; the target is in origin or absolute form

@@ -47,6 +47,15 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
         arm(config.requestMs(), counts::requestExpired);
     }
 
+    /// Stops the time limit of a request while it waits for memory, and then starts it again.
+    void suspend(boolean waits) {
+        if (phase == Phase.RECEIVING && waits) {
+            disarm();
+        } else if (phase == Phase.RECEIVING) {
+            requestBegan();
+        }
+    }
+
     /// Called when a complete request has arrived. Stops the time limit, which does not apply to
     /// the response.
     void requestArrived() {

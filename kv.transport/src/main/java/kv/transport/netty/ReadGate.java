@@ -17,12 +17,14 @@ import java.util.Queue;
 ///   memory for a client that sends requests but does not read the responses.
 /// - The protocol holds the gate, because it is busy or has no handlers yet. TLS may produce
 ///   several messages from one read; those that arrive while the gate is held are queued here.
+/// - The request that is arriving waits for memory.
 public final class ReadGate extends ChannelInboundHandlerAdapter {
 
     private ChannelHandlerContext ctx;
     private final Queue<Object> waiting = new ArrayDeque<>();
     private boolean full;
     private boolean held;
+    private boolean awaitsMemory;
     private boolean releasing;
 
     /// Creates the gate of one channel. Reading is allowed at first.
@@ -46,7 +48,7 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
     private final class ReadRequests extends ChannelOutboundHandlerAdapter {
         @Override
         public void read(ChannelHandlerContext ctx) {
-            if (full || held) {
+            if (paused()) {
                 // If another handler has switched auto-read on, resuming would not start a read.
                 apply(ctx.channel());
             } else {
@@ -69,6 +71,12 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
             apply(channel);
             release();
         }
+    }
+
+    /// Pauses reading while a request waits for memory. What was already read is passed on.
+    public void awaitMemory(boolean waits) {
+        awaitsMemory = waits;
+        apply(ctx.channel());
     }
 
     @Override
@@ -108,6 +116,10 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
     }
 
     private void apply(Channel channel) {
-        channel.config().setAutoRead(!full && !held);
+        channel.config().setAutoRead(!paused());
+    }
+
+    private boolean paused() {
+        return full || held || awaitsMemory;
     }
 }

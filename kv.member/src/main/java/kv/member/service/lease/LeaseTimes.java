@@ -5,17 +5,20 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseLeasesResponse;
 import kv.api.pb.etcdserverpb.LeaseStatus;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import kv.api.service.ClientCall;
 import kv.member.lease.LeaseLoop;
 import kv.member.service.ReadLane;
 import kv.member.service.ServiceContext;
 import kv.store.lease.Lease;
 import kv.store.lease.Lessor;
+import kv.store.range.ReadBudget;
 
 /// Creates responses about leases from the replicated leases and the remaining times on the leader.
 /// Any thread.
@@ -24,6 +27,10 @@ import kv.store.lease.Lessor;
 public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
 
     private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    /// Memory of a key besides its bytes, and of a lease, while a response is created.
+    private static final int KEY_BYTES = 40;
+    private static final int LISTED_BYTES = 64;
 
     private record Listed(long id, long remainingNs) {
     }
@@ -44,14 +51,16 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
     void timeToLive(LeaseTimeToLiveRequest request, Consumer<LeaseTimeToLiveResponse> answer,
             Consumer<KvException> refused) {
         ReadLane lane = request.getKeys() ? ReadLane.LARGE : ReadLane.SHORT;
-        leases.whenCurrent(task -> context.pool().run(lane, task, refused::accept),
-                () -> answer.accept(timeToLive(request)));
+        // The request may come from another member, so all of them count as one client.
+        leases.whenCurrent(Runnable::run, () -> context.pool().memory().read(
+                ClientCall.unlimited(), lane,
+                budget -> answer.accept(timeToLive(request, budget)), refused::accept));
     }
 
     /// Creates the response about an existing lease.
     ///
     /// @throws KvException if this member does not count the lease's time
-    private LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request) {
+    private LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request, ReadBudget budget) {
         LeaseTimeToLiveResponse.Builder response = start(request);
         Lessor lessor = context.view().get().lessor();
         Optional<Lease> found = lessor.find(request.getID());
@@ -63,21 +72,29 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
             }
             response.setTTL(remainingNs / NS_PER_SECOND).setGrantedTTL(lease.grantedTtlSeconds());
             if (request.getKeys()) {
-                lessor.keys(lease.id()).forEach(key -> response.addKeys(ByteString.copyFrom(key)));
+                lessor.forEachKey(lease.id(), key -> {
+                    budget.take(key.length + KEY_BYTES);
+                    response.addKeys(ByteString.copyFrom(key));
+                });
             }
         }
         return response.build();
     }
 
     /// Lists all leases. As in etcd, the first ones are those that expire first.
-    LeaseLeasesResponse list() {
+    LeaseLeasesResponse list(ReadBudget budget) {
+        Lessor lessor = context.view().get().lessor();
+        budget.take((long) LISTED_BYTES * lessor.count());
+        Listed[] listed = lessor.all()
+                .map(lease -> new Listed(lease.id(), leases.remainingNs(lease)))
+                .sorted(Comparator.comparingLong(Listed::id)).toArray(Listed[]::new);
         LeaseLeasesResponse.Builder response =
                 LeaseLeasesResponse.newBuilder().setHeader(context.header());
-        context.view().get().lessor().all()
-                .map(lease -> new Listed(lease.id(), leases.remainingNs(lease)))
-                .sorted(Comparator.comparingLong(Listed::remainingNs).thenComparingLong(Listed::id))
-                .map(Listed::id).distinct()
-                .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+        // A lease that was revoked and granted again meanwhile may have been found twice.
+        IntStream.range(0, listed.length)
+                .filter(at -> at == 0 || listed[at].id() != listed[at - 1].id())
+                .mapToObj(at -> listed[at]).sorted(Comparator.comparingLong(Listed::remainingNs))
+                .forEach(lease -> response.addLeases(LeaseStatus.newBuilder().setID(lease.id())));
         return response.build();
     }
 }

@@ -96,9 +96,9 @@ public final class ReplicatedLease implements LeaseService {
     public void leaseLeases(
             CallContext call, LeaseLeasesRequest request, Reply<LeaseLeasesResponse> reply) {
         context.reads().linearizable(call, () -> times.leases().whenCurrent(call.loop(),
-                () -> context.pool().run(ReadLane.LARGE, () -> {
+                () -> context.pool().memory().read(call, ReadLane.LARGE, budget -> {
                     context.viewFor(call, AccessCheck::leasesReadable);
-                    reply.complete(times.list());
+                    reply.complete(times.list(budget));
                 }, reply::fail)), reply::fail);
     }
 }

@@ -28,6 +28,17 @@ public final class WatchedKeys {
         ends.clear(watcher);
     }
 
+    /// The bytes that [#add] stores for a range.
+    public static int sizeBytes(Interval interval) {
+        return interval.from().length
+                + (interval.single() || interval.to() == null ? 0 : interval.to().length);
+    }
+
+    /// The bytes that are stored for a watcher.
+    public int sizeBytes(int watcher) {
+        return start(watcher).length() + end(watcher).length();
+    }
+
     /// Returns a copy of the range of a watcher.
     public Interval interval(int watcher) {
         Slice end = end(watcher);

@@ -42,7 +42,7 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     private static final long BREAK_OFF_SECONDS = 5;
 
     private final Channel channel;
-    private final Runnable arrived;
+    private final Messages messages;
     private final Readiness readiness;
     private final Queue<byte[]> unread = new ArrayDeque<>();
     private Consumer<byte[]> receiver;
@@ -51,10 +51,33 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     private boolean messageDue = true;
     private boolean closing;
 
-    /// @param arrived called for each complete message, and each control frame between messages
-    public SocketConnection(Channel channel, Runnable arrived) {
+    /// Is told what happens to the client's messages. Called on the event loop.
+    @FunctionalInterface
+    public interface Messages {
+
+        /// Called for each complete message, and each control frame between messages.
+        void arrived();
+
+        /// Whether the receiver may get a message now; otherwise `granted` runs when it may.
+        default boolean admits(int bytes, Runnable granted) {
+            return true;
+        }
+
+        /// Called when the receiver gets a message.
+        default void taken(int bytes) {
+            // ignored by default: only needed to count memory
+        }
+
+        /// Called when the server sends something.
+        default void answered() {
+            // ignored by default: only needed to count memory
+        }
+    }
+
+    /// Creates the connection, which does nothing before [#install].
+    public SocketConnection(Channel channel, Messages messages) {
         this.channel = channel;
-        this.arrived = arrived;
+        this.messages = messages;
         readiness = new Readiness(channel.eventLoop(), AHEAD_BYTES);
     }
 
@@ -99,7 +122,7 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
             }
         }
         if (!messageDue) {
-            arrived.run();
+            messages.arrived();
         }
     }
 
@@ -110,10 +133,13 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     }
 
     private void deliver() {
-        if (receiver != null && !unread.isEmpty()) {
+        if (receiver != null && !unread.isEmpty()
+                && messages.admits(unread.element().length, this::deliver)) {
             Consumer<byte[]> once = receiver;
             receiver = null;
-            once.accept(unread.remove());
+            byte[] message = unread.remove();
+            messages.taken(message.length);
+            once.accept(message);
         }
         if (channel.isActive()) {
             ReadGate.of(channel).hold(channel, !unread.isEmpty());
@@ -134,6 +160,7 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     public void send(byte[] text, boolean last) {
         readiness.add(text.length);
         channel.eventLoop().execute(() -> {
+            messages.answered();
             if (!closing) {
                 channel.writeAndFlush(frame(Unpooled.wrappedBuffer(text), last))
                         .addListener(_ -> readiness.remove(text.length));

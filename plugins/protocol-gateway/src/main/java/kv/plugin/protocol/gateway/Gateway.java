@@ -8,8 +8,8 @@ import kv.api.method.Dispatcher;
 import kv.api.method.Route;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.gateway.call.BidirectionalCall;
-import kv.plugin.protocol.gateway.call.LargeResponses;
 import kv.plugin.protocol.gateway.call.Responses;
 import kv.plugin.protocol.gateway.call.ServerStreamingCall;
 import kv.plugin.protocol.gateway.call.SocketExchange;
@@ -26,9 +26,9 @@ final class Gateway implements HttpHandler {
             new KvException(StatusCode.UNIMPLEMENTED, "Method Not Allowed");
 
     private final Dispatcher dispatcher;
-    private final LargeResponses memory;
+    private final MemoryBudget memory;
 
-    Gateway(Dispatcher dispatcher, LargeResponses memory) {
+    Gateway(Dispatcher dispatcher, MemoryBudget memory) {
         this.dispatcher = dispatcher;
         this.memory = memory;
     }

@@ -6,7 +6,6 @@ import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.HttpHandlerProvider;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.plugin.protocol.gateway.call.LargeResponses;
 
 /// Adds the gateway to the client port. Stateless.
 public final class GatewayProvider implements HttpHandlerProvider {
@@ -23,7 +22,6 @@ public final class GatewayProvider implements HttpHandlerProvider {
 
     @Override
     public HttpHandler create(Services services, MetricRegistry metrics, ClientMemory memory) {
-        return new Gateway(
-                new Dispatcher(services), new LargeResponses(memory.responses().limitBytes()));
+        return new Gateway(new Dispatcher(services), memory.responses());
     }
 }

@@ -16,9 +16,8 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
-import kv.api.service.ReplyStream;
 import kv.api.service.Services;
-import kv.plugin.protocol.gateway.call.LargeResponses;
+import kv.api.spi.memory.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 /// Requests responses of 3 MB from a gateway that has memory to convert one of them at a time.
@@ -30,9 +29,9 @@ class LargeResponsesTest {
             KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))).build();
 
     private final List<Reply<RangeResponse>> open = new ArrayList<>();
+    private final MemoryBudget memory = new MemoryBudget(8 * VALUE_BYTES + 1_000_000);
     private final Gateway gateway = new Gateway(
-            new Dispatcher(Services.none().with(KvService.class, service())),
-            new LargeResponses(8 * VALUE_BYTES + 1_000_000));
+            new Dispatcher(Services.none().with(KvService.class, service())), memory);
 
     @SuppressWarnings("unchecked")
     private KvService service() {
@@ -55,15 +54,15 @@ class LargeResponsesTest {
     }
 
     @Test
-    void unreadResponsesLeaveNoRoomForOthers() {
+    void aResponseCountsUntilItIsRead() {
         SlowClient slow = request();
         assertEquals(0, slow.status());
-        assertEquals(TOO_MANY_REQUESTS, request().status());
+        assertTrue(memory.usedBytes() > VALUE_BYTES);
 
         while (slow.received() < VALUE_BYTES / 3 * 4) {
             slow.catchUp();
         }
-        assertEquals(0, request().status());
+        assertEquals(0, memory.usedBytes());
     }
 
     @Test
@@ -73,7 +72,7 @@ class LargeResponsesTest {
 
         gone.leave();
 
-        assertEquals(0, request().status());
+        assertEquals(0, memory.usedBytes());
     }
 
     /// Sends a request that the service leaves open.
@@ -84,13 +83,10 @@ class LargeResponsesTest {
     }
 
     @Test
-    void aLargePartCountsUntilItsResponseEnds() {
-        unanswered();
-        ReplyStream<RangeResponse> parts = open.getLast().inParts(1L << 30, 1).orElseThrow();
-        parts.next(RESPONSE);
-        assertEquals(TOO_MANY_REQUESTS, request().status());
-        parts.complete();
-        assertEquals(0, request().status());
+    void refusesAResponseThatCannotBeConverted() {
+        SlowClient client = unanswered();
+        open.getLast().complete(RESPONSE.toBuilder().mergeFrom(RESPONSE).build());
+        assertEquals(TOO_MANY_REQUESTS, client.status());
     }
 
     @Test

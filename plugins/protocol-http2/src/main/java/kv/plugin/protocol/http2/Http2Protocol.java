@@ -54,12 +54,10 @@ final class Http2Protocol implements NettyProtocol, Upgrade {
     Http2Protocol(Services services, ProtocolLimits limits, MetricRegistry metrics,
             ClientMemory memory) {
         calls = new GrpcCalls(services,
-                limits.maxRequestBytes() + ProtocolLimits.GRPC_OVERHEAD_BYTES,
-                memory.responses().limitBytes(), metrics);
+                limits.maxRequestBytes() + ProtocolLimits.GRPC_OVERHEAD_BYTES, metrics);
         port = new Connection.Port(
                 new Limits(limits.maxConcurrentStreams(), limits.keepAliveMinMs(),
-                        limits.keepAliveIntervalMs(), limits.keepAliveTimeoutMs(),
-                        memory.requests().limitBytes()),
+                        limits.keepAliveIntervalMs(), limits.keepAliveTimeoutMs(), memory),
                 this::open, new Counts(metrics));
     }
 

@@ -10,15 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import kv.api.KvException;
-import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.AwaitedReply;
@@ -30,6 +27,7 @@ import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.client.ClientSession;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.plugin.protocol.http2.connection.HalfClosedStreams;
 import org.junit.jupiter.api.Test;
@@ -43,15 +41,15 @@ class AbandonedRequestsTest {
 
     @Test
     void unfinishedMessagesHaveALimitTogether() throws Exception {
-        try (var server = new TestServer(ProtocolLimits.standard(), null, 8 << 20);
+        try (var server = new TestServer(ProtocolLimits.standard(), null, ClientMemory.of(1 << 16));
                 var client = RawConnection.http2(server)) {
             for (int stream = 1; stream < 41; stream += 2) {
                 // Sends the header of a message of 1,000,000 bytes, followed by only its first
                 // bytes.
                 client.send(call(stream, "/etcdserverpb.KV/Put"),
-                        frame(0, 0, stream, bytes("00000f424000")));
+                        frame(0, 0, stream, Arrays.copyOf(bytes("00000f4240"), 8_000)));
             }
-            client.readUntil("too many unfinished requests on this connection");
+            client.readUntil("too many requests");
         }
     }
 
@@ -85,34 +83,6 @@ class AbandonedRequestsTest {
         stored.await();
     }
 
-    private static int sizeOfLargeValue(ClientSession session) {
-        var found = new AwaitedReply<RangeResponse>();
-        session.services().find(KvService.class).orElseThrow().range(ClientCall.unlimited(),
-                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build(), found);
-        return found.await().getKvs(0).getValue().size();
-    }
-
-    /// Each client requests a large response and reads only its beginning.
-    @Test
-    void unreadResponsesHaveALimitTogether() throws Exception {
-        try (var server = new TestServer(ProtocolLimits.standard(), null, 10 << 20);
-                var session = server.connect()) {
-            storeLargeValue(session);
-            byte[][] request = {call(1, "/etcdserverpb.KV/Range"),
-                frame(0, 1, 1, bytes("00000000030a016b"))};
-            try (var first = RawConnection.http2(server).send(request);
-                    var second = RawConnection.http2(server).send(request)) {
-                first.readUntil("application/grpc");
-                second.readUntil("application/grpc");
-
-                KvException refusal =
-                        assertThrows(KvException.class, () -> sizeOfLargeValue(session));
-                assertEquals(StatusCode.RESOURCE_EXHAUSTED, refusal.status());
-            }
-            assertEquals(1 << 20, retried(session));
-        }
-    }
-
     /// Otherwise the response would stay in memory until the client disconnects.
     @Test
     void aResponseIsDiscardedAtItsDeadline() throws Exception {
@@ -126,18 +96,6 @@ class AbandonedRequestsTest {
 
             byte[] cancel = frame(3, 0, 1, bytes("00000008"));
             client.readUntil(new String(cancel, StandardCharsets.ISO_8859_1));
-        }
-    }
-
-    /// Repeats a request until it succeeds. Before that, the server must notice that other clients
-    /// have disconnected.
-    private static int retried(ClientSession session) {
-        while (true) {
-            try {
-                return sizeOfLargeValue(session);
-            } catch (KvException refusal) {
-                assertEquals(StatusCode.RESOURCE_EXHAUSTED, refusal.status());
-            }
         }
     }
 

@@ -144,7 +144,8 @@ class OddClientsTest {
             socket.setSoTimeout(10_000);
             OutputStream out = socket.getOutputStream();
             out.write(latin(PREFACE));
-            out.write(bytes(EMPTY_SETTINGS));
+            // Each stream has a window of 2^30 bytes, but the connection only its initial one.
+            out.write(frame(4, 0, 0, bytes("000440000000")));
             for (int stream = 1; stream < 41; stream += 2) {
                 out.write(call(stream, "/etcdserverpb.KV/Range"));
                 out.write(frame(0, 1, stream, bytes("00000000030a016b")));
@@ -160,10 +161,8 @@ class OddClientsTest {
             // initial window.
             assertEquals(5, server.services.kv().ranges());
 
-            // Enlarges the windows of the connection and of each stream
-            // (SETTINGS_INITIAL_WINDOW_SIZE) by 2^30 bytes.
+            // Enlarges the window of the connection by 2^30 bytes.
             out.write(frame(8, 0, 0, bytes("40000000")));
-            out.write(frame(4, 0, 0, bytes("000440000000")));
             out.flush();
             byte[] chunk = new byte[1 << 20];
             while (server.services.kv().ranges() < 20) {

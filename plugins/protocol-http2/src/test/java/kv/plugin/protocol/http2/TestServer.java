@@ -12,7 +12,6 @@ import kv.api.spi.client.ClientSession;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.memory.ClientMemory;
-import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolLimits;
@@ -51,14 +50,12 @@ final class TestServer implements ServedPort {
 
     /// @param offered the services that clients can call; if null, [#services]
     TestServer(ProtocolLimits limits, Services offered) throws Exception {
-        this(limits, offered, 8L << 30);
+        this(limits, offered, ClientMemory.of(1L << 30));
     }
 
-    /// @param heapBytes the heap size, from which the limits for requests and responses follow
-    TestServer(ProtocolLimits limits, Services offered, long heapBytes) throws Exception {
+    TestServer(ProtocolLimits limits, Services offered, ClientMemory memory) throws Exception {
         grpc = new Http2Protocol(offered == null ? services.all() : offered, limits,
-                MetricRegistry.none(), new ClientMemory(
-                        new MemoryBudget(heapBytes / 8), new MemoryBudget(heapBytes / 4)));
+                MetricRegistry.none(), memory);
         http = new HttpProtocol(
                 HttpConfig.standard(AccessControl.none()).withMaxBodyBytes(MAX_BODY_BYTES),
                 List.of(version), MetricRegistry.none());

@@ -80,6 +80,7 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
 
     private void endRequests() {
         readAll = true;
+        requests = null;
         sink.halfClosed();
         ignoreMessages();
     }

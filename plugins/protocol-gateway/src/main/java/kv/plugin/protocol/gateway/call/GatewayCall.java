@@ -13,6 +13,10 @@ import kv.api.spi.http.HttpExchange;
 /// response, at its deadline, or when the client disconnects.
 abstract sealed class GatewayCall implements CallContext permits UnaryCall, StreamingCall {
 
+    /// Memory that the conversion to JSON needs, as a multiple of the encoded message: the message
+    /// itself, its decoded form, and the text in a buffer that grows by doubling.
+    private static final int CONVERSION = 8;
+
     private static final System.Logger LOG = System.getLogger(GatewayCall.class.getName());
 
     final HttpExchange exchange;
@@ -124,6 +128,11 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
     @Override
     public final Optional<String> metadata(String key) {
         return CallHeaders.metadata(exchange, key);
+    }
+
+    @Override
+    public final int responseCost() {
+        return CONVERSION;
     }
 
     @Override

@@ -17,17 +17,13 @@ final class PartedBody<R extends MessageLite> implements ReplyStream<R> {
     private static final int PART_BYTES = 128 << 10;
 
     private final GatewayCall call;
-    private final LargeResponses memory;
     private final PartsWriter json = new PartsWriter();
     private volatile Runnable whenReady = () -> { };
     /// Null until the first part is sent.
     private volatile HttpBody body;
-    private int largestBytes;
-    private long countedBytes;
 
-    PartedBody(GatewayCall call, LargeResponses memory) {
+    PartedBody(GatewayCall call) {
         this.call = call;
-        this.memory = memory;
     }
 
     @Override
@@ -45,15 +41,9 @@ final class PartedBody<R extends MessageLite> implements ReplyStream<R> {
         return PART_BYTES;
     }
 
-    /// @throws KvException if there is no memory for the part, or if the deadline has passed
+    /// @throws KvException if the deadline has passed
     @Override
     public void next(R part) {
-        // A single row may be larger than the usual part.
-        int sizeBytes = Math.max(PART_BYTES, part.getSerializedSize());
-        if (sizeBytes > largestBytes + PART_BYTES / 2) {
-            countedBytes += memory.take(sizeBytes - largestBytes);
-            largestBytes = sizeBytes;
-        }
         if (body == null) {
             begin();
         }
@@ -72,12 +62,10 @@ final class PartedBody<R extends MessageLite> implements ReplyStream<R> {
     public void complete() {
         body.write(json.end());
         body.end();
-        release();
     }
 
     @Override
     public void fail(KvException refusal) {
-        release();
         if (body == null) {
             call.refuse(refusal);
             return;
@@ -88,10 +76,5 @@ final class PartedBody<R extends MessageLite> implements ReplyStream<R> {
             LOG.log(System.Logger.Level.WARNING, "a large response to " + call.peer()
                     + " was broken off: " + refusal.getMessage());
         }
-    }
-
-    private void release() {
-        memory.replace(countedBytes, 0);
-        countedBytes = 0;
     }
 }

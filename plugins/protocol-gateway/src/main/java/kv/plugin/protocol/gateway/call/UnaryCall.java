@@ -5,11 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.method.Route;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.spi.http.HttpExchange;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.gateway.json.RequestReader;
 import kv.plugin.protocol.gateway.json.ResponseWriter;
 
@@ -18,20 +20,27 @@ import kv.plugin.protocol.gateway.json.ResponseWriter;
 /// @param <R> the response message
 public final class UnaryCall<R extends MessageLite> extends GatewayCall implements Reply<R> {
 
-    private final LargeResponses memory;
-    private final AtomicLong counted = new AtomicLong();
+    /// Larger responses are sent in pieces, because the socket copies what it is given.
+    private static final int WHOLE_BYTES = 256 << 10;
+    /// A response of this size is converted even if the memory for responses is smaller, so that
+    /// a single pair can always be read.
+    private static final int ALWAYS_BYTES = 2 << 20;
 
-    private UnaryCall(HttpExchange exchange, LargeResponses memory) {
+    private final MemoryBudget memory;
+    private final AtomicLong counted = new AtomicLong();
+    private volatile boolean left;
+
+    private UnaryCall(HttpExchange exchange, MemoryBudget memory) {
         super(exchange);
         this.memory = memory;
     }
 
     /// Handles one request. Called on the connection's event loop.
     ///
-    /// @param memory limits large responses
+    /// @param memory the memory for all responses
     /// @throws KvException if the headers or the body are malformed
     public static <Q extends MessageLite, R extends MessageLite> void serve(
-            HttpExchange exchange, Route.OfUnary<?, Q, R> route, LargeResponses memory) {
+            HttpExchange exchange, Route.OfUnary<?, Q, R> route, MemoryBudget memory) {
         var call = new UnaryCall<R>(exchange, memory);
         Q request = RequestReader.only(route.method().requests(), exchange.body());
         call.ignoreMessages();
@@ -54,33 +63,32 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
             // No parts are read for a cancelled call, but its client may still wait for a response.
             return Optional.empty();
         }
-        return Optional.of(new PartedBody<>(this, memory));
+        return Optional.of(new PartedBody<>(this));
     }
 
     private void answer(long sizeBytes, Supplier<R> message) {
-        if (sizeBytes < LargeResponses.SMALL_BYTES) {
-            if (end()) {
-                Responses.answer(exchange, message.get());
-            }
-            return;
-        }
-        long needed;
-        try {
-            needed = memory.take(sizeBytes);
-        } catch (KvException tooLarge) {
-            refuse(tooLarge);
-            return;
-        }
-        byte[] json = end() ? ResponseWriter.message(message.get()) : new byte[0];
-        memory.replace(needed, json.length);
-        counted.set(json.length);
-        if (json.length > 0) {
-            PiecewiseBody.send(exchange, json, this::release);
+        if (sizeBytes > ALWAYS_BYTES && responseCost() * sizeBytes > memory.limitBytes()) {
+            refuse(new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: the request was processed,"
+                    + " but its response needs too much memory as JSON; request fewer keys, or use"
+                    + " gRPC"));
+        } else if (sizeBytes <= WHOLE_BYTES && end()) {
+            Responses.answer(exchange, message.get());
+        } else if (end()) {
+            sendInPieces(ResponseWriter.message(message.get()));
         }
     }
 
+    private void sendInPieces(byte[] json) {
+        memory.take(json.length);
+        counted.set(json.length);
+        if (left) {
+            release();
+        }
+        PiecewiseBody.send(exchange, json, this::release);
+    }
+
     private void release() {
-        memory.replace(counted.getAndSet(0), 0);
+        memory.release(counted.getAndSet(0));
     }
 
     @Override
@@ -99,6 +107,7 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
     /// still reads the response.
     @Override
     void clientLeft() {
+        left = true;
         cancel();
         release();
     }

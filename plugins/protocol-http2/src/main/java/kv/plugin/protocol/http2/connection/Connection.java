@@ -21,6 +21,7 @@ import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
 import kv.transport.netty.LingeringClose;
+import kv.transport.netty.UnsentBytes;
 import kv.transport.tls.TlsConnections;
 
 /// One HTTP/2 connection: the handler in the channel's pipeline that sets up the connection, passes
@@ -73,7 +74,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         ctx = context;
-        outbound = new Outbound(this, ctx);
+        if (ctx.pipeline().get(UnsentBytes.class) == null) { // after an upgrade it is there
+            ctx.pipeline().addBefore(
+                    ctx.name(), null, new UnsentBytes(port.limits().memory().responses()));
+        }
+        outbound = new Outbound(this, ctx, new QueuedBytes(port.limits().memory().responses()));
         inbound = new Inbound(this, outbound, port.limits());
         reader = new FrameReader(ctx.alloc(), new FrameDecoder(inbound));
         watchdog = new Watchdog(port.limits());
@@ -86,7 +91,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         long streams = port.limits().maxStreams();
         boolean limited = streams > 0 && streams < 0xFFFF_FFFFL;
         ByteBuf out = outbound.frame(Http2FrameTypes.SETTINGS, 0, 0, limited ? 18 : 12);
-        out.writeShort(4).writeInt(Limits.RECEIVE_WINDOW_BYTES);
+        out.writeShort(4).writeInt(port.limits().streamWindowBytes());
         out.writeShort(6).writeInt(Limits.HEADER_LIST_BYTES);
         if (limited) {
             out.writeShort(3).writeInt((int) streams);
@@ -201,6 +206,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     public void tick() {
         if (stage != Stage.ENDED) {
             watchdog.tick(this, reader.stuck(), outbound);
+            flushed();
         }
     }
 
@@ -243,8 +249,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         inbound.reset(stream, error);
     }
 
-    RequestMemory requestMemory() {
-        return inbound.requestMemory();
+    Inbound inbound() {
+        return inbound;
+    }
+
+    Limits limits() {
+        return port.limits();
     }
 
     /// The streams that the client has half-closed and whose responses do not end on their own.

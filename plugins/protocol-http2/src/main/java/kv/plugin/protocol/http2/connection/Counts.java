@@ -18,7 +18,7 @@ public final class Counts {
         STREAM_ERROR,
         /// The client has sent too many concurrent requests.
         TOO_MANY_STREAMS,
-        /// The unfinished requests of the connection take too much memory together.
+        /// The requests that wait for memory take too much of it together.
         REQUEST_MEMORY,
         /// The header fields of a request exceed the size limit.
         HEADER_LIMIT,
@@ -30,7 +30,7 @@ public final class Counts {
         PINGS,
         /// A frame or a header block was not completed in time.
         HALF_FRAME,
-        /// The client does not read the responses.
+        /// The client does not read the responses, or does not send a request that has memory.
         STALLED,
         /// The client has not responded to a ping of the server.
         SILENT

@@ -18,8 +18,10 @@ final class HeldRequests {
         this.maxUnsentBytes = maxUnsentBytes;
     }
 
+    /// Bytes that wait for the window of their stream delay no other request, because the client
+    /// may need its response first. They only count when the memory of all connections runs out.
     boolean overloaded(Outbound outbound) {
-        return outbound.unsentBytes() > maxUnsentBytes;
+        return outbound.unsentBytes() > maxUnsentBytes || outbound.queued().overdraw();
     }
 
     /// Adds a request.

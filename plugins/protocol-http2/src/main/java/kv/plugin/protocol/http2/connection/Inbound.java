@@ -12,6 +12,7 @@ import io.netty.util.collection.IntObjectMap;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
+import kv.transport.netty.Tally;
 
 /// Handles the client's frames (RFC 9113 §5 and §6): keeps the table of streams and the receive
 /// windows, and detects protocol errors. A connection error is thrown; a stream error resets the
@@ -24,7 +25,8 @@ final class Inbound {
     private final Connection connection;
     private final Outbound outbound;
     private final Abuse abuse;
-    private final RequestMemory requestMemory;
+    /// The memory of requests that are incomplete or wait, and have no reservation.
+    private final Tally unread;
     private final long maxStreams;
     private final IntObjectMap<Stream> streams = new IntObjectHashMap<>();
     private final ClosedStreams closed = new ClosedStreams();
@@ -38,7 +40,7 @@ final class Inbound {
         this.connection = connection;
         this.outbound = outbound;
         abuse = new Abuse(limits);
-        requestMemory = new RequestMemory(limits.requestBytes());
+        unread = new Tally(limits.memory().unread());
         maxStreams = limits.maxStreams() == 0 ? Long.MAX_VALUE : limits.maxStreams();
     }
 
@@ -51,8 +53,8 @@ final class Inbound {
         return streams.values().stream().anyMatch(stream -> !stream.endless());
     }
 
-    RequestMemory requestMemory() {
-        return requestMemory;
+    Tally unread() {
+        return unread;
     }
 
     /// From now on ignores new requests. The GOAWAY frame tells the client that they were not
@@ -98,7 +100,7 @@ final class Inbound {
             refuse(id, Http2Error.PROTOCOL_ERROR, Reason.STREAM_ERROR);
         } else if (streams.size() >= maxStreams) {
             refuse(id, Http2Error.REFUSED_STREAM, Reason.TOO_MANY_STREAMS);
-        } else if (!requestMemory.admits(head.largeBytes())) {
+        } else if (head.largeBytes() > 0 && unread.blocks()) {
             refuse(id, Http2Error.ENHANCE_YOUR_CALM, Reason.REQUEST_MEMORY);
         } else {
             begin(id, head, end);
@@ -112,8 +114,7 @@ final class Inbound {
             return;
         }
         Stream stream = connection.make(head);
-        stream.attach(id, streamWindow, head.largeBytes());
-        stream.promise(promised);
+        stream.attach(id, streamWindow, new Receiving(connection, head.largeBytes(), promised));
         streams.put(id, stream);
         stream.start(end);
     }
@@ -155,7 +156,7 @@ final class Inbound {
             strayData(id);
         } else if (stream.requestEnded()) {
             resetForFault(stream, Http2Error.STREAM_CLOSED);
-        } else if (!stream.take(frameBytes)) {
+        } else if (!stream.receiving().take(frameBytes)) {
             resetForFault(stream, Http2Error.FLOW_CONTROL_ERROR);
         } else {
             if (frameBytes == 0 && !end) {

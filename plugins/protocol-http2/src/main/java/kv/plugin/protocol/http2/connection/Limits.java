@@ -1,5 +1,7 @@
 package kv.plugin.protocol.http2.connection;
 
+import kv.api.spi.memory.ClientMemory;
+
 /// Limits of one connection. The constants are far above the needs of etcd clients. Immutable.
 ///
 /// @param maxStreams concurrent requests; further ones are refused with REFUSED_STREAM, so that the
@@ -9,11 +11,11 @@ package kv.plugin.protocol.http2.connection;
 /// @param pingIdleMs idle time in milliseconds after which the server sends a ping; 0 for never
 /// @param pingTimeoutMs time in milliseconds to wait for the response to that ping before the
 ///     connection is closed; 0 for no limit
-/// @param requestBytes memory for all unfinished requests of the connection
+/// @param memory shared with all other connections
 public record Limits(
-        long maxStreams, long pingMinMs, long pingIdleMs, long pingTimeoutMs, long requestBytes) {
+        long maxStreams, long pingMinMs, long pingIdleMs, long pingTimeoutMs, ClientMemory memory) {
 
-    /// Size of the receive window of the connection and of each stream.
+    /// Size of the receive window of the connection, and the largest one of a new stream.
     static final int RECEIVE_WINDOW_BYTES = 1024 * 1024;
 
     /// Maximum size of a request's header fields, counted as in HPACK (RFC 7541 §4.1). etcd's gRPC
@@ -38,4 +40,17 @@ public record Limits(
     /// Time after which a connection is closed if the client reads none of its responses, in
     /// seconds.
     static final int STALLED_S = 300;
+
+    /// The receive window of a new stream until the client has seen the server's settings.
+    static final int DEFAULT_WINDOW_BYTES = 0xFFFF;
+
+    private static final int WAITING_STREAMS = 512;
+    private static final int SMALLEST_WINDOW_BYTES = 8 * 1024;
+
+    /// What a client may send on a stream without being asked. It is so little that hundreds of
+    /// requests can wait for memory.
+    int streamWindowBytes() {
+        return Math.clamp(memory.unread().limitBytes() / WAITING_STREAMS,
+                SMALLEST_WINDOW_BYTES, RECEIVE_WINDOW_BYTES);
+    }
 }

@@ -29,6 +29,7 @@ final class Outbound implements Runnable {
     private final Connection connection;
     private final ChannelHandlerContext ctx;
     private final HeaderWriter headers = new HeaderWriter();
+    private final QueuedBytes queued;
     /// Streams that have queued bytes and an open window, in the order in which they send. A stream
     /// that ends is removed immediately. Otherwise a client that keeps the connection's window
     /// closed could add ended streams without limit.
@@ -36,13 +37,13 @@ final class Outbound implements Runnable {
     private ByteBuf turn;
     private int bufferBytes = SMALLEST_BUFFER;
     private long window = 0xFFFF;
-    private long waitingBytes;
     private long writtenBytes;
     private boolean flushQueued;
     private boolean awaitingSocket;
     private boolean answered;
 
-    Outbound(Connection connection, ChannelHandlerContext ctx) {
+    Outbound(Connection connection, ChannelHandlerContext ctx, QueuedBytes queued) {
+        this.queued = queued;
         this.connection = connection;
         this.ctx = ctx;
     }
@@ -70,9 +71,15 @@ final class Outbound implements Runnable {
         return was;
     }
 
-    /// Number of bytes that are queued in streams and for the socket.
+    /// The bytes that are queued in streams.
+    QueuedBytes queued() {
+        return queued;
+    }
+
+    /// Number of bytes that wait for the socket or for the connection's window, but not for that
+    /// of their stream.
     long unsentBytes() {
-        return waitingBytes + ahead();
+        return queued.permitted() + ahead();
     }
 
     /// Number of bytes that the socket has accepted since the connection began.
@@ -167,14 +174,16 @@ final class Outbound implements Runnable {
 
     /// Queues bytes in their stream, which takes ownership of them.
     void enqueue(Stream stream, ByteBuf piece) {
-        waitingBytes += piece.readableBytes();
         stream.sending().add(piece);
+        queued.changed(stream.sending(), piece.readableBytes());
         list(stream);
     }
 
     /// Adds a stream to those that wait to send, if it has queued bytes and its window is open.
+    /// Called after each change of either.
     void list(Stream stream) {
         Sending sending = stream.sending();
+        queued.changed(sending, 0);
         if (!sending.isEmpty() && sending.window() > 0 && waiting.add(stream)) {
             touch();
         }
@@ -185,8 +194,9 @@ final class Outbound implements Runnable {
         if (!stream.sending().isEmpty()) {
             waiting.remove(stream);
         }
-        waitingBytes -= stream.sending().bytes();
+        int bytes = stream.sending().bytes();
         stream.sending().discard();
+        queued.changed(stream.sending(), -bytes);
     }
 
     /// Schedules a flush that runs after the event loop's current tasks, unless one is scheduled.
@@ -251,8 +261,9 @@ final class Outbound implements Runnable {
         ByteBuf out = frame(Http2FrameTypes.DATA, endsHere ? END_STREAM : 0, stream.id(), length);
         answered = true;
         window -= length;
-        waitingBytes -= length;
         sending.move(length, out);
+        queued.changed(sending, -length);
+        stream.moved(length);
         stream.sentWaiting(length);
         if (last) {
             stream.finish();

@@ -14,6 +14,7 @@ final class Sending {
     private long window;
     private Deque<ByteBuf> pieces;
     private int bytes;
+    private int permittedBytes;
     private boolean ends;
     private Fields trailers;
 
@@ -35,6 +36,13 @@ final class Sending {
 
     int bytes() {
         return bytes;
+    }
+
+    /// By how much the queued bytes that the window permits have changed since the last call.
+    int permittedChange() {
+        int before = permittedBytes;
+        permittedBytes = Math.clamp(window, 0, bytes);
+        return permittedBytes - before;
     }
 
     /// Appends bytes to the queue, which takes ownership of them.

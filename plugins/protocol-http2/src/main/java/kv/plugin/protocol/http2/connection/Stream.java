@@ -5,6 +5,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.Fields;
+import kv.transport.netty.Stall;
 
 /// One request and its response. Subclasses implement gRPC calls and HTTP exchanges. Confined to
 /// the connection's event loop.
@@ -14,14 +15,13 @@ import kv.plugin.protocol.http2.header.Fields;
 /// the response is complete, the stream was reset, or the connection has ended.
 public abstract class Stream {
 
+    private static final System.Logger LOG = System.getLogger(Stream.class.getName());
+
     private final Connection connection;
     private int id;
     private Sending sending;
-    private int receiveWindow = Limits.RECEIVE_WINDOW_BYTES;
-    private int takenBytes;
-    private long promisedBytes = -1;
-    private long headBytes;
-    private long keptBytes;
+    private Receiving receiving;
+    private final Stall stall = new Stall();
     private boolean requestEnded;
     private boolean responseEnded;
     private boolean closed;
@@ -31,9 +31,9 @@ public abstract class Stream {
         this.connection = connection;
     }
 
-    final void attach(int streamId, long sendWindow, long largeHeadBytes) {
+    final void attach(int streamId, long sendWindow, Receiving request) {
         id = streamId;
-        headBytes = largeHeadBytes;
+        receiving = request;
         keep(0);
         sending = new Sending(sendWindow);
     }
@@ -54,14 +54,17 @@ public abstract class Stream {
     ///         connection ended before that
     protected abstract void closed(boolean complete);
 
-    /// Called by the subclass when the memory that its unfinished request uses has changed. The
-    /// header fields do not count. The connection limits the sum of all requests.
+    /// The receive side, where the subclass reserves memory for a large request.
+    protected final Receiving receiving() {
+        return receiving;
+    }
+
+    /// Called by the subclass when the memory that its request uses without a reservation has
+    /// changed. The header fields do not count.
     ///
-    /// @return false if the limit is exceeded, so that the request must be refused
+    /// @return false if too many requests wait, so that this one must be refused
     protected final boolean keep(long bytes) {
-        long before = keptBytes;
-        keptBytes = closed ? 0 : headBytes + bytes;
-        if (connection.requestMemory().change(before, keptBytes)) {
+        if (closed || receiving.keep(bytes)) {
             return true;
         }
         connection.counts().refused(Reason.REQUEST_MEMORY);
@@ -72,6 +75,18 @@ public abstract class Stream {
     /// only use the rest of the window.
     protected boolean takesData() {
         return true;
+    }
+
+    /// Number of bytes that have memory and have not arrived yet. The window is opened for all of
+    /// them.
+    protected int expectedBytes() {
+        return 0;
+    }
+
+    /// Called when the client has stalled in the middle of a request whose memory others wait for.
+    /// Must end the response.
+    protected void requestStalled() {
+        reset(Http2Error.ENHANCE_YOUR_CALM);
     }
 
     /// Whether the stream continues until the client or the server stops. A shutdown does not wait
@@ -137,6 +152,11 @@ public abstract class Stream {
         return connection.outbound().fits(sending, length);
     }
 
+    /// Whether queued bytes must wait until the client enlarges the stream's window.
+    protected final boolean exceedsWindow() {
+        return sending.bytes() > Math.max(0, sending.window());
+    }
+
     /// Starts a frame of the response body, whose length must have been checked with [#fits].
     ///
     /// @return the buffer; the caller must immediately write exactly `length` bytes to it
@@ -194,7 +214,7 @@ public abstract class Stream {
     final void close(boolean complete) {
         if (!closed) {
             closed = true;
-            keep(0);
+            receiving.close();
             connection.held().remove(this);
             connection.outbound().discard(this);
             closed(complete);
@@ -205,28 +225,41 @@ public abstract class Stream {
         return requestEnded;
     }
 
-    /// Sets the value of the request's `content-length`, which the length of its body must match.
-    final void promise(long bytes) {
-        promisedBytes = bytes;
-    }
-
-    /// Counts a DATA frame against the receive window.
-    ///
-    /// @return false if the client has exceeded the window
-    final boolean take(int frameBytes) {
-        receiveWindow -= frameBytes;
-        takenBytes += frameBytes;
-        return receiveWindow >= 0;
-    }
-
-    /// Sends a WINDOW_UPDATE once half of the window is used.
+    /// Sends a WINDOW_UPDATE if the client should send more than its window permits.
     protected final void giveBackWindow() {
-        if (!requestEnded && !closed && takesData()
-                && takenBytes >= Limits.RECEIVE_WINDOW_BYTES / 2) {
+        int increment = requestEnded || isClosed() || !takesData()
+                ? 0 : receiving.enlarge(expectedBytes());
+        if (increment > 0) {
             connection.outbound().frame(Http2FrameTypes.WINDOW_UPDATE, 0, id, Integer.BYTES)
-                    .writeInt(takenBytes);
-            receiveWindow += takenBytes;
-            takenBytes = 0;
+                    .writeInt(increment);
+        }
+    }
+
+    /// Called when the client has sent or was sent bytes.
+    final void moved(int bytes) {
+        stall.moved(bytes);
+    }
+
+    /// Ends the stream if it stalls while others wait for its memory. Called once a second.
+    ///
+    /// @param takenBytes what the client has read of all streams since the last call
+    final void tick(long takenBytes) {
+        if (!sending.isEmpty() && sending.window() > 0) {
+            stall.moved(takenBytes); // the stream only waits for its turn
+        }
+        boolean unread = !sending.isEmpty() && connection.outbound().queued().block();
+        if (closed || !stall.tick(unread || receiving.blocks())) {
+            return;
+        }
+        LOG.log(System.Logger.Level.WARNING, "ended a call of " + connection.peer() + ", which "
+                + (unread ? "does not read its response" : "does not send its request")
+                + " while other clients wait for memory");
+        connection.counts().refused(Reason.STALLED);
+        if (unread) {
+            reset(Http2Error.INTERNAL_ERROR); // at this code etcd's client resumes a watch
+        } else {
+            receiving.release();
+            requestStalled();
         }
     }
 
@@ -234,13 +267,10 @@ public abstract class Stream {
     ///
     /// @return false if the length of the body does not match the request's `content-length`
     final boolean receive(ByteBuf data, boolean ended) {
-        if (promisedBytes >= 0) {
-            promisedBytes -= data.readableBytes();
-            if (promisedBytes < 0 || ended && promisedBytes > 0) {
-                return false;
-            }
-            promisedBytes = Math.max(promisedBytes, 0);
+        if (!receiving.arrived(data.readableBytes(), ended)) {
+            return false;
         }
+        moved(data.readableBytes());
         requestEnded = ended;
         received(data, ended);
         return true;

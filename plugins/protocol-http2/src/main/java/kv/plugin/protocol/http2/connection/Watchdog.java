@@ -5,7 +5,8 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 
 /// Checks the time limits of one connection once a second: incomplete frames, unread responses and
-/// idle clients, which it pings. Confined to the connection's event loop.
+/// idle clients, which it pings. Bytes that wait for the window of their stream never end the
+/// connection. Confined to the connection's event loop.
 final class Watchdog {
 
     private final long idleS;
@@ -34,6 +35,9 @@ final class Watchdog {
         stuckS = stuck ? stuckS + 1 : 0;
         long taken = outbound.takenBytes();
         stalledS = outbound.unsentBytes() > 0 && taken == takenBytes ? stalledS + 1 : 0;
+        for (Stream stream : connection.inbound().streams()) {
+            stream.tick(taken - takenBytes);
+        }
         takenBytes = taken;
         silentS++;
         if (stuckS > Limits.HALF_FRAME_S) {

@@ -13,8 +13,7 @@
 ///    not permit yet.
 ///
 /// Limits: [Limits] has the values. [Abuse] counts frames that cost the server more than the
-/// client, [RequestMemory] the memory of unfinished requests, and [Watchdog] checks the time
-/// limits.
+/// client, [Receiving] reserves the memory of a request, and [Watchdog] checks the time limits.
 ///
 /// All state is confined to the connection's event loop.
 ///

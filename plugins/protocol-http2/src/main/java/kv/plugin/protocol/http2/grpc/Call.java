@@ -8,9 +8,11 @@ import io.netty.util.AsciiString;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.http2.connection.Connection;
 import kv.plugin.protocol.http2.connection.Stream;
 import kv.plugin.protocol.http2.header.RequestHead;
@@ -24,6 +26,9 @@ import kv.plugin.protocol.http2.header.RequestHead;
 abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends Stream
         implements CallContext permits UnaryCall, StreamingCall {
 
+    /// Number of queued bytes above which a call is not ready for another message or part.
+    static final int AHEAD_BYTES = 128 * 1024;
+
     private static final System.Logger LOG = System.getLogger(Call.class.getName());
     private static final AsciiString TIMEOUT = AsciiString.cached("grpc-timeout");
     private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
@@ -33,6 +38,11 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     private final RequestHead head;
     private final MessageReader reader;
     private final boolean compresses;
+    /// What has arrived while the call takes no requests. At most one receive window, because that
+    /// is only enlarged again when all of it is read.
+    private ByteBuf unread = Unpooled.EMPTY_BUFFER;
+    /// Whether the client has half-closed the stream, and the call has not been told yet.
+    private boolean requestsOver;
     private long deadlineNs = Long.MAX_VALUE;
     private long startNs;
     private boolean begun;
@@ -107,11 +117,51 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     }
 
     @Override
-    protected void received(ByteBuf data, boolean ended) {
+    protected final void received(ByteBuf data, boolean ended) {
+        requestsOver |= ended;
+        if (!unread.isReadable()) {
+            read(data);
+        }
+        if (data.isReadable() && !isClosed()) {
+            // The array doubles, so that many small frames cost no more than a few large ones.
+            unread = (unread.isReadable() ? unread : Unpooled.buffer(data.readableBytes()))
+                    .writeBytes(data);
+        }
+        checkMemory();
+    }
+
+    /// Continues with the requests that have arrived while the call took none.
+    final void readOn() {
+        ByteBuf data = unread;
+        read(data);
+        if (!data.isReadable() || isClosed()) {
+            unread = Unpooled.EMPTY_BUFFER;
+        }
+        checkMemory();
+        giveBackWindow();
+    }
+
+    final boolean hasUnread() {
+        return unread.isReadable();
+    }
+
+    @Override
+    protected final boolean takesData() {
+        return !unread.isReadable();
+    }
+
+    @Override
+    protected final int expectedBytes() {
+        return reader.missingBytes();
+    }
+
+    private void read(ByteBuf data) {
         try {
-            readRequests(data);
-            checkMemory();
-            if (ended && !isClosed()) {
+            while (!isClosed() && takesRequests() && readRequest(data)) {
+                continue;
+            }
+            if (requestsOver && !data.isReadable() && !receiving().waits() && !isClosed()) {
+                requestsOver = false;
                 requestsEnded();
             }
         } catch (RuntimeException e) {
@@ -119,39 +169,70 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         }
     }
 
-    /// Reads request messages from `data` while the call accepts them.
-    final void readRequests(ByteBuf data) {
-        while (data.isReadable() && !isClosed() && takesRequests()) {
-            byte[] message = reader.next(data);
-            if (message != null) {
-                counts().received(message.length);
-                request(Messages.decode(method.route().method().requests(), plain(message)));
-            }
+    /// Reads the next request and passes it on.
+    ///
+    /// @return false if it has not arrived completely, or waits for memory
+    private boolean readRequest(ByteBuf data) {
+        if (!reader.readPrefix(data) || reader.length() > MemoryBudget.FREE_BYTES && !reserve()) {
+            return false;
         }
+        byte[] message = reader.readBody(data);
+        byte[] plain = message == null || !reader.compressed() ? message : expand(message);
+        if (plain == null) {
+            return false;
+        }
+        reader.next();
+        counts().received(message.length);
+        Q request = Messages.decode(method.route().method().requests(), plain);
+        if (receiving().reserved()) {
+            receiving().resize(ServedMethod.neededBytes(request, plain.length));
+        }
+        request(request);
+        return true;
     }
 
-    /// Memory in bytes of request messages that were not passed to the service yet.
-    long keptBytes() {
-        return reader.keptBytes();
+    /// Reserves memory for the current request. A compressed one may have any size.
+    private boolean reserve() {
+        long length = reader.compressed() ? method.maxMessageBytes() : reader.length();
+        return receiving().reserve(method.expectedBytes(length), this::readOn);
     }
 
-    /// Refuses the call if unfinished requests take too much memory.
-    final void checkMemory() {
-        if (!keep(keptBytes())) {
-            throw new KvException(StatusCode.RESOURCE_EXHAUSTED,
-                    "too many unfinished requests on this connection");
-        }
-    }
-
-    private byte[] plain(byte[] message) {
-        if (!reader.compressed()) {
-            return message;
-        }
+    /// Decompresses a request. Returns null if it is large and waits for memory.
+    private byte[] expand(byte[] message) {
         if (!compresses) {
             throw new KvException(StatusCode.INTERNAL,
                     "grpc: compressed flag set with identity or empty encoding");
         }
-        return Gzip.expand(message, method.maxMessageBytes());
+        byte[] small = Gzip.expand(message, MemoryBudget.FREE_BYTES);
+        if (small != null || !reserve()) {
+            return small;
+        }
+        int maxBytes = method.maxMessageBytes();
+        byte[] plain = Gzip.expand(message, maxBytes);
+        if (plain == null) {
+            throw new KvException(StatusCode.RESOURCE_EXHAUSTED,
+                    "grpc: received message after decompression larger than max " + maxBytes);
+        }
+        return plain;
+    }
+
+    /// Memory in bytes of a complete request that was not passed to the service yet.
+    long heldBytes() {
+        return 0;
+    }
+
+    /// Refuses the call if the requests that have no reservation take too much memory.
+    final void checkMemory() {
+        long unreserved = receiving().reserved() ? 0 : reader.keptBytes() + heldBytes();
+        if (!keep(unread.capacity() + unreserved)) {
+            fail(new KvException(ErrorCode.TOO_MANY_REQUESTS));
+        }
+    }
+
+    @Override
+    protected final void requestStalled() {
+        fail(new KvException(StatusCode.UNAVAILABLE, "kvd: the request was dropped, because it has"
+                + " stalled while other clients wait for memory; send it again"));
     }
 
     /// Whether a request message has arrived only in part.
@@ -227,6 +308,9 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     final void beginResponse() {
         if (!begun) {
             begun = true;
+            if (!endless()) {
+                receiving().release();
+            }
             sendHead(compresses ? CallStatus.GZIP_HEAD : CallStatus.HEAD, false);
         }
     }
@@ -237,6 +321,8 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
             return;
         }
         count(status.code());
+        reader.next();
+        receiving().release();
         if (begun && midResponse()) {
             // A reset carries no text, so only the log can tell the reason.
             LOG.log(System.Logger.Level.WARNING,
@@ -287,12 +373,6 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         } else {
             abandoned();
         }
-        discarded();
-    }
-
-    /// Called last, when nothing of the response is queued any more.
-    void discarded() {
-        // nothing to do by default: only needed by calls that count queued bytes
     }
 
     /// Called when the whole response was sent.

@@ -11,8 +11,8 @@ import kv.api.method.Route;
 import kv.api.service.Services;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.http2.connection.Connection;
-import kv.plugin.protocol.http2.header.RequestHead;
 import kv.plugin.protocol.http2.connection.Stream;
+import kv.plugin.protocol.http2.header.RequestHead;
 
 /// Finds the method of a gRPC request and creates the stream that serves it. Invalid requests are
 /// refused with the status and text of etcd's gRPC library. Immutable.
@@ -27,15 +27,12 @@ public final class GrpcCalls {
 
     /// @param maxMessageBytes maximum size of a request message, both before and after
     ///     decompression
-    /// @param maxUnsentBytes maximum size of all responses that clients have not received yet
-    public GrpcCalls(Services services, int maxMessageBytes, long maxUnsentBytes,
-            MetricRegistry metrics) {
+    public GrpcCalls(Services services, int maxMessageBytes, MetricRegistry metrics) {
         dispatcher = new Dispatcher(services);
         var counts = new CallCounts(metrics);
-        var unsent = new UnsentResponses(maxUnsentBytes);
         for (Route<?, ?> route : dispatcher.routes()) {
             methods.put(AsciiString.of("/" + route.method().fullName()),
-                    new ServedMethod<>(route, counts.of(route), maxMessageBytes, unsent));
+                    new ServedMethod<>(route, counts.of(route), maxMessageBytes));
         }
     }
 

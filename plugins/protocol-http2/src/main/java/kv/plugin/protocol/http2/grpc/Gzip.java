@@ -17,16 +17,12 @@ final class Gzip {
 
     /// Decompresses a message.
     ///
-    /// @throws KvException if the result is larger than `maxBytes`, or the data is not in gzip
-    ///     format
+    /// @return null if the result is larger than `maxBytes`
+    /// @throws KvException if the data is not in gzip format
     static byte[] expand(byte[] compressed, int maxBytes) {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
             byte[] message = in.readNBytes(maxBytes + 1);
-            if (message.length > maxBytes) {
-                throw new KvException(StatusCode.RESOURCE_EXHAUSTED,
-                        "grpc: received message after decompression larger than max " + maxBytes);
-            }
-            return message;
+            return message.length > maxBytes ? null : message;
         } catch (IOException e) {
             throw new KvException(StatusCode.INTERNAL,
                     "grpc: failed to decompress the message: " + e.getMessage());

@@ -1,20 +1,14 @@
 package kv.plugin.protocol.http2.grpc;
 
 import io.netty.buffer.ByteBuf;
-import java.util.Arrays;
 import kv.api.KvException;
 import kv.api.StatusCode;
 
 /// Splits the body of a request into messages. Each starts with a flag byte and a length of four
-/// bytes. A message that arrives in a single frame is copied once, into a new array. Confined to
-/// the event loop.
+/// bytes. A message is copied once, into a new array. Confined to the event loop.
 final class MessageReader {
 
     private static final int PREFIX_BYTES = 5;
-
-    /// Initial array size for a long message. The array grows as data arrives, so that sending only
-    /// a large length uses no memory.
-    private static final int FIRST_BYTES = 64 * 1024;
 
     private final int maxBytes;
     private int prefixRead;
@@ -27,24 +21,41 @@ final class MessageReader {
         this.maxBytes = maxBytes;
     }
 
-    /// Reads the rest of the current message.
+    /// Reads the rest of the current message's prefix.
     ///
-    /// @return the message; null if `data` ends before the message does
+    /// @return false if `data` ends before the prefix does
     /// @throws KvException if the message is too large or has an invalid header
-    byte[] next(ByteBuf data) {
+    boolean readPrefix(ByteBuf data) {
         while (prefixRead < PREFIX_BYTES && data.isReadable()) {
             prefix(data.readUnsignedByte());
         }
-        if (prefixRead < PREFIX_BYTES) {
-            return null;
+        return prefixRead == PREFIX_BYTES;
+    }
+
+    /// The length in the prefix.
+    int length() {
+        return (int) length;
+    }
+
+    /// Reads the rest of the current message, which stays the current one until [#next]. The first
+    /// call allocates all of it.
+    ///
+    /// @return the message; null if `data` ends before the message does
+    byte[] readBody(ByteBuf data) {
+        if (body == null) {
+            body = new byte[length()];
         }
-        int step = (int) Math.min(length - bodyRead, data.readableBytes());
-        if (body == null || body.length < bodyRead + step) {
-            grow(step);
+        int step = Math.min(missingBytes(), data.readableBytes());
+        if (step > 0) {
+            data.readBytes(body, bodyRead, step);
+            bodyRead += step;
         }
-        data.readBytes(body, bodyRead, step);
-        bodyRead += step;
-        return bodyRead == length ? take() : null;
+        return bodyRead == length ? body : null;
+    }
+
+    /// Number of bytes that the allocated message still lacks.
+    int missingBytes() {
+        return keptBytes() - bodyRead;
     }
 
     private void prefix(int octet) {
@@ -67,21 +78,11 @@ final class MessageReader {
         }
     }
 
-    private void grow(int step) {
-        if (body == null) {
-            body = new byte[(int) Math.min(length, Math.max(step, FIRST_BYTES))];
-        } else {
-            long doubled = Math.max(body.length * 2L, bodyRead + step);
-            body = Arrays.copyOf(body, (int) Math.min(length, doubled));
-        }
-    }
-
-    private byte[] take() {
-        byte[] message = body;
+    /// Drops the current message.
+    void next() {
         body = null;
         bodyRead = 0;
         prefixRead = 0;
-        return message;
     }
 
     /// Whether the last message was compressed.

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.EncodedMessage;
+import kv.api.spi.memory.MemoryBudget;
 
 /// Encodes and decodes messages. A response is a [MessageLite] or an [EncodedMessage].
 final class Messages {
@@ -53,6 +54,8 @@ final class Messages {
         try {
             if (message instanceof EncodedMessage<?> ready) {
                 ready.writeTo(out);
+            } else if (sizeBytes(message) > MemoryBudget.FREE_BYTES) {
+                ((MessageLite) message).writeTo(out); // without a copy of the whole message
             } else {
                 out.write(((MessageLite) message).toByteArray());
             }

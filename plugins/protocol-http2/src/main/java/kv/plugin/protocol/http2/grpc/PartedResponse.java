@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import kv.api.KvException;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
+import kv.transport.netty.Readiness;
 
 /// The response to a unary call, as one gRPC message that is sent in parts. If the call fails
 /// before the last part, the stream is reset, because the client already has the beginning. The
@@ -17,12 +18,12 @@ final class PartedResponse<R extends MessageLite> implements ReplyStream<R> {
     private static final int PREFIX_BYTES = 5;
 
     private final UnaryCall<?, R> call;
-    private final Backlog backlog;
+    private final Readiness backlog;
     private final int sizeBytes;
     private boolean begun;
 
     /// @param sizeBytes length of the whole message
-    PartedResponse(UnaryCall<?, R> call, Backlog backlog, int sizeBytes) {
+    PartedResponse(UnaryCall<?, R> call, Readiness backlog, int sizeBytes) {
         this.call = call;
         this.backlog = backlog;
         this.sizeBytes = sizeBytes;
@@ -36,11 +37,6 @@ final class PartedResponse<R extends MessageLite> implements ReplyStream<R> {
     @Override
     public void onReady(Runnable action) {
         backlog.onReady(action);
-    }
-
-    @Override
-    public int roomBytes() {
-        return backlog.roomBytes();
     }
 
     @Override

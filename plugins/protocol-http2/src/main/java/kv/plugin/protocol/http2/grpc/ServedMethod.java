@@ -1,17 +1,49 @@
 package kv.plugin.protocol.http2.grpc;
 
 import com.google.protobuf.MessageLite;
+import java.util.List;
+import kv.api.method.KvMethods;
 import kv.api.method.Route;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
 
 /// A method that can be called on this port. Immutable.
 ///
 /// @param route passes calls to the service
 /// @param counts the method's metrics
 /// @param maxMessageBytes maximum size of a request
-/// @param unsent limits the memory for responses
 /// @param <Q> the request message
 /// @param <R> the response message
 record ServedMethod<Q extends MessageLite, R extends MessageLite>(
-        Route<Q, R> route, MethodCounts counts, int maxMessageBytes,
-        UnsentResponses unsent) {
+        Route<Q, R> route, MethodCounts counts, int maxMessageBytes) {
+
+    /// A request is in memory twice: as it was received, and as an entry of the log.
+    private static final int COPIES = 2;
+    /// A transaction may consist of tiny operations, which are much larger as objects.
+    private static final int COPIES_OF_TXN = 6;
+    private static final int OPERATION_BYTES = 256;
+
+    /// The memory to reserve for a request of which only the length is known.
+    long expectedBytes(long length) {
+        return length * (route.method() == KvMethods.TXN ? COPIES_OF_TXN : COPIES);
+    }
+
+    /// The memory that a request takes until it is answered.
+    static long neededBytes(MessageLite request, int length) {
+        long operations = request instanceof TxnRequest txn ? operations(txn) : 0;
+        return (long) COPIES * length + OPERATION_BYTES * operations;
+    }
+
+    private static long operations(TxnRequest txn) {
+        return txn.getCompareCount()
+                + operations(txn.getSuccessList()) + operations(txn.getFailureList());
+    }
+
+    private static long operations(List<RequestOp> branch) {
+        long count = branch.size();
+        for (RequestOp op : branch) {
+            count += op.hasRequestTxn() ? operations(op.getRequestTxn()) : 0;
+        }
+        return count;
+    }
 }

@@ -33,8 +33,8 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
     }
 
     @Override
-    long keptBytes() {
-        return super.keptBytes() + (request == null ? 0 : request.getSerializedSize());
+    long heldBytes() {
+        return request == null ? 0 : request.getSerializedSize();
     }
 
     @Override
@@ -48,6 +48,7 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
         }
         Q message = request;
         request = null;
+        receiving().served();
         route.call(this, message, this);
     }
 }

@@ -7,6 +7,7 @@ import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
 import kv.plugin.protocol.http2.connection.Connection;
 import kv.plugin.protocol.http2.header.RequestHead;
+import kv.transport.netty.Readiness;
 
 /// A call with a stream of responses. It is ready for another response while only a few bytes are
 /// queued.
@@ -14,13 +15,17 @@ abstract sealed class StreamingCall<Q extends MessageLite, R extends MessageLite
         extends Call<Q, R> implements StreamCall, ReplyStream<R>
         permits ServerStreamingCall, BidirectionalCall {
 
-    private final Backlog backlog;
+    /// The response bytes that are not sent yet, in the stream and in tasks for the event loop.
+    private final Readiness backlog;
     private Runnable endAction = () -> { };
     private volatile boolean over;
+    /// Whether the backlog counts as full, because the client has paused an endless stream. It
+    /// may do so for long, so the stream then holds no more than the rest of one message.
+    private boolean paused;
 
     StreamingCall(Connection connection, RequestHead head, ServedMethod<Q, R> method) {
         super(connection, head, method);
-        backlog = new Backlog(connection.loop(), method.unsent());
+        backlog = new Readiness(connection.loop(), AHEAD_BYTES);
         onReady(() -> { });
     }
 
@@ -35,18 +40,12 @@ abstract sealed class StreamingCall<Q extends MessageLite, R extends MessageLite
     }
 
     @Override
-    public final int roomBytes() {
-        return backlog.roomBytes();
-    }
-
-    @Override
     protected final void sentWaiting(int bytes) {
+        if (paused && !exceedsWindow()) {
+            paused = false;
+            backlog.remove(AHEAD_BYTES);
+        }
         backlog.remove(bytes);
-    }
-
-    @Override
-    final void discarded() {
-        backlog.close();
     }
 
     private void tellReady(Runnable action) {
@@ -85,16 +84,27 @@ abstract sealed class StreamingCall<Q extends MessageLite, R extends MessageLite
             return;
         }
         if (connection().loop().inEventLoop()) {
-            backlog.add(send(message, sizeBytes));
+            queue(message, sizeBytes);
             sent();
             return;
         }
         backlog.add(sizeBytes);
         connection().loop().execute(() -> {
-            backlog.add(send(message, sizeBytes));
+            queue(message, sizeBytes);
             backlog.remove(sizeBytes);
             sent();
         });
+    }
+
+    private void queue(Object message, int sizeBytes) {
+        int queued = send(message, sizeBytes);
+        if (queued > 0) {
+            backlog.add(queued);
+        }
+        if (!paused && endless() && exceedsWindow()) {
+            paused = true;
+            backlog.add(AHEAD_BYTES);
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.plugin.protocol.http2.connection.Connection;
 import kv.plugin.protocol.http2.header.RequestHead;
+import kv.transport.netty.Readiness;
 
 /// A call with one request and one response. The service is called as soon as the request is
 /// complete; anything that the client sends after it is ignored.
@@ -24,10 +25,8 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     private boolean served;
     /// The request while it is queued because the connection is overloaded; otherwise null.
     private Q waiting;
-    /// Size of the response while it is being sent.
-    private int unsentBytes;
     /// Counts the queued bytes of a response that is sent in parts; otherwise null.
-    private volatile Backlog backlog;
+    private volatile Readiness backlog;
     /// Number of bytes of such a response that were not queued yet.
     private volatile int missingBytes;
 
@@ -46,6 +45,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     void request(Q request) {
         served = true;
         if (!connection().overloaded()) {
+            receiving().served();
             route.call(this, request, this);
             return;
         }
@@ -62,7 +62,8 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
         if (request == null || isClosed()) {
             return;
         }
-        keep(keptBytes());
+        checkMemory();
+        receiving().served();
         try {
             route.call(this, request, this);
         } catch (RuntimeException e) {
@@ -71,14 +72,13 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     }
 
     @Override
-    long keptBytes() {
-        return super.keptBytes() + (waiting == null ? 0 : waiting.getSerializedSize());
+    long heldBytes() {
+        return waiting == null ? 0 : waiting.getSerializedSize();
     }
 
     @Override
     void abandoned() {
         waiting = null;
-        responseGone();
         super.abandoned();
     }
 
@@ -106,7 +106,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
                     + (MAX_RESPONSE_BYTES >> 20) + " MiB; request fewer keys, or use RangeStream");
         }
         missingBytes = (int) sizeBytes;
-        backlog = new Backlog(connection().loop(), method().unsent());
+        backlog = new Readiness(connection().loop(), AHEAD_BYTES);
         return Optional.of(new PartedResponse<>(this, backlog, missingBytes));
     }
 
@@ -115,7 +115,6 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     /// @param partBytes size of the part without the prefix of the message
     void sendPart(ByteBuf part, int partBytes) {
         if (isClosed()) {
-            backlog.close();
             return;
         }
         beginResponse();
@@ -139,19 +138,8 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
         }
     }
 
-    @Override
-    void discarded() {
-        if (backlog != null) {
-            backlog.close();
-        }
-    }
-
     private void answer(Object message, int sizeBytes) {
-        if (!method().unsent().add(sizeBytes)) {
-            fail(new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: the request was processed,"
-                    + " but its response cannot be sent, because other clients have not received"
-                    + " theirs; request fewer keys, or use RangeStream"));
-        } else if (connection().loop().inEventLoop()) {
+        if (connection().loop().inEventLoop()) {
             answerNow(message, sizeBytes);
         } else {
             connection().loop().execute(() -> answerNow(message, sizeBytes));
@@ -159,23 +147,8 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     }
 
     private void answerNow(Object message, int sizeBytes) {
-        if (isClosed()) {
-            method().unsent().remove(sizeBytes);
-            return;
-        }
-        unsentBytes = sizeBytes;
         send(message, sizeBytes);
         end(CallStatus.OK);
-    }
-
-    @Override
-    void completed() {
-        responseGone();
-    }
-
-    private void responseGone() {
-        method().unsent().remove(unsentBytes);
-        unsentBytes = 0;
     }
 
     @Override

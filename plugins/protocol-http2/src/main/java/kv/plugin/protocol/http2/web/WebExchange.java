@@ -26,7 +26,7 @@ final class WebExchange implements HttpSite.Carried {
 
     private final WebStream stream;
     private final HttpRequest head;
-    private final Asked asked;
+    private volatile Asked asked;
     private final HttpSite site;
     private final AtomicBoolean answered = new AtomicBoolean();
     private volatile boolean streaming;
@@ -130,6 +130,7 @@ final class WebExchange implements HttpSite.Carried {
     public HttpBody stream(int status, Map<String, String> headers) {
         claimAnswer();
         streaming = true;
+        asked = new Asked(path(), query(), new byte[0]); // the body's memory is released
         onLoop(() -> stream.beginBody(status, fields(headers)));
         return new Body();
     }

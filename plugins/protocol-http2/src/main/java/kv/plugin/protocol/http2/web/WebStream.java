@@ -13,10 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.http2.connection.Connection;
+import kv.plugin.protocol.http2.connection.Stream;
 import kv.plugin.protocol.http2.header.Fields;
 import kv.plugin.protocol.http2.header.RequestHead;
-import kv.plugin.protocol.http2.connection.Stream;
 import kv.transport.http.HttpSite;
 import kv.transport.netty.Readiness;
 
@@ -32,6 +33,7 @@ public final class WebStream extends Stream {
     private final Readiness readiness;
     private final List<Runnable> whenGone = new ArrayList<>();
     private ByteBuf body = Unpooled.EMPTY_BUFFER;
+    private boolean complete;
     private boolean gone;
 
     /// Creates a stream for a request to the handlers of `site`.
@@ -61,17 +63,51 @@ public final class WebStream extends Stream {
         if (data.isReadable()) {
             body = (body.readableBytes() == 0 ? Unpooled.buffer() : body).writeBytes(data);
         }
-        if (!keep(ended ? 0 : body.capacity())) {
+        complete = ended;
+        proceed();
+    }
+
+    /// Reserves memory once the body is large, and serves the request when it has arrived.
+    private void proceed() {
+        boolean waits = body.readableBytes() > MemoryBudget.FREE_BYTES && !receiving().reserve(
+                HttpSite.requestBytes(body.readableBytes() + missingBytes()), this::granted);
+        if (!keep(receiving().reserved() || complete && !waits ? 0 : body.capacity())) {
             refuse(503, "Service Unavailable");
-        } else if (ended) {
+        } else if (complete && !waits) {
             serve();
         }
+    }
+
+    private void granted() {
+        proceed();
+        giveBackWindow();
+    }
+
+    /// The most that may still arrive of the body.
+    private int missingBytes() {
+        long promised = complete ? 0 : receiving().promisedBytes();
+        int room = site.maxBodyBytes() - body.readableBytes();
+        return promised < 0 ? room : (int) Math.min(promised, room);
+    }
+
+    @Override
+    protected int expectedBytes() {
+        return receiving().reserved() ? missingBytes() : 0;
+    }
+
+    @Override
+    protected void requestStalled() {
+        refuse(408, "Request Timeout");
     }
 
     private void serve() {
         byte[] whole = new byte[body.readableBytes()];
         body.readBytes(whole);
         body = Unpooled.EMPTY_BUFFER;
+        if (receiving().reserved()) {
+            receiving().resize(HttpSite.requestBytes(whole.length));
+        }
+        receiving().served();
         if (connection().overloaded()) {
             refuse(503, "Service Unavailable");
             return;
@@ -105,6 +141,8 @@ public final class WebStream extends Stream {
 
     /// Sends a complete response.
     void respond(int status, Map<String, String> fields, byte[] content) {
+        body = Unpooled.EMPTY_BUFFER;
+        receiving().release();
         sendHead(fields(status, fields), content.length == 0);
         if (content.length > 0) {
             write(content);
@@ -114,6 +152,7 @@ public final class WebStream extends Stream {
 
     /// Sends the header fields of a streamed response.
     void beginBody(int status, Map<String, String> fields) {
+        receiving().release();
         sendHead(fields(status, fields), false);
     }
 
@@ -160,8 +199,8 @@ public final class WebStream extends Stream {
     }
 
     @Override
-    protected void closed(boolean complete) {
-        if (!complete) {
+    protected void closed(boolean answered) {
+        if (!answered) {
             gone = true;
             List.copyOf(whenGone).forEach(Runnable::run);
         }

@@ -9,6 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
 import java.util.HexFormat;
 import java.util.Queue;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,8 @@ class DrainTest {
 
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Connection connection = new Connection(new Connection.Port(
-            new Limits(0, 0, 0, 0, 1 << 20), (head, open) -> next(open),
+            new Limits(0, 0, 0, 0, ClientMemory.of(1L << 30)),
+            (head, open) -> next(open),
             new Counts(MetricRegistry.none())), channel);
     private final Queue<Call> calls = new ArrayDeque<>();
     private boolean endless;

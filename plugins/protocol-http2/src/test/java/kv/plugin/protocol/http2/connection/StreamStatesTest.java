@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,7 +64,8 @@ class StreamStatesTest {
     private EmbeddedChannel connect() {
         var channel = new EmbeddedChannel();
         channel.pipeline().addLast(new Connection(new Connection.Port(
-                new Limits(0, 0, 0, 0, 1 << 20), (head, connection) -> new Unanswered(connection),
+                new Limits(0, 0, 0, 0, ClientMemory.of(1L << 30)),
+                (head, connection) -> new Unanswered(connection),
                 new Counts(MetricRegistry.none())), channel));
         send(channel, "505249202a20485454502f322e300d0a0d0a534d0d0a0d0a" + "000000040000000000");
         return channel;

@@ -8,6 +8,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.ref.WeakReference;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.http2.header.RequestHead;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +31,8 @@ class StreamTableTest {
 
     StreamTableTest() {
         channel.pipeline().addLast(new Connection(new Connection.Port(
-                new Limits(0, 0, 0, 0, 1 << 20), this::open, new Counts(MetricRegistry.none())),
+                new Limits(0, 0, 0, 0, ClientMemory.of(1L << 30)),
+                this::open, new Counts(MetricRegistry.none())),
                 channel));
         send("505249202a20485454502f322e300d0a0d0a534d0d0a0d0a", "000000040000000000");
     }

@@ -1,0 +1,43 @@
+package kv.member.service;
+
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.service.CallContext;
+import kv.member.command.PendingProposal;
+import kv.store.range.ExpectedRows;
+import kv.store.range.ReadBudget;
+
+/// A write whose response has rows. It waits for their memory before it is proposed, because
+/// kvd-apply waits for no client.
+///
+/// @param responseBudget the memory, until the protocol counts the response
+/// @param waiter sends the response
+record ReservedWrite(ReadBudget responseBudget, PendingProposal.Waiter waiter)
+        implements PendingProposal.Waiter {
+
+    /// Proposes a command when there is memory for its response.
+    ///
+    /// @param rowBytes a result of [ExpectedRows]
+    static void propose(ServiceContext context, CallContext call,
+            InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
+        if (rowBytes == ExpectedRows.NONE) {
+            context.proposer().propose(call, command, waiter);
+            return;
+        }
+        context.pool().memory().reserve(call, rowBytes, budget -> context.proposer().propose(
+                call, command, new ReservedWrite(budget, waiter)), waiter::refused);
+    }
+
+    @Override
+    public void applied(Object result) {
+        try (responseBudget) {
+            waiter.applied(result);
+        }
+    }
+
+    @Override
+    public void refused(KvException refusal) {
+        responseBudget.close();
+        waiter.refused(refusal);
+    }
+}

@@ -1,0 +1,146 @@
+package kv.member.service;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.api.spi.memory.MemoryBudget;
+import kv.store.range.ReadBudget;
+
+/// Lets calls wait for the memory of their responses. A call that waits holds no thread, no state
+/// and no rows. Any thread.
+public final class ResponseMemory {
+
+    /// A piece of a response gets at most this part of the free memory, so that there is room for
+    /// other clients.
+    private static final int PIECES = 16;
+    private static final int SMALLEST_PIECE_BYTES = 16 << 10;
+    private static final int FEW_WAITING = 16;
+
+    private final MemoryBudget responses;
+    private final ReadPool pool;
+    /// This object's lock guards this field and the next.
+    private final Set<Waiting> waiting = new LinkedHashSet<>();
+    private int sweepAt = FEW_WAITING;
+
+    private record Waiting(CallContext call, ReadBudget budget, Reads.Refusal refusal) {
+
+        void cancel() {
+            refusal.refuse(new KvException(ErrorCode.CANCELED));
+        }
+    }
+
+    ResponseMemory(MemoryBudget responses, ReadPool pool) {
+        this.responses = responses;
+        this.pool = pool;
+    }
+
+    /// Whether a response that is already read may be sent without waiting.
+    boolean admits(long sizeBytes) {
+        return sizeBytes <= MemoryBudget.FREE_BYTES || !responses.scarce();
+    }
+
+    /// Size that the next piece of a response should not exceed.
+    int pieceBytes() {
+        return Math.clamp((responses.limitBytes() - responses.usedBytes()) / PIECES,
+                SMALLEST_PIECE_BYTES, Integer.MAX_VALUE);
+    }
+
+    /// Creates the budget of a read that cannot be repeated.
+    ReadBudget withoutWaiting() {
+        return ReadBudget.of(responses);
+    }
+
+    /// Runs a read that counts its rows and sends its response. If the memory is not free, the read
+    /// is repeated when it is, so it must change nothing before it has counted.
+    ///
+    /// @param refusal see [ReadPool#run(ReadLane, Runnable, Reads.Refusal)]
+    public void read(
+            CallContext call, ReadLane lane, Consumer<ReadBudget> read, Reads.Refusal refusal) {
+        attempt(waiting(call, refusal), lane, read);
+    }
+
+    private Waiting waiting(CallContext call, Reads.Refusal refusal) {
+        ReadBudget budget = ReadBudget.of(responses, call.peer(), call.responseCost());
+        return new Waiting(call, budget, refused -> {
+            budget.close();
+            refusal.refuse(refused);
+        });
+    }
+
+    private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
+        pool.run(lane, () -> {
+            try {
+                read.accept(call.budget());
+                if (call.budget().mustClose()) {
+                    // After the task in which the protocol counts the response.
+                    call.call().loop().execute(call.budget()::close);
+                }
+            } catch (ReadBudget.Shortage _) {
+                await(call, Runnable::run, () -> attempt(call, lane, read));
+            }
+        }, call.refusal());
+    }
+
+    /// Runs a step when there is memory for a response: at once, or later on the call's loop.
+    ///
+    /// @param step must close the budget when it has sent the response, unless it throws
+    /// @param refusal receives a [KvException] of the step
+    public void reserve(CallContext call, long sizeBytes, Consumer<ReadBudget> step,
+            Reads.Refusal refusal) {
+        Waiting caller = waiting(call, refusal);
+        Runnable run = () -> {
+            try {
+                step.accept(caller.budget());
+            } catch (KvException refused) {
+                caller.refusal().refuse(refused);
+            }
+        };
+        try {
+            caller.budget().need(sizeBytes);
+        } catch (ReadBudget.Shortage _) {
+            await(caller, call.loop(), run);
+            return;
+        }
+        run.run();
+    }
+
+    private void await(Waiting call, Executor loop, Runnable next) {
+        List<Waiting> cancelled = add(call);
+        call.budget().await(loop, () -> {
+            remove(call);
+            if (call.call().cancelled()) {
+                call.cancel();
+            } else {
+                next.run();
+            }
+        });
+        for (Waiting gone : cancelled) {
+            if (gone.budget().cancel()) {
+                remove(gone);
+                gone.call().loop().execute(gone::cancel);
+            }
+        }
+    }
+
+    /// Adds a call. Whenever their number has doubled, returns the cancelled ones, whose requests
+    /// would otherwise stay in memory until their turn.
+    private synchronized List<Waiting> add(Waiting call) {
+        waiting.add(call);
+        if (waiting.size() < sweepAt) {
+            sweepAt = Math.min(sweepAt, 2 * waiting.size() + FEW_WAITING);
+            return List.of();
+        }
+        List<Waiting> gone = waiting.stream().filter(one -> one.call().cancelled()).toList();
+        sweepAt = 2 * (waiting.size() - gone.size()) + FEW_WAITING;
+        return gone;
+    }
+
+    private synchronized void remove(Waiting call) {
+        waiting.remove(call);
+    }
+}

@@ -1,0 +1,83 @@
+package kv.store.range;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.store.index.Hit;
+import kv.store.index.IndexCursor;
+
+/// Estimates the size of the rows in the response to a write, before it is proposed. Looks at a few
+/// keys of each range only, so it may run on an event loop. Any thread.
+///
+/// @param reads the newest state
+public record ExpectedRows(KeyReads reads) {
+
+    private static final int SAMPLE_KEYS = 8;
+    private static final int SAMPLE_STEPS = 64;
+    /// The result for a request whose response has no rows in any state.
+    public static final long NONE = -1;
+
+    /// The size of the previous pair of a put.
+    public long of(PutRequest put) {
+        return put.getPrevKv()
+                ? rows(Interval.of(put.getKey(), ByteString.EMPTY), Long.MAX_VALUE, false) : NONE;
+    }
+
+    /// The size of the previous pairs of a deletion.
+    public long of(DeleteRangeRequest deletion) {
+        return deletion.getPrevKv() ? rows(
+                Interval.of(deletion.getKey(), deletion.getRangeEnd()), Long.MAX_VALUE, false)
+                : NONE;
+    }
+
+    /// The size of the rows of a transaction's larger branch.
+    public long of(TxnRequest txn) {
+        return Math.max(of(txn.getSuccessList()), of(txn.getFailureList()));
+    }
+
+    private long of(List<RequestOp> branch) {
+        long sum = NONE;
+        for (RequestOp op : branch) {
+            long bytes = switch (op.getRequestCase()) {
+                case REQUEST_RANGE -> of(op.getRequestRange());
+                case REQUEST_PUT -> of(op.getRequestPut());
+                case REQUEST_DELETE_RANGE -> of(op.getRequestDeleteRange());
+                case REQUEST_TXN -> of(op.getRequestTxn());
+                case REQUEST_NOT_SET -> NONE;
+            };
+            sum = bytes == NONE ? sum : Math.max(sum, 0) + bytes;
+        }
+        return sum;
+    }
+
+    private long of(RangeRequest range) {
+        return range.getCountOnly() ? NONE : rows(Interval.of(range.getKey(), range.getRangeEnd()),
+                SelectedRows.limit(range), range.getKeysOnly());
+    }
+
+    private long rows(Interval range, long limit, boolean keysOnly) {
+        if (range.single()) {
+            return bytes(reads.find(range.from()), keysOnly);
+        }
+        long count = Math.min(limit, reads.count(range, reads.revision()));
+        IndexCursor cursor = reads.index().cursor(range.from(), range.end());
+        long sampleBytes = 0;
+        int sampled = 0;
+        for (int step = 0; step < SAMPLE_STEPS && sampled < Math.min(count, SAMPLE_KEYS)
+                && cursor.next(); step++) {
+            Hit hit = cursor.at(reads.revision());
+            sampleBytes += bytes(hit, keysOnly);
+            sampled += hit == null ? 0 : 1;
+        }
+        return sampled == 0 ? 0 : Math.min(Integer.MAX_VALUE, sampleBytes * count / sampled);
+    }
+
+    private static long bytes(Hit hit, boolean keysOnly) {
+        return hit == null ? 0
+                : ReadBudget.OBJECT_BYTES + (keysOnly ? hit.sizeWithoutValue(0) : hit.rowBytes());
+    }
+}

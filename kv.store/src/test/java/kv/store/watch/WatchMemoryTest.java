@@ -1,0 +1,69 @@
+package kv.store.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import kv.api.spi.memory.MemoryBudget;
+import org.junit.jupiter.api.Test;
+
+class WatchMemoryTest {
+
+    private static final int MB = 1 << 20;
+
+    private final WatchedStore store = new WatchedStore();
+    private final MemoryBudget watchers = new MemoryBudget(1 << 10);
+    private final MemoryBudget responses = new MemoryBudget(MB);
+    private final WatchHub hub =
+            store.hub(new WatchLimits(MB, MB, MB, 1, 1L << 50, watchers, responses));
+    private final TestClient client = new TestClient();
+    private final WatchStream stream = hub.open(client);
+
+    @Test
+    void watchersAndTheirKeysAreLimited() {
+        stream.create(1, TestClient.options("a".repeat(300), "b".repeat(300), 0));
+        stream.create(2, TestClient.options("a".repeat(300), "", 0));
+        assertTrue(client.last().getCanceled());
+        assertTrue(client.last().getCancelReason().startsWith("kvd: too many watchers"));
+        stream.cancel(1);
+        for (int id = 2; id <= 11; id++) {
+            stream.create(id, TestClient.options("a", "", 0));
+            assertEquals(id, client.last().getWatchId());
+        }
+        stream.create(12, TestClient.options("a", "", 0));
+        assertTrue(client.last().getCanceled());
+        stream.close();
+        assertEquals(0, watchers.usedBytes());
+    }
+
+    @Test
+    void aLargeEventWaitsForMemoryAndHoldsUpOnlyItsStream() {
+        var other = new TestClient();
+        hub.open(other).create(1, TestClient.options("small", "", 0));
+        stream.create(1, TestClient.all());
+        responses.take(MB);
+        store.put("large", "x".repeat(100_000));
+        store.put("small", "x");
+        store.put("large", "y".repeat(100_000));
+        store.run();
+        store.pass(5_000);
+        assertEquals(List.of(), client.events(1));
+        assertEquals(List.of("small@3"), other.events(1));
+
+        responses.release(MB);
+        store.run();
+        assertEquals(List.of("large@2", "small@3", "large@4"), client.events(1));
+        assertEquals(0, responses.usedBytes());
+    }
+
+    @Test
+    void aClosedStreamWaitsNoLonger() {
+        stream.create(1, TestClient.all());
+        responses.take(MB);
+        store.put("large", "x".repeat(100_000));
+        store.run();
+        assertEquals(1, responses.waiting());
+        stream.close();
+        assertEquals(0, responses.waiting());
+    }
+}

@@ -1,0 +1,154 @@
+package kv.transport.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.memory.MemoryBudget.Reservation;
+import kv.transport.netty.ReadGate;
+import kv.transport.netty.Stall;
+
+/// Reserves the memory of a large request, or of a large message of a WebSocket, and pauses reading
+/// until it has it. It precedes the codec in the pipeline, because it must see bytes, not requests.
+/// Confined to the channel's event loop.
+final class RequestMemory extends ChannelInboundHandlerAdapter {
+
+    private static final System.Logger LOG = System.getLogger(RequestMemory.class.getName());
+
+    private final MemoryBudget requests;
+    private final int maxBodyBytes;
+    private final RequestClock clock;
+    private final Stall stall = new Stall();
+    private ChannelHandlerContext ctx;
+    /// What was read since the last request was taken.
+    private long readBytes;
+    /// The length of the arriving body; -1 if it is not known.
+    private long announcedBytes = -1;
+    /// The memory of the request that is not taken yet, and of the one that is not answered yet.
+    /// Each is null for a small request.
+    private Reservation arriving;
+    private Reservation taken;
+    private boolean waits;
+    private Runnable whenGranted = () -> { };
+    private Future<?> ticks;
+
+    RequestMemory(MemoryBudget requests, int maxBodyBytes, RequestClock clock) {
+        this.requests = requests;
+        this.maxBodyBytes = maxBodyBytes;
+        this.clock = clock;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        ctx = context;
+    }
+
+    /// Called when the header fields of a request have arrived.
+    void announce(long bodyBytes) {
+        announcedBytes = Math.min(bodyBytes, maxBodyBytes);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        int bytes = ((ByteBuf) message).readableBytes();
+        readBytes += bytes;
+        stall.moved(bytes);
+        context.fireChannelRead(message);
+        if (readBytes > MemoryBudget.FREE_BYTES && arriving == null && !context.isRemoved()) {
+            reserve(HttpSite.requestBytes(announcedBytes < 0 ? maxBodyBytes : announcedBytes));
+        }
+    }
+
+    private void reserve(long bytes) {
+        Reservation made = requests.reservation(this);
+        arriving = made;
+        ticks = ctx.executor().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        if (!made.tryGrow(bytes)) {
+            await(true);
+            made.await(bytes, ctx.executor(), () -> {
+                if (arriving == made) {
+                    await(false);
+                    whenGranted.run();
+                }
+            });
+        }
+    }
+
+    private void await(boolean now) {
+        boolean changes = waits != now;
+        waits = now;
+        if (changes && ctx.channel().isActive()) {
+            clock.suspend(now);
+            ReadGate.of(ctx.channel()).awaitMemory(now);
+        }
+    }
+
+    private void tick() {
+        if (stall.tick(!waits && requests.scarce())) {
+            LOG.log(System.Logger.Level.WARNING, "closed the connection of "
+                    + ctx.channel().remoteAddress() + ", whose request has stalled while other"
+                    + " clients wait for memory");
+            ctx.close();
+        }
+    }
+
+    /// Whether a complete request has its memory. It may have arrived in a single read.
+    ///
+    /// @param granted runs when it has it, if the result is false
+    boolean admits(int bodyBytes, Runnable granted) {
+        if (arriving == null && bodyBytes > MemoryBudget.FREE_BYTES) {
+            reserve(HttpSite.requestBytes(bodyBytes));
+        }
+        whenGranted = granted;
+        return !waits;
+    }
+
+    /// Called when an admitted request goes to its handler.
+    void take(int bodyBytes) {
+        answered();
+        readBytes = 0;
+        announcedBytes = -1;
+        if (arriving != null) {
+            ticks.cancel(false);
+            taken = arriving;
+            arriving = null;
+            taken.resize(HttpSite.requestBytes(bodyBytes));
+        }
+    }
+
+    /// Called when the response to the taken request begins.
+    void answered() {
+        if (taken != null) {
+            taken.close();
+            taken = null;
+        }
+    }
+
+    /// Limits the time for which the taken request keeps its memory, because it may never get a
+    /// response.
+    void expireTaken() {
+        if (taken != null) {
+            ctx.executor().schedule(taken::close, Stall.LIMIT_S, TimeUnit.SECONDS);
+        }
+    }
+
+    /// Called when the bytes since the last request were no part of another.
+    void skip() {
+        if (arriving == null) {
+            readBytes = 0;
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        answered();
+        if (arriving != null) {
+            ticks.cancel(false);
+            arriving.close();
+            arriving = null;
+            await(false);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package kv.transport.netty;
+
+/// Detects a client that holds memory which others wait for, and neither sends nor reads. Without
+/// others that wait, a client may pause for any time. Confined to one event loop.
+public final class Stall {
+
+    /// For how many seconds a client may stall.
+    public static final int LIMIT_S = 10;
+
+    /// Less than this is no progress, so that a trickle does not hold the memory either.
+    private static final int PROGRESS_BYTES = 16 << 10;
+
+    private long movedBytes;
+    private int stalledS;
+
+    /// Creates a detector for a client that has not stalled yet.
+    public Stall() {
+        // the counts begin at zero
+    }
+
+    /// Called when the client has sent or read bytes.
+    public void moved(long bytes) {
+        movedBytes += bytes;
+    }
+
+    /// Called once a second.
+    ///
+    /// @param blocking whether the client holds memory, and that memory is scarce
+    /// @return true if the client must lose it
+    public boolean tick(boolean blocking) {
+        if (!blocking || movedBytes >= PROGRESS_BYTES) {
+            movedBytes = 0;
+            stalledS = 0;
+            return false;
+        }
+        return ++stalledS >= LIMIT_S;
+    }
+}

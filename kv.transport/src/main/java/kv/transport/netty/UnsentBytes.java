@@ -1,0 +1,88 @@
+package kv.transport.netty;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import java.util.concurrent.TimeUnit;
+import kv.api.spi.memory.MemoryBudget;
+
+/// Counts what waits for the socket of a connection in the memory for responses, and closes the
+/// connection at a [Stall]. In the pipeline it comes before the handlers of the protocol. Confined
+/// to the channel's event loop.
+public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
+
+    private static final System.Logger LOG = System.getLogger(UnsentBytes.class.getName());
+
+    private final Tally unsent;
+    private final Stall stall = new Stall();
+    private ChannelHandlerContext ctx;
+    /// What the socket had not accepted at the last count. Unlike the memory, it also shrinks
+    /// while a large buffer is sent.
+    private long leftBytes;
+    private boolean awaitingSocket;
+    private boolean ticking;
+
+    /// Creates the handler of one channel.
+    public UnsentBytes(MemoryBudget responses) {
+        unsent = new Tally(responses);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        ctx = context;
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext context) {
+        context.flush();
+        count();
+    }
+
+    private void count() {
+        ChannelOutboundBuffer socket = ctx.channel().unsafe().outboundBuffer();
+        long bytes = socket == null ? 0 : socket.totalPendingWriteBytes();
+        long left = bytes == 0 ? 0 : bytes - socket.currentProgress();
+        stall.moved(Math.max(0, leftBytes - left));
+        leftBytes = left;
+        unsent.add(bytes - unsent.bytes());
+        if (unsent.counts() && !awaitingSocket) {
+            awaitSocket(left);
+        }
+        if (unsent.counts() && !ticking) {
+            ticking = true;
+            ctx.executor().schedule(this::tick, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /// Counts again when the socket has accepted everything that is queued now.
+    private void awaitSocket(long bytes) {
+        awaitingSocket = true;
+        ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            if (written.isSuccess()) {
+                stall.moved(bytes);
+                ctx.executor().execute(() -> {
+                    awaitingSocket = false;
+                    count();
+                });
+            }
+        });
+    }
+
+    private void tick() {
+        ticking = false;
+        count();
+        if (stall.tick(unsent.blocks())) {
+            LOG.log(System.Logger.Level.WARNING, "closed the connection of "
+                    + ctx.channel().remoteAddress() + ", which does not read its responses while"
+                    + " other clients wait for memory");
+            // Without TLS's last message, which would wait behind the responses.
+            ctx.pipeline().firstContext().close();
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        unsent.add(-unsent.bytes());
+    }
+}

@@ -1,0 +1,128 @@
+package kv.transport.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import kv.api.spi.http.HttpExchange;
+import kv.api.spi.memory.ClientMemory;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.transport.TestPort;
+import kv.transport.netty.ReadGate;
+import kv.transport.netty.Stall;
+import org.junit.jupiter.api.Test;
+
+/// Connections without sockets, with memory for one large request.
+class RequestMemoryTest {
+
+    private static final int BODY_BYTES = 200_000;
+
+    private final ClientMemory memory = ClientMemory.of(1 << 20);
+    private final List<HttpExchange> asked = new ArrayList<>();
+    private final HttpProtocol protocol = new HttpProtocol(
+            HttpConfig.standard(AccessControl.none()),
+            List.of(TestPort.handler("/", asked::add)), MetricRegistry.none(), memory);
+
+    private EmbeddedChannel post(int bodyBytes, int sentBytes) {
+        var channel = new EmbeddedChannel(new ReadGate());
+        channel.freezeTime();
+        protocol.adopt(channel, Unpooled.copiedBuffer("POST / HTTP/1.1\r\nHost: h\r\n"
+                + "Content-Length: " + bodyBytes + "\r\n\r\n", StandardCharsets.US_ASCII));
+        send(channel, sentBytes);
+        return channel;
+    }
+
+    private static void send(EmbeddedChannel channel, int bytes) {
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[bytes]));
+    }
+
+    private static void pass(EmbeddedChannel channel, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            channel.advanceTimeBy(1, TimeUnit.SECONDS);
+            channel.runPendingTasks();
+        }
+    }
+
+    private void respond() {
+        asked.removeFirst().respond(200, Map.of(), new byte[0]);
+    }
+
+    @Test
+    void aLargeRequestIsNotReadUntilAnEarlierOneIsAnswered() {
+        post(BODY_BYTES, BODY_BYTES);
+        EmbeddedChannel second = post(BODY_BYTES, 10_000);
+        pass(second, 100);
+        assertTrue(second.isActive());
+        assertFalse(second.config().isAutoRead());
+        post(100, 100);
+        assertEquals(2, asked.size());
+
+        respond();
+        second.runPendingTasks();
+        assertTrue(second.config().isAutoRead());
+        send(second, BODY_BYTES - 10_000);
+        respond();
+        respond();
+        assertEquals(0, memory.requests().usedBytes());
+    }
+
+    @Test
+    void aRequestThatArrivesInOneReadWaitsToo() {
+        post(BODY_BYTES, BODY_BYTES);
+        EmbeddedChannel second = post(BODY_BYTES, BODY_BYTES);
+        respond();
+        assertEquals(List.of(), asked);
+        second.runPendingTasks();
+        assertEquals(BODY_BYTES, asked.getFirst().body().length);
+    }
+
+    @Test
+    void aStalledSenderIsDisconnectedOnlyIfOthersWait() {
+        EmbeddedChannel stalled = post(BODY_BYTES, 10_000);
+        pass(stalled, 2 * Stall.LIMIT_S);
+        assertTrue(stalled.isActive());
+        EmbeddedChannel other = post(BODY_BYTES, BODY_BYTES);
+        pass(stalled, Stall.LIMIT_S);
+        assertFalse(stalled.isActive());
+        other.runPendingTasks();
+        assertEquals(1, asked.size());
+    }
+
+    @Test
+    void closedConnectionsReleaseTheirMemory() {
+        EmbeddedChannel served = post(BODY_BYTES, BODY_BYTES);
+        post(BODY_BYTES, 10_000).close();
+        assertEquals(0, memory.requests().waiting());
+        served.close();
+        assertEquals(0, memory.requests().usedBytes());
+    }
+
+    @Test
+    void aClientThatDoesNotReadIsDisconnectedOnlyIfOthersWait() {
+        var deaf = new EmbeddedChannel(new ReadGate()) {
+            @Override
+            protected void doWrite(ChannelOutboundBuffer socket) {
+                // the socket accepts nothing
+            }
+        };
+        deaf.freezeTime();
+        protocol.adopt(deaf, Unpooled.copiedBuffer(
+                "GET / HTTP/1.1\r\nHost: h\r\n\r\n", StandardCharsets.US_ASCII));
+        asked.getFirst().respond(200, Map.of(), new byte[800_000]);
+        pass(deaf, 2 * Stall.LIMIT_S);
+        assertTrue(memory.responses().usedBytes() > 700_000);
+
+        memory.responses().reservation("other").await(500_000, Runnable::run, () -> { });
+        pass(deaf, Stall.LIMIT_S);
+        assertFalse(deaf.isActive());
+        assertEquals(500_000, memory.responses().usedBytes());
+    }
+}

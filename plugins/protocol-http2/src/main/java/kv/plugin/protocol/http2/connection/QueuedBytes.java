@@ -1,0 +1,41 @@
+package kv.plugin.protocol.http2.connection;
+
+import kv.api.spi.memory.MemoryBudget;
+import kv.transport.netty.Tally;
+
+/// Counts the response bytes that are queued in the streams of a connection. Confined to the
+/// connection's event loop.
+final class QueuedBytes {
+
+    private final MemoryBudget responses;
+    private final Tally all;
+    private long permitted;
+
+    QueuedBytes(MemoryBudget responses) {
+        this.responses = responses;
+        all = new Tally(responses);
+    }
+
+    /// Called after the queue or the window of a stream has changed.
+    ///
+    /// @param change by how many bytes the queue has grown
+    void changed(Sending sending, int change) {
+        all.add(change);
+        permitted += sending.permittedChange();
+    }
+
+    /// The bytes that the windows of their streams permit.
+    long permitted() {
+        return permitted;
+    }
+
+    /// Whether the bytes take memory that others wait for.
+    boolean block() {
+        return all.blocks();
+    }
+
+    /// Whether they take memory, and that of all connections has run out.
+    boolean overdraw() {
+        return all.counts() && responses.overdrawn();
+    }
+}

@@ -1,0 +1,124 @@
+package kv.plugin.protocol.http2;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kv.plugin.protocol.http2.connection.Connection;
+import kv.transport.netty.ReadGate;
+
+/// A client's connection without a socket and without a clock. It sends only what the windows of
+/// its streams permit.
+final class EmbeddedClient {
+
+    private static final int FRAME_BYTES = 16_384;
+
+    final EmbeddedChannel channel = new EmbeddedChannel(new ReadGate());
+    private final ByteBuf arrived = Unpooled.buffer();
+    private final Map<Integer, Call> calls = new HashMap<>();
+    private int initialWindow;
+
+    /// The client's view of one stream.
+    static final class Call {
+        private final ByteBuf unsent = Unpooled.buffer();
+        private int window;
+        int id;
+        int receivedBytes;
+        boolean ended;
+        boolean reset;
+
+        int unsentBytes() {
+            return unsent.readableBytes();
+        }
+    }
+
+    EmbeddedClient(Http2Protocol protocol) {
+        protocol.adopt(channel, Unpooled.wrappedBuffer(
+                Frames.latin(Frames.PREFACE), Frames.bytes(Frames.EMPTY_SETTINGS)));
+        send(Frames.frame(8, 0, 0, Frames.bytes("40000000")));
+        run();
+    }
+
+    /// Opens a stream, and sends the bytes as the server permits.
+    Call call(String method, byte[] body, String... fields) {
+        var call = new Call();
+        call.id = 2 * calls.size() + 1;
+        call.window = initialWindow;
+        call.unsent.writeBytes(body);
+        calls.put(call.id, call);
+        List<String> head = new ArrayList<>(List.of(":method", "POST", ":scheme", "http",
+                ":path", "/etcdserverpb." + method, "content-type", "application/grpc"));
+        head.addAll(List.of(fields));
+        send(Frames.headers(call.id, false, head.toArray(String[]::new)));
+        run();
+        return call;
+    }
+
+    void send(byte[] frame) {
+        if (channel.isActive()) {
+            channel.writeInbound(Unpooled.wrappedBuffer(frame));
+        }
+    }
+
+    /// Lets the server's clock tick.
+    void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            channel.pipeline().get(Connection.class).tick();
+            run();
+        }
+    }
+
+    /// Exchanges frames until neither side has any.
+    void run() {
+        boolean sent = true;
+        while (sent) {
+            receive();
+            sent = false;
+            for (Call call : calls.values()) {
+                sent |= sendData(call);
+            }
+        }
+    }
+
+    private boolean sendData(Call call) {
+        int length = Math.min(Math.min(call.window, FRAME_BYTES), call.unsentBytes());
+        if (length == 0 || call.ended || call.reset) {
+            return false;
+        }
+        call.window -= length;
+        send(Frames.frame(0, 0, call.id, ByteBufUtil.getBytes(call.unsent.readSlice(length))));
+        return true;
+    }
+
+    private void receive() {
+        channel.runPendingTasks();
+        for (ByteBuf bytes = channel.readOutbound(); bytes != null;
+                bytes = channel.readOutbound()) {
+            arrived.writeBytes(bytes);
+            bytes.release();
+        }
+        while (arrived.isReadable()) {
+            int length = arrived.readMedium();
+            frame(arrived.readByte(), arrived.readByte(), arrived.readInt(),
+                    arrived.readSlice(length));
+        }
+        arrived.clear();
+    }
+
+    private void frame(int type, int flags, int stream, ByteBuf payload) {
+        Call call = calls.getOrDefault(stream, new Call());
+        switch (type) {
+            case 0 -> call.receivedBytes += payload.readableBytes();
+            case 1 -> call.ended = (flags & 1) != 0;
+            case 3 -> call.reset = payload.readInt() != 0;
+            case 4 -> initialWindow = flags == 0 ? payload.getInt(2) : initialWindow;
+            case 7 -> throw new AssertionError("GOAWAY");
+            case 8 -> call.window += payload.readInt();
+            default -> { }
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package kv.plugin.protocol.http2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.zip.GZIPOutputStream;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.KvService;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.api.service.Services;
+import kv.api.service.WatchService;
+import kv.api.spi.memory.ClientMemory;
+import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.memory.MemoryBudget.Reservation;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.protocol.ProtocolLimits;
+import kv.plugin.protocol.http2.EmbeddedClient.Call;
+import kv.transport.netty.Stall;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests that clients wait for memory, and that streams do not block each other. There is memory
+/// for two large requests.
+class FlowTest {
+
+    private static final int LARGE = 1_000_000;
+
+    private final ClientMemory memory = new ClientMemory(
+            new MemoryBudget(5 * LARGE), new MemoryBudget(LARGE), new MemoryBudget(8 * LARGE));
+    private final Queue<Reply<PutResponse>> puts = new ArrayDeque<>();
+    private final List<ReplyStream<WatchResponse>> watches = new ArrayList<>();
+    private final List<EmbeddedClient> clients = new ArrayList<>();
+    private final Http2Protocol protocol = new Http2Protocol(
+            Services.none().with(KvService.class, kv()).with(WatchService.class, (_, reply) -> {
+                watches.add(reply);
+                return new NoRequests();
+            }), ProtocolLimits.standard(), MetricRegistry.none(), memory);
+    private final EmbeddedClient client = connect();
+
+    private static final class NoRequests implements RequestSink<WatchRequest> {
+
+        @Override
+        public void next(WatchRequest request) {
+            throw new AssertionError("a request");
+        }
+
+        @Override
+        public void halfClosed() {
+            throw new AssertionError("half-closed");
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private KvService kv() {
+        return (KvService) Proxy.newProxyInstance(KvService.class.getClassLoader(),
+                new Class<?>[] {KvService.class}, (_, _, arguments) -> {
+                    puts.add((Reply<PutResponse>) arguments[2]);
+                    return null;
+                });
+    }
+
+    private EmbeddedClient connect() {
+        clients.add(new EmbeddedClient(protocol));
+        return clients.getLast();
+    }
+
+    @AfterEach
+    void everyByteComesBack() {
+        clients.forEach(one -> one.channel.finishAndReleaseAll());
+        assertEquals(0, memory.requests().usedBytes());
+        assertEquals(0, memory.requests().waiting());
+        assertEquals(0, memory.unread().usedBytes());
+        assertEquals(0, memory.responses().usedBytes());
+    }
+
+    private static byte[] request(int valueBytes) {
+        return PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[valueBytes]))
+                .build().toByteArray();
+    }
+
+    private static byte[] framed(int flag, byte[] message) {
+        return ByteBuffer.allocate(5 + message.length)
+                .put((byte) flag).putInt(message.length).put(message).array();
+    }
+
+    private static Call put(EmbeddedClient from, int valueBytes) {
+        return from.call("KV/Put", framed(0, request(valueBytes)));
+    }
+
+    private void respond() {
+        puts.remove().complete(PutResponse.getDefaultInstance());
+        clients.forEach(EmbeddedClient::run);
+    }
+
+    @Test
+    void largeRequestsOfAllConnectionsWaitAndThenSucceed() {
+        List<Call> calls = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            calls.add(put(client, LARGE));
+            calls.add(put(connect(), LARGE));
+        }
+        assertTrue(calls.getLast().unsentBytes() > LARGE - 10_000);
+        client.pass(2 * Stall.LIMIT_S);
+        for (int left = calls.size(); left > 0; left--) {
+            assertEquals(Math.min(2, left), puts.size());
+            respond();
+        }
+        assertTrue(calls.stream().allMatch(call -> call.ended && call.receivedBytes == 5));
+    }
+
+    @Test
+    void smallRequestsPassThoseThatWait() {
+        for (int i = 0; i < 20; i++) {
+            put(client, LARGE);
+        }
+        put(client, 100);
+        put(client, 20_000);
+        assertEquals(4, puts.size());
+    }
+
+    @Test
+    void aResetRequestMakesRoom() {
+        Call first = put(client, LARGE);
+        put(client, LARGE);
+        Call waiting = put(client, LARGE);
+        Call last = put(client, LARGE);
+        for (Call call : List.of(waiting, first)) {
+            client.send(Frames.frame(3, 0, call.id, Frames.bytes("00000008")));
+        }
+        client.run();
+        assertEquals(3, puts.size());
+        assertEquals(0, last.unsentBytes());
+    }
+
+    @Test
+    void aCompressedRequestCountsWithItsRealSize() throws IOException {
+        put(client, LARGE);
+        put(client, LARGE);
+        for (int valueBytes : new int[] {LARGE, 100}) {
+            var packed = new ByteArrayOutputStream();
+            try (var out = new GZIPOutputStream(packed)) {
+                out.write(request(valueBytes));
+            }
+            client.call("KV/Put", framed(1, packed.toByteArray()), "grpc-encoding", "gzip");
+        }
+        assertEquals(3, puts.size());
+        respond();
+        respond();
+        assertEquals(2, puts.size());
+        assertEquals(2, memory.requests().usedBytes() / LARGE);
+    }
+
+    @Test
+    void aStalledSenderLosesItsMemoryOnlyIfOthersWait() {
+        byte[] half = Arrays.copyOf(framed(0, request(LARGE)), LARGE / 2);
+        Call stalled = client.call("KV/Put", half);
+        client.call("KV/Put", half);
+        client.pass(2 * Stall.LIMIT_S);
+        assertFalse(stalled.ended);
+
+        EmbeddedClient other = connect();
+        put(other, LARGE);
+        assertEquals(0, puts.size());
+        client.pass(Stall.LIMIT_S);
+        other.run();
+        assertTrue(stalled.ended);
+        assertEquals(1, puts.size());
+    }
+
+    /// Opens a watch, and sends an event that its window does not permit.
+    private Call pausedWatch(int eventBytes) {
+        Call call = client.call("Watch/Watch", new byte[0]);
+        watches.getLast().next(
+                WatchResponse.newBuilder().setCancelReason("x".repeat(eventBytes)).build());
+        client.run();
+        return call;
+    }
+
+    @Test
+    void pausedStreamsHoldUpNeitherCallsNorTheConnection() {
+        List<Call> paused = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            paused.add(pausedWatch(LARGE));
+        }
+        assertTrue(memory.responses().usedBytes() > 5 * LARGE);
+        for (int i = 0; i < 3; i++) { // more than the window of the connection
+            Call call = put(client, LARGE);
+            respond();
+            assertTrue(call.ended);
+        }
+        client.pass(1_000);
+        assertTrue(paused.stream().noneMatch(call -> call.reset));
+    }
+
+    @Test
+    void aPausedStreamIsReadyAgainWhenItsClientReads() {
+        Call call = pausedWatch(70_000);
+        assertFalse(watches.getLast().ready());
+        client.send(Frames.frame(8, 0, call.id, Frames.bytes("00010000")));
+        client.run();
+        assertTrue(call.receivedBytes > 70_000);
+        assertTrue(watches.getLast().ready());
+    }
+
+    @Test
+    void aPausedStreamIsResetIfOthersWaitForItsMemory() {
+        Call paused = pausedWatch(3 * LARGE);
+        Call quiet = client.call("Watch/Watch", new byte[0]);
+        try (Reservation other = memory.responses().reservation("other")) {
+            other.await(6 * LARGE, Runnable::run, () -> { });
+            client.pass(Stall.LIMIT_S - 1);
+            assertEquals(0, other.bytes());
+            client.pass(2);
+            assertEquals(6 * LARGE, other.bytes());
+        }
+        assertTrue(paused.reset);
+        assertFalse(quiet.reset);
+    }
+}
