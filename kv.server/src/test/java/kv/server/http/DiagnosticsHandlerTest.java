@@ -2,6 +2,7 @@ package kv.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -36,7 +37,8 @@ class DiagnosticsHandlerTest {
         try (var operators = new Recording()) {
             WITH_SECRETS.forEach(event -> operators.enable(event).with("period", "everyChunk"));
             operators.start();
-            new DiagnosticsHandler(_ -> { }).handle(request());
+            new DiagnosticsHandler(_ -> assertThrows(NumberFormatException.class,
+                    () -> Integer.parseInt("s3cret"))).handle(request());
             response.orTimeout(60, TimeUnit.SECONDS).join();
         }
         Set<String> events = RecordingFile
@@ -46,6 +48,7 @@ class DiagnosticsHandlerTest {
         assertEquals(List.of(), events.stream().filter(WITH_SECRETS::contains).toList());
         assertFalse(new String(response.join(), StandardCharsets.ISO_8859_1)
                 .contains(System.getenv("PATH")));
+        assertFalse(new String(response.join(), StandardCharsets.ISO_8859_1).contains("s3cret"));
     }
 
     private HttpExchange request() {

@@ -154,7 +154,7 @@ public final class Connection implements AutoCloseable {
         try {
             return await(session().services(), type, method);
         } catch (KvException e) {
-            throw e.status() == StatusCode.UNAVAILABLE && !isAnswer(e) ? nobodyThere() : e;
+            throw e.status() == StatusCode.UNAVAILABLE && !isAnswer(e) ? nobodyThere(e) : e;
         }
     }
 
@@ -264,7 +264,7 @@ public final class Connection implements AutoCloseable {
                 return "";
             }
             if (refusal.status() == StatusCode.UNAVAILABLE && !isAnswer(refusal)) {
-                throw nobodyThere();
+                throw nobodyThere(refusal);
             }
             if (refusal.status() != StatusCode.UNAVAILABLE
                     && refusal.status() != StatusCode.DEADLINE_EXCEEDED) {
@@ -326,10 +326,12 @@ public final class Connection implements AutoCloseable {
                 || refusal.getMessage().startsWith("this port ");
     }
 
-    private CommandFailure nobodyThere() {
+    private CommandFailure nobodyThere(KvException failure) {
+        String lookUp =
+                failure.getMessage().startsWith("lookup ") ? " (" + failure.getMessage() + ")" : "";
         return new CommandFailure(ExitCode.ERROR, "no server responds at "
-                + String.join(", ", options.endpoints()) + ": start one with kvd, or name one with"
-                + " --endpoints or ETCDCTL_ENDPOINTS");
+                + String.join(", ", options.endpoints()) + lookUp
+                + ": start one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS");
     }
 
     private static <S> S offered(Services services, Class<S> type) {

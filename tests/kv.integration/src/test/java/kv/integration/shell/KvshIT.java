@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kv.integration.program.RunningServer;
+import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ class KvshIT {
 
     @BeforeAll
     static void startServer() throws IOException {
-        server = RunningServer.start(directory.resolve("data"));
+        server = RunningServer.start(directory.resolve("data"),
+                "--listen-client-urls=http://127.0.0.1:0,unix://" + directory.resolve("socket"));
     }
 
     @AfterAll
@@ -110,6 +112,29 @@ class KvshIT {
             assertEquals(new Ended(1, "", "Error: no server responds at " + address + ": start one"
                     + " with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"),
                     run("", List.of("--endpoints", address), "get", "one"));
+        }
+    }
+
+    @Test
+    void reachesAUnixSocket() throws Exception {
+        assertEquals(new Ended(0, "OK\n", ""), run("",
+                List.of("--endpoints", "unix://" + directory.resolve("socket")), "put", "s", "1"));
+    }
+
+    @Test
+    void saysThatAHostIsUnknown() throws Exception {
+        // DNS is not asked for a name with an empty label.
+        assertTrue(run("", List.of("--endpoints", "a..b:1"), "get", "a").err()
+                .contains(" (lookup a..b: no such host): "));
+    }
+
+    @Test
+    void escapesControlCharactersOnATerminalEvenIfTheInputIsNone() throws Exception {
+        assertEquals("OK\n", kvsh("\u001b[2J", "put", "screen").out());
+        try (var screen = TerminalScreen.start(directory, RunningServer.image().resolve("bin/kvsh")
+                + " --endpoints " + endpoint() + " get screen </dev/null")) {
+            screen.awaitEnd("left with code 0");
+            assertEquals("screen\n\\x1b[2J\nleft with code 0", screen.text());
         }
     }
 

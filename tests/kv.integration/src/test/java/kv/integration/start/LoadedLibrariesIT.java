@@ -10,7 +10,7 @@ import kv.integration.program.ClusterMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member pays for the security libraries only if it needs them.
+/// A member pays for the libraries for security and DNS only if it needs them.
 class LoadedLibrariesIT {
 
     @Test
@@ -24,6 +24,7 @@ class LoadedLibrariesIT {
         List<String> loaded = Files.readAllLines(log);
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith("kv.transport.Listener ")));
         assertEquals(List.of(), loaded.stream().filter(line -> line.startsWith("org.bouncycastle.")
-                || line.startsWith("com.nimbusds.")).limit(10).toList());
+                || line.startsWith("com.nimbusds.") || line.startsWith("org.xbill."))
+                .limit(10).toList());
     }
 }
