@@ -27,6 +27,7 @@ import kv.store.index.IndexRoot;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.range.InconsistentStore;
+import kv.store.range.ReadBudget;
 import org.junit.jupiter.api.Test;
 
 /// A store whose data exceeds its share of the heap needs no more to recover.
@@ -104,7 +105,8 @@ class StoredDataMemoryTest {
             ReadView view = behind.store.view();
             assertTrue(view.rangeInline(ALL).isEmpty());
             counts.add(waiting(() -> view.range(ALL).count()));
-            counts.add(waiting(() -> view.rangeStream(ALL, 1 << 20).next(1 << 20).count()));
+            counts.add(waiting(() -> view.rangeStream(ALL, 1 << 20)
+                    .next(1 << 20, ReadBudget.UNLIMITED).count()));
         });
         counts.forEach(count -> assertEquals(2 * KEYS, count.join()));
     }
