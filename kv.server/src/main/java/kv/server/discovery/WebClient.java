@@ -12,7 +12,6 @@ import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerClient;
 import kv.transport.peer.client.PeerRequest;
 import kv.transport.tls.TlsContext;
-import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
 
@@ -36,9 +35,7 @@ final class WebClient implements AutoCloseable {
 
     private static TlsContext tls() {
         try {
-            return TlsContext.forClient(new TlsSettings(Optional.empty(), Optional.empty(),
-                    Optional.empty(), Optional.empty(), Set.of(), Set.of(), false,
-                    TlsProtocols.STANDARD));
+            return TlsContext.forClient(TlsSettings.STANDARD);
         } catch (BadTlsFile e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

@@ -2,14 +2,12 @@ package kv.transport.peer.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.codec.http.HttpClientCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,19 +20,23 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import kv.net.HostPort;
 import kv.net.dns.Resolver;
 import kv.transport.netty.EventLoops;
+import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DialerTest {
+
+    private static final int TLS_HANDSHAKE = 22;
 
     private final EventLoops loops = EventLoops.open(1);
     @TempDir
@@ -82,16 +84,19 @@ class DialerTest {
     }
 
     @Test
-    void opensATunnelThroughAProxy() throws IOException {
-        var opened = new CompletableFuture<Channel>();
-        new Tunnel(opened).open(dial("kv_1").join(), new HostPort("a_b", 443));
+    void beginsTheHandshakeInATunnelOfAProxy() throws Exception {
+        TlsContext tls = TlsContext.forClient(TlsSettings.STANDARD);
+        new Dialer(loops, 30_000, () -> tls)
+                .through(URI.create("http://127.0.0.1:" + server.getLocalPort()))
+                .dial(URI.create("https://a_b"));
         try (Socket proxy = server.accept()) {
             var in = new BufferedReader(
                     new InputStreamReader(proxy.getInputStream(), StandardCharsets.UTF_8));
-            assertEquals("CONNECT a_b:443 HTTP/1.1", in.readLine());
+            assertEquals(List.of("CONNECT a_b:443 HTTP/1.1", "host: a_b:443"),
+                    in.lines().takeWhile(line -> !line.isEmpty()).toList());
             proxy.getOutputStream()
                     .write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-            assertNull(opened.join().pipeline().get(HttpClientCodec.class));
+            assertEquals(TLS_HANDSHAKE, in.read());
         }
     }
 
