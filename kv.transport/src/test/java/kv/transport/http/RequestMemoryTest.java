@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
+import kv.api.spi.http.WebSocket;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.TestPort;
@@ -94,6 +95,32 @@ class RequestMemoryTest {
         assertFalse(stalled.isActive());
         other.runPendingTasks();
         assertEquals(1, asked.size());
+    }
+
+    @Test
+    void aLargeMessageOfAWebSocketWaitsToo() {
+        var channel = new EmbeddedChannel(new ReadGate());
+        protocol.adopt(channel, Unpooled.copiedBuffer("GET / HTTP/1.1\r\nHost: h\r\n"
+                + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
+                StandardCharsets.US_ASCII));
+        WebSocket socket = asked.removeFirst().webSocket("").orElseThrow();
+        List<Integer> lengths = new ArrayList<>();
+        socket.read(message -> lengths.add(message.length));
+        post(BODY_BYTES, BODY_BYTES);
+        // A masked text frame with a length of eight bytes.
+        channel.writeInbound(Unpooled.buffer().writeShort(0x81FF).writeLong(BODY_BYTES)
+                .writeZero(Integer.BYTES + 10_000));
+        assertFalse(channel.config().isAutoRead());
+
+        respond();
+        channel.runPendingTasks();
+        assertTrue(channel.config().isAutoRead());
+        send(channel, BODY_BYTES - 10_000);
+        assertEquals(List.of(BODY_BYTES), lengths);
+        socket.send(new byte[1], true);
+        channel.runPendingTasks();
+        assertEquals(0, memory.requests().usedBytes());
     }
 
     @Test

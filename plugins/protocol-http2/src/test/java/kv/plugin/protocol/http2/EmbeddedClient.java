@@ -21,6 +21,7 @@ final class EmbeddedClient {
     private final ByteBuf arrived = Unpooled.buffer();
     private final Map<Integer, Call> calls = new HashMap<>();
     private int initialWindow;
+    boolean wentAway;
 
     /// The client's view of one stream.
     static final class Call {
@@ -45,13 +46,17 @@ final class EmbeddedClient {
 
     /// Opens a stream, and sends the bytes as the server permits.
     Call call(String method, byte[] body, String... fields) {
+        return post("/etcdserverpb." + method, "application/grpc", body, fields);
+    }
+
+    Call post(String path, String type, byte[] body, String... fields) {
         var call = new Call();
         call.id = 2 * calls.size() + 1;
         call.window = initialWindow;
         call.unsent.writeBytes(body);
         calls.put(call.id, call);
         List<String> head = new ArrayList<>(List.of(":method", "POST", ":scheme", "http",
-                ":path", "/etcdserverpb." + method, "content-type", "application/grpc"));
+                ":path", path, "content-type", type));
         head.addAll(List.of(fields));
         send(Frames.headers(call.id, false, head.toArray(String[]::new)));
         run();
@@ -116,7 +121,7 @@ final class EmbeddedClient {
             case 1 -> call.ended = (flags & 1) != 0;
             case 3 -> call.reset = payload.readInt() != 0;
             case 4 -> initialWindow = flags == 0 ? payload.getInt(2) : initialWindow;
-            case 7 -> throw new AssertionError("GOAWAY");
+            case 7 -> wentAway = true;
             case 8 -> call.window += payload.readInt();
             default -> { }
         }

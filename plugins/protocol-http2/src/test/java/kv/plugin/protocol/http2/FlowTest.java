@@ -31,6 +31,9 @@ import kv.api.spi.memory.MemoryBudget.Reservation;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.plugin.protocol.http2.EmbeddedClient.Call;
+import kv.transport.http.AccessControl;
+import kv.transport.http.HttpConfig;
+import kv.transport.http.HttpProtocol;
 import kv.transport.netty.Stall;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,6 +186,38 @@ class FlowTest {
         assertEquals(1, puts.size());
     }
 
+    @Test
+    void aLargeBodyForAnHttpHandlerWaitsToo() {
+        var handler = new TestServer.Version();
+        protocol.share(List.of(new HttpProtocol(HttpConfig.standard(AccessControl.none()),
+                List.of(handler), MetricRegistry.none())));
+        put(client, LARGE);
+        put(client, LARGE);
+        Call call = client.post("/version", "application/json", new byte[LARGE],
+                "content-length", Integer.toString(LARGE));
+        assertTrue(call.unsentBytes() > LARGE - 20_000);
+        respond();
+        respond();
+        assertEquals(0, call.unsentBytes());
+        assertEquals(0, handler.requests.get());
+        client.send(Frames.frame(0, 1, call.id, new byte[0]));
+        assertEquals(1, handler.requests.get());
+        assertEquals(0, memory.requests().usedBytes());
+    }
+
+    @Test
+    void incompleteHeaderBlocksHaveALimitTogether() {
+        EmbeddedClient other = connect();
+        for (EmbeddedClient sender : List.of(client, other)) {
+            for (int frame = 0; frame < 32; frame++) {
+                sender.send(Frames.frame(frame == 0 ? 1 : 9, 0, 1, new byte[16_000]));
+            }
+            sender.run();
+        }
+        assertFalse(client.wentAway);
+        assertTrue(other.wentAway);
+    }
+
     /// Opens a watch, and sends an event that its window does not permit.
     private Call pausedWatch(int eventBytes) {
         Call call = client.call("Watch/Watch", new byte[0]);
@@ -205,6 +240,7 @@ class FlowTest {
             assertTrue(call.ended);
         }
         client.pass(1_000);
+        assertFalse(client.wentAway);
         assertTrue(paused.stream().noneMatch(call -> call.reset));
     }
 

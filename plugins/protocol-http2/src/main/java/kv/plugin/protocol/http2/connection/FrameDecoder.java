@@ -23,6 +23,7 @@ final class FrameDecoder {
     private final Inbound inbound;
     private final HeaderBlock block = new HeaderBlock(Limits.HEADER_LIST_BYTES);
     private int blockStream;
+    private int blockBytes;
     private boolean blockEndsStream;
 
     FrameDecoder(Inbound inbound) {
@@ -95,11 +96,21 @@ final class FrameDecoder {
 
     private void fragment(int flags, ByteBuf payload) throws Http2Exception {
         if ((flags & END_HEADERS) != 0) {
+            keepBlock(0);
             inbound.headers(blockStream, block.decode(blockStream, payload), blockEndsStream);
-        } else if (!block.add(payload)) {
+        } else if (!block.add(payload) || !keepBlock(block.keptBytes())) {
             throw new Abuse.Refusal(
                     Http2Error.ENHANCE_YOUR_CALM, Reason.HEADER_LIMIT, "header fields too large");
         }
+    }
+
+    /// Sets the memory of an incomplete header block. Flow control cannot make it wait.
+    ///
+    /// @return false if there is not enough
+    private boolean keepBlock(int bytes) {
+        inbound.unread().add(bytes - blockBytes);
+        blockBytes = bytes;
+        return bytes == 0 || !inbound.unread().blocks();
     }
 
     /// Priorities are deprecated and have no effect here (§5.3.2).

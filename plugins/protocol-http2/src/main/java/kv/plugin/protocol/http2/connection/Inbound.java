@@ -356,5 +356,6 @@ final class Inbound {
         for (Stream stream : left) {
             stream.close(false);
         }
+        unread.add(-unread.bytes()); // an incomplete header block
     }
 }

@@ -42,6 +42,11 @@ public final class HeaderBlock {
         return fragments != null;
     }
 
+    /// The memory of an incomplete block.
+    public int keptBytes() {
+        return fragments == null ? 0 : fragments.capacity();
+    }
+
     /// Adds a fragment that is not the last one.
     ///
     /// @return false if the block exceeds the limit
