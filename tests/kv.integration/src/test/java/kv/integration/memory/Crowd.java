@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import kv.integration.program.Await;
 
@@ -17,11 +19,15 @@ final class Crowd implements AutoCloseable {
     private static final long DEAF_MS = 500;
     /// How long clients wait for a slow row, once one of them has its answer.
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    /// Has a line for each frame that arrives after a client has left.
+    private static final Logger STREAM_LOG =
+            Logger.getLogger("io.grpc.internal.AbstractClientStream");
 
     private final List<ManagedChannel> channels;
 
     /// @param clients the number of clients, in addition to client 0
     Crowd(URI member, int clients) {
+        STREAM_LOG.setLevel(Level.WARNING);
         channels = IntStream.rangeClosed(0, clients).mapToObj(client -> NettyChannelBuilder
                 .forAddress(member.getHost(), member.getPort()).usePlaintext().build()).toList();
     }

@@ -37,12 +37,15 @@ final class Filling {
 
     private final Rpc rpc;
     private final SplittableRandom random;
+    private final int wideBytes;
     private final long maxBytes;
     private long sentBytes;
     private long number;
 
+    /// @param wideBytes length of the longest random keys
     /// @param maxBytes size of all keys at which the filling gives up
-    Filling(Rpc rpc, long seed, long maxBytes) {
+    Filling(Rpc rpc, long seed, int wideBytes, long maxBytes) {
+        this.wideBytes = wideBytes;
         this.rpc = rpc;
         this.random = new SplittableRandom(seed);
         this.maxBytes = maxBytes;
@@ -92,7 +95,7 @@ final class Filling {
             case 0, 1, 2, 3 -> puts(i -> put("leased/" + number++, 16).setLease(lease));
             case 4, 5, 6 -> puts(i -> put("numbered/%055d".formatted(number++), 0));
             case 7, 8, 9, 10 -> puts(i -> put("random/", 64));
-            case 11, 12 -> puts(i -> put("wide/", random.nextInt(1000) + 16));
+            case 11, 12 -> puts(i -> put("wide/", random.nextInt(wideBytes) + 16));
             case 13, 14 -> puts(i -> put("hot/" + (firstHot + i), 0));
             default -> LeaseGrantRequest.newBuilder().setTTL(TTL_S).build();
         };

@@ -23,10 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// alone and from a crowd. Then members are killed, lag behind and need a snapshot. Each call must
 /// get its answer or a clear refusal, and each process must stay within nine tenths of its memory.
 ///
-/// It prints a line for each step. The properties `kvd.memory.NAME` change the run: `limit` in
-/// megabytes, `processors` that Java reports, `clients`, `seed`, `methods`, a pattern for those
-/// that the crowd calls, and `wrapper`, a command that replaces itself with its arguments, for
-/// example after it has entered a control group. In it, `{}` stands for the member's name.
+/// It prints a line for each step. The properties `kvd.memory.NAME` change the run:
+///
+/// - `limit`: the memory of a member in megabytes; `processors`: the number that Java reports.
+/// - `wrapper`: a command that replaces itself with its arguments, for example after it has entered
+///   a control group. In it, `{}` stands for the member's name.
+/// - `seed`, `clients`, and `members`, which is 1 or 3.
+/// - For a shorter run, `methods`: a pattern that selects rows; `wide`: up to 16000, the length of
+///   the longest random keys.
 @Tag("long")
 class MemoryIT {
 
@@ -34,6 +38,8 @@ class MemoryIT {
     private static final int PROCESSORS = Integer.getInteger("kvd.memory.processors", 64);
     private static final int CLIENTS = Integer.getInteger("kvd.memory.clients", 300);
     private static final long SEED = Long.getLong("kvd.memory.seed", 1);
+    private static final int MEMBERS = Integer.getInteger("kvd.memory.members", 3);
+    private static final int WIDE_BYTES = Integer.getInteger("kvd.memory.wide", 2000);
     private static final Pattern METHODS =
             Pattern.compile(System.getProperty("kvd.memory.methods", ""));
     private static final List<String> WRAPPER =
@@ -52,7 +58,7 @@ class MemoryIT {
 
     @Test
     void noCallAndNoEntryEndsAMember(@TempDir Path directory) throws IOException {
-        try (var members = new SmallCluster(directory, MEGABYTES, PROCESSORS, WRAPPER);
+        try (var members = new SmallCluster(directory, MEMBERS, MEGABYTES, PROCESSORS, WRAPPER);
                 var clients = new Crowd(members.first().client(), CLIENTS);
                 var samples = new PeakMemory(members.members())) {
             cluster = members;
@@ -72,28 +78,28 @@ class MemoryIT {
     }
 
     private void run() throws IOException {
-        elect(cluster.members().get((int) Math.floorMod(SEED, 2L)));
-        var filling = new Filling(cluster.first().rpc(), SEED, 4 * (MEGABYTES << 20));
+        elect(cluster.members().get(Math.floorMod(SEED, Math.min(2, MEMBERS))));
+        var filling = new Filling(cluster.first().rpc(), SEED, WIDE_BYTES, 4 * (MEGABYTES << 20));
         filling.prepare();
         cluster.addUsers();
         fill(filling, Filling.LARGE_LEASE);
         cluster.enableUsers();
-        send(List.of(calls.enable()), calls.reads(), calls.upkeep());
+        sendSelected(List.of(calls.enable()), calls.reads(), calls.upkeep());
 
-        ClusterMember lagging = cluster.members().getLast();
-        lagging.suspend();
-        send(calls.removals());
-        lagging.resume();
+        removeWhileOneLags();
         awaitRoom();
-        send(calls.writes(), calls.elections(), calls.members(), calls.users());
+        sendSelected(calls.writes(), calls.elections(), calls.members(), calls.users());
         cluster.disableUsers();
-        send(List.of(calls.disable()));
+        sendSelected(List.of(calls.disable()));
 
         fill(filling, Filling.LASTING_LEASE);
-        installSnapshot(lagging);
+        if (MEMBERS > 1) {
+            installSnapshot(cluster.members().getLast());
+        }
         killAll();
         List<Call> audience = crowd.begin(calls.audience(), "", AUDIENCE);
-        send(List.of(calls.deletion(), calls.compaction()));
+        send(calls.deletion());
+        send(calls.compaction());
         audience.forEach(Call::leave);
         requireSameData();
         report("agree", "");
@@ -116,6 +122,17 @@ class MemoryIT {
         assertTrue(Refusals.isLimit(refusal), "the filling has ended with " + refusal);
         report("fill", "%.0f keys; %s".formatted(
                 cluster.first().metric("etcd_debugging_mvcc_keys_total"), Refusals.text(refusal)));
+    }
+
+    private void removeWhileOneLags() throws IOException {
+        ClusterMember lagging = cluster.members().getLast();
+        if (MEMBERS > 1) {
+            lagging.suspend();
+        }
+        for (Row row : calls.removals()) {
+            send(row);
+        }
+        lagging.resume();
     }
 
     /// Waits until the members have noticed the room that the removals have made.
@@ -158,25 +175,30 @@ class MemoryIT {
         cluster.prepare(calls.deletion());
         long revision = cluster.revision();
         int hash = cluster.first().hashKv(revision);
-        for (ClusterMember member : cluster.members().subList(1, 3)) {
+        for (ClusterMember member : cluster.members().subList(1, MEMBERS)) {
             assertEquals(hash, member.hashKv(revision), "the data of " + member.name());
         }
     }
 
     @SafeVarargs
-    private void send(List<Row>... groups) throws IOException {
+    private void sendSelected(List<Row>... groups) throws IOException {
         for (List<Row> rows : groups) {
             for (Row row : rows) {
-                String token = cluster.prepare(row);
-                Status alone = crowd.alone(row, token);
-                Map<String, Integer> ends = new TreeMap<>();
-                boolean crowded = METHODS.matcher(row.method()).find();
-                for (Status end : crowded ? crowd.together(row, token) : List.<Status>of()) {
-                    ends.merge(judge(row, end, Refusals.isBusy(end)), 1, Integer::sum);
+                if (METHODS.matcher(row.method()).find()) {
+                    send(row);
                 }
-                report(row.method(), judge(row, alone, false) + "; crowd " + ends);
             }
         }
+    }
+
+    private void send(Row row) throws IOException {
+        String token = cluster.prepare(row);
+        Status alone = crowd.alone(row, token);
+        Map<String, Integer> ends = new TreeMap<>();
+        for (Status end : crowd.together(row, token)) {
+            ends.merge(judge(row, end, Refusals.isBusy(end)), 1, Integer::sum);
+        }
+        report(row.method(), judge(row, alone, false) + "; crowd " + ends);
     }
 
     /// Notes a fault unless a call has ended as it may, and describes the end.

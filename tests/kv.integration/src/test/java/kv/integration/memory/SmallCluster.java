@@ -34,7 +34,7 @@ import kv.api.pb.v3electionpb.LeaderResponse;
 import kv.integration.program.Await;
 import kv.integration.program.ClusterMember;
 
-/// Three members with little memory. Clients use the first one. Used by one thread.
+/// Members with little memory. Clients use the first one. Used by one thread.
 final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -49,11 +49,11 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
     /// Starts the members.
     ///
     /// @param wrapper a command that runs its arguments; `{}` stands for the member's name
-    SmallCluster(Path directory, long megabytes, int processors, List<String> wrapper)
+    SmallCluster(Path directory, int size, long megabytes, int processors, List<String> wrapper)
             throws IOException {
         this.megabytes = megabytes;
         learner = ClusterMember.kvd("learner", directory);
-        for (String name : List.of("m1", "m2", "m3")) {
+        for (String name : List.of("m1", "m2", "m3").subList(0, size)) {
             List<String> entrance = new ArrayList<>();
             wrapper.forEach(word -> entrance.add(word.replace("{}", name)));
             entrance.addAll(List.of("env", "KVD_JVM_OPTS=-XX:ActiveProcessorCount=" + processors));
