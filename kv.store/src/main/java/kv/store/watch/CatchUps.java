@@ -168,7 +168,7 @@ final class CatchUps {
     private EventBatch fromRing(Group group) {
         KeySet keys = group.keys(false);
         long from = group.first();
-        EventCollector gathering = new EventCollector(from);
+        EventCollector gathering = new EventCollector(from, hub.limits().revisionBytes());
         long last = from - 1;
         while (last < hub.revision()) {
             EventBatch batch = feed.ring().find(last + 1);

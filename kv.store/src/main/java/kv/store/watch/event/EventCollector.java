@@ -1,12 +1,11 @@
 package kv.store.watch.event;
 
 /// Collects events that watchers have missed, in revision order, until the batch is full: at 1,000
-/// revisions, as in etcd, or at [#MAX_BYTES]. A batch always contains whole revisions, so the last
+/// revisions, as in etcd, or at [#fullBytes]. A batch always contains whole revisions, so the last
 /// one may exceed that size. One thread.
 public final class EventCollector {
 
-    /// Size at which a batch is full: of its events and, in a [HistoryScan], also of their previous
-    /// key-value pairs.
+    /// Size at which a batch is full, whatever the memory.
     static final int MAX_BYTES = 8 << 20;
 
     private static final int MAX_REVISIONS = 1000;
@@ -15,19 +14,29 @@ public final class EventCollector {
 
     private final EventBatch.Builder builder = new EventBatch.Builder(FIRST_BYTES, FIRST_EVENTS);
     private final long first;
+    private final long fullBytes;
     private long current = -1;
     private long bytesBefore;
     private int revisions;
 
     /// @param first the first revision of the batch
-    public EventCollector(long first) {
+    /// @param memoryBytes the memory for events
+    public EventCollector(long first, long memoryBytes) {
         this.first = first;
+        // The array of a batch doubles and is copied, and several batches are read at a time.
+        fullBytes = Math.clamp(memoryBytes / 8, 1, MAX_BYTES);
+    }
+
+    /// Size at which a batch is full: of its events and, in a [HistoryScan], also of their previous
+    /// key-value pairs.
+    long fullBytes() {
+        return fullBytes;
     }
 
     /// Whether the batch has room for an event of this revision.
     public boolean takes(long revision) {
         return revision == current
-                || revisions < MAX_REVISIONS && builder.sizeBytes() < MAX_BYTES;
+                || revisions < MAX_REVISIONS && builder.sizeBytes() < fullBytes;
     }
 
     /// Returns the builder to which the events of this revision must be added.

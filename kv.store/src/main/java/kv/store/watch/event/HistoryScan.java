@@ -15,7 +15,7 @@ import kv.store.schema.RevisionKey;
 ///
 /// 1. Collect the events, until [EventCollector] is full or enough rows have been read.
 /// 2. Load the previous key-value pairs, one revision after the other, until events and pairs
-///    together have [EventCollector#MAX_BYTES]. The result contains whole revisions; the next scan
+///    together have [EventCollector#fullBytes]. The result contains whole revisions; the next scan
 ///    continues after them.
 ///
 /// During the scan, the revision before the first one is pinned, so that compaction does not remove
@@ -64,7 +64,7 @@ public final class HistoryScan {
         this.filter = filter;
         this.from = from;
         this.maxRevisionBytes = maxRevisionBytes;
-        gathering = new EventCollector(from);
+        gathering = new EventCollector(from, maxRevisionBytes);
         lastSeen = from - 1;
     }
 
@@ -154,7 +154,7 @@ public final class HistoryScan {
         for (int event = 0; event < batch.size(); event++) {
             long revision = batch.revision(event);
             if (revision != current) {
-                if (bytes >= EventCollector.MAX_BYTES) {
+                if (bytes >= gathering.fullBytes()) {
                     return before(revision, batch, prevs);
                 }
                 current = revision;
