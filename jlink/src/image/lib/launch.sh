@@ -125,6 +125,8 @@ size_outside_heap() {
     if [ "$memory" -lt 4096 ]; then
         export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-$((memory / 512 + 1))}"
     fi
+    # The C library would keep large blocks that RocksDB and Netty have freed.
+    [ "$memory" -ge 1024 ] || export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-131072}"
     [ "$memory" -ge 2048 ] || sizes="$sizes -XX:CICompilerCount=2"
 }
 

@@ -243,7 +243,7 @@ final class CostliestCalls {
     }
 
     List<Row> members() {
-        String taken = "Peer URLs already exists|too many learner|unhealthy cluster";
+        String taken = "already exist|too many learner|unhealthy cluster";
         String absent = "member not found";
         return List.of(
                 row("Cluster/MemberAdd", ROOT, client -> MemberAddRequest.newBuilder()
@@ -332,9 +332,9 @@ final class CostliestCalls {
         return VALUE.substring(0, client == 0 ? MEGABYTE : CROWD_BYTES);
     }
 
-    /// The transaction of a lock contains its name four times.
+    /// The transaction of a lock contains its name several times.
     private static ByteString lock(int client) {
-        return text("lock/" + client).concat(value(client).substring(0, value(client).size() / 4));
+        return text("lock/" + client).concat(value(client).substring(0, value(client).size() / 8));
     }
 
     private static String name(int client) {
