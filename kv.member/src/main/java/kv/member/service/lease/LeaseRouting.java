@@ -15,6 +15,7 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.member.consensus.RaftLoop;
 import kv.member.lease.LeaderLeases;
@@ -93,12 +94,13 @@ public final class LeaseRouting implements LeaderLeases {
     /// Reports the remaining time of a lease, from this member or the leader.
     ///
     /// @param missing creates the response for a lease that does not exist
-    void timeToLive(LeaseTimeToLiveRequest request, Supplier<LeaseTimeToLiveResponse> missing,
+    void timeToLive(CallContext call, LeaseTimeToLiveRequest request,
+            Supplier<LeaseTimeToLiveResponse> missing,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
         ask(new Query("/leases/internal", LeaseMessages.wrap(request), Runnable::run,
                 found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
                         : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body()))),
-                refused, failed -> timeToLiveHere(request, answer, failed),
+                refused, failed -> timeToLiveHere(call, request, answer, failed),
                 clock.nowNs() + timeoutNs));
     }
 
@@ -119,12 +121,18 @@ public final class LeaseRouting implements LeaderLeases {
     @Override
     public void timeToLiveHere(LeaseTimeToLiveRequest request,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
+        // The requests of all other members count as those of one client.
+        timeToLiveHere(ClientCall.unlimited(), request, answer, refused);
+    }
+
+    private void timeToLiveHere(CallContext call, LeaseTimeToLiveRequest request,
+            Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
         if (!raft.view().leads()) {
             refused.accept(notPrimary());
             return;
         }
         context.reads().linearizable(ClientCall.unlimited(),
-                () -> times.timeToLive(request, answer, refused), refused::accept);
+                () -> times.timeToLive(call, request, answer, refused), refused::accept);
     }
 
     private static KvException notPrimary() {

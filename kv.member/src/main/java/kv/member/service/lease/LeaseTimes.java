@@ -12,7 +12,7 @@ import kv.api.pb.etcdserverpb.LeaseLeasesResponse;
 import kv.api.pb.etcdserverpb.LeaseStatus;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import kv.api.service.ClientCall;
+import kv.api.service.CallContext;
 import kv.member.lease.LeaseLoop;
 import kv.member.service.ReadLane;
 import kv.member.service.ServiceContext;
@@ -48,12 +48,12 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
     /// Reports the remaining time of a lease, and its keys if the request asks for them. Calls
     /// `answer` or `refused` on a read thread: a lease may have a million keys, and listing them on
     /// kvd-lease would delay the renewals of all others.
-    void timeToLive(LeaseTimeToLiveRequest request, Consumer<LeaseTimeToLiveResponse> answer,
-            Consumer<KvException> refused) {
+    ///
+    /// @param call the response counts as its memory until its loop has taken it
+    void timeToLive(CallContext call, LeaseTimeToLiveRequest request,
+            Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
         ReadLane lane = request.getKeys() ? ReadLane.LARGE : ReadLane.SHORT;
-        // The request may come from another member, so all of them count as one client.
-        leases.whenCurrent(Runnable::run, () -> context.pool().memory().read(
-                ClientCall.unlimited(), lane,
+        leases.whenCurrent(Runnable::run, () -> context.pool().memory().read(call, lane,
                 budget -> answer.accept(timeToLive(request, budget)), refused::accept));
     }
 

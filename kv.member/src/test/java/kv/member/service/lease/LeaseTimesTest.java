@@ -8,6 +8,7 @@ import java.util.List;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.service.ClientCall;
 import kv.member.command.Callers;
 import kv.member.consensus.RaftView;
 import kv.member.lease.LeaseLoop;
@@ -35,7 +36,7 @@ class LeaseTimesTest {
                 new ReadPool(readThreads::add), store::view, null,
                 new Headers(1, 1, () -> RaftView.UNKNOWN));
         List<LeaseTimeToLiveResponse> responses = new ArrayList<>();
-        new LeaseTimes(context, loop).timeToLive(
+        new LeaseTimes(context, loop).timeToLive(ClientCall.unlimited(),
                 LeaseTimeToLiveRequest.newBuilder().setID(7).setKeys(true).build(),
                 responses::add, refusal -> {
                     throw refusal;
