@@ -14,6 +14,11 @@
   <artifactId>kv.transport</artifactId>
   <name>kv.transport: sockets, TLS, HTTP and links between members</name>
 
+  <properties>
+    <!-- A test reads what the JVM logs. -->
+    <kvd.test.jvm>--add-reads kv.transport=java.logging</kvd.test.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

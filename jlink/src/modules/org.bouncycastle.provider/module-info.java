@@ -10,16 +10,13 @@ module org.bouncycastle.provider {
     exports org.bouncycastle.asn1.pkcs;
     exports org.bouncycastle.asn1.sec;
     exports org.bouncycastle.asn1.x500;
-    exports org.bouncycastle.asn1.x500.style;
     exports org.bouncycastle.asn1.x509;
     exports org.bouncycastle.asn1.x9;
     exports org.bouncycastle.crypto;
     exports org.bouncycastle.crypto.generators;
     exports org.bouncycastle.crypto.params;
-    exports org.bouncycastle.crypto.util;
     exports org.bouncycastle.jcajce.provider.asymmetric.x509;
     exports org.bouncycastle.math.ec;
     exports org.bouncycastle.util;
-    exports org.bouncycastle.util.encoders;
     exports org.bouncycastle.util.io.pem;
 }

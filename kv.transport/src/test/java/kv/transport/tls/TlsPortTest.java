@@ -31,10 +31,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -234,7 +236,11 @@ class TlsPortTest {
     }
 
     @Test
-    void tellsARefusedClientInEtcdsWords() throws IOException {
+    void reportsARefusalOnBothSidesInEtcdsWords() throws Exception {
+        var logged = new CompletableFuture<String>();
+        Logger log = Logger.getLogger(HandshakeCheck.class.getName());
+        log.setFilter(record -> !record.getMessage().contains("CN=old")
+                || logged.complete(record.getMessage()));
         Instant now = Instant.now();
         authority.issue("old", now.minusSeconds(60), now.minusSeconds(30), "old");
         try (TestPort port = port(authority.settings("server"), true);
@@ -242,7 +248,22 @@ class TlsPortTest {
             IOException failure = assertThrows(IOException.class, socket.getInputStream()::read);
             assertEquals(Optional.of("remote error: tls: bad certificate"),
                     TlsFailures.reason(failure));
+            assertTrue(logged.get().matches("rejected connection on client endpoint from"
+                    + " 127.0.0.1:\\d+: the certificate of CN=old: expired since .* .Not After."),
+                    logged.get());
+        } finally {
+            log.setFilter(null);
         }
+    }
+
+    @Test
+    void predictsTheRefusalOfTheCertificateThatIsUsed() throws IOException {
+        Instant now = Instant.now();
+        authority.issue("old", now.minusSeconds(60), now.minusSeconds(30), "old");
+        TlsContext port = TlsContext.forServer(authority.settings("server"));
+        TlsContext caller = TlsContext.forClient(authority.settings("old"));
+        assertEquals(Optional.empty(), port.refusalBy(caller));
+        assertTrue(caller.refusalBy(port).orElseThrow().contains("old.pem: the certificate of"));
     }
 
     @Test

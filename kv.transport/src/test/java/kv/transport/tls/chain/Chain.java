@@ -46,7 +46,8 @@ record Chain(String recipe, Path folder) {
         Draft above = null;
         for (String level : levels) {
             String like = level.equals("old") ? levels.get(levels.indexOf(level) + 1) : level;
-            Draft draft = new Draft(like + suffix, Signer.of("EC secp256r1 " + like));
+            // The signatures of short RSA keys are by far the quickest to verify.
+            Draft draft = new Draft(like + suffix, Signer.of("RSA 1024 " + like));
             Traits.apply(draft, "subject=plain");
             Traits.apply(draft,
                     level.equals("leaf") ? "names=ip:127.0.0.1,dns:a.kv.test" : "ca=true");

@@ -16,7 +16,7 @@ final class Recipes {
     /// Each is given to the root, the intermediate and the leaf in turn.
     private static final List<String> TRAITS = """
             key=RSA,512
-            key=RSA,1024
+            key=EC,secp256r1
             key=RSASSA-PSS,1024
             key=EC,secp224r1
             key=EC,secp256k1
@@ -25,13 +25,13 @@ final class Recipes {
             key=Ed25519
             key=Ed448
             signature=SHA1
-            signature=SHA224
             signature=SHA512
+            signature=EC-SHA512
             signature=broken
-            signature=RSA-MD5
-            signature=RSA-SHA1
-            signature=RSA-PSS32
-            signature=RSA-PSS20
+            signature=MD5
+            signature=EC-SHA1
+            signature=PSS32
+            signature=PSS20
             days=-2,-1
             days=1,2
             days=-20000,40000
@@ -93,9 +93,10 @@ final class Recipes {
 
     /// Traits of a working chain, which are combined at random.
     private static final List<String> COMMON = words("""
-            key=RSA,1024 key=Ed25519 days=-2,-1 days=-9,9 ca=true,1 usage=certify usage=encipher
-            purposes=server purposes=client purposes=any permit=dns:kv.test exclude=dns:b.kv.test
-            subject=joined keyid=a issuerid=b policies=any trusted=true sent=true""");
+            key=EC,secp256r1 key=Ed25519 days=-2,-1 days=-9,9 ca=true,1 usage=certify
+            usage=encipher purposes=server purposes=client purposes=any permit=dns:kv.test
+            exclude=dns:b.kv.test subject=joined keyid=a issuerid=b policies=any trusted=true
+            sent=true""");
 
     /// Constraints, and the names that are tried against each of them.
     private static final List<String> CONSTRAINED = """
@@ -140,7 +141,7 @@ final class Recipes {
             root>leaf root:version=1 root:signature=SHA1
             root>leaf leaf:without=names leaf:subject=localhost host=localhost
             root>leaf leaf:subject=empty leaf:critical=names
-            root>leaf leaf:subject=empty leaf:key=RSA,1024
+            root>leaf leaf:subject=empty leaf:key=EC,secp256r1
             root>leaf leaf:subject=empty leaf:key=Ed25519
             root>leaf root:keyid=a leaf:issuerid=b
             root>leaf root:permit=dns:kv.test leaf:without=names leaf:subject=root
@@ -153,8 +154,8 @@ final class Recipes {
             root>a>b>c>d>e>f>g>h>i>j>leaf
             old>root>leaf old:days=-2,-1
             old>root>leaf root:days=-2,-1
-            old>root>leaf old:key=RSA,1024
-            old>root>leaf root:key=RSA,1024 root:trusted=false
+            old>root>leaf old:key=EC,secp256r1
+            old>root>leaf root:key=EC,secp256r1 root:trusted=false
             root>old>mid>leaf mid:days=-2,-1
             root>old>mid>leaf mid:purposes=server old:purposes=client
             root>old>mid>leaf mid:permit=dns:other.test

@@ -49,7 +49,7 @@ class RefusalsTest {
         "root:ca=true,0 | its authority CN=root0: allows only 0 | Basic Constraints",
         "mid:ca= | its authority CN=mid0: is not a CA | Basic Constraints",
         "root:permit=dns:b | its authority CN=root0: may not certify the name \"a.kv | Constraints",
-        "leaf:signature=SHA1 | is signed with SHA1withECDSA | Signature Algorithm",
+        "leaf:signature=SHA1 | is signed with SHA1withRSA | Signature Algorithm",
         "leaf:signature=broken | cannot be verified with the key of CN=mid0 | Signature",
         "leaf:issuer=upper | spells or encodes the name of its authority | Issuer",
         "root:serial=-1 | its authority CN=root0: malformed: negative | Serial Number",

@@ -31,8 +31,8 @@ record Signer(String type, KeyPair keys, boolean foreign) {
     private static final Map<String, Signer> MADE = new ConcurrentHashMap<>();
     private static final Map<String, String> IDS = Map.of(
             "MD5withRSA", "1.2.840.113549.1.1.4", "SHA1withRSA", "1.2.840.113549.1.1.5",
-            "SHA256withRSA", "1.2.840.113549.1.1.11", "SHA1withECDSA", "1.2.840.10045.4.1",
-            "SHA224withECDSA", "1.2.840.10045.4.3.1", "SHA256withECDSA", "1.2.840.10045.4.3.2",
+            "SHA256withRSA", "1.2.840.113549.1.1.11", "SHA512withRSA", "1.2.840.113549.1.1.13",
+            "SHA1withECDSA", "1.2.840.10045.4.1", "SHA256withECDSA", "1.2.840.10045.4.3.2",
             "SHA512withECDSA", "1.2.840.10045.4.3.4", "RSASSA-PSS", "1.2.840.113549.1.1.10",
             "Ed25519", "1.3.101.112", "Ed448", "1.3.101.113");
 

@@ -60,9 +60,9 @@ final class Traits {
     }
 
     private static void signature(Draft draft, String value) {
-        draft.signature = value.replace("RSA-", "");
-        if (value.startsWith("RSA-")) {
-            draft.issuer.signer = Signer.of("RSA 1024");
+        draft.signature = value.replace("EC-", "");
+        if (value.startsWith("EC-")) {
+            draft.issuer.signer = Signer.of("EC secp256r1");
         }
     }
 
