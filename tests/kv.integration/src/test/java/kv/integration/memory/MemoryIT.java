@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
 import kv.integration.program.Await;
 import kv.integration.program.ClusterMember;
 import org.junit.jupiter.api.Tag;
@@ -99,8 +100,12 @@ class MemoryIT {
         killAll();
         List<Call> audience = crowd.begin(calls.audience(), "", AUDIENCE);
         send(calls.deletion());
+        requireSameData();
         send(calls.compaction());
         audience.forEach(Call::leave);
+        awaitRoom();
+        // A hash depends on the compaction, which a member has applied if it has a later revision.
+        cluster.change("KV/Put", PutRequest.newBuilder().setKey(Filling.text("last")));
         requireSameData();
         report("agree", "");
     }
