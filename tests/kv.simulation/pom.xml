@@ -44,6 +44,7 @@
       --add-exports kv.member/kv.member.service.maintenance=kv.simulation
       --add-exports kv.member/kv.member.command=kv.simulation
       --add-exports kv.server/kv.server.http=kv.simulation
+      --add-exports kv.member/kv.member.growth=kv.simulation
       --add-exports kv.member/kv.member.lease=kv.simulation
       --add-exports kv.member/kv.member.cluster.reconfiguration=kv.simulation
       --add-exports kv.member/kv.member.storage=kv.simulation</kvd.test.jvm>
@@ -150,6 +151,8 @@
             <arg>kv.member/kv.member.command=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.server/kv.server.http=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.growth=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.lease=kv.simulation</arg>
             <arg>--add-exports</arg>

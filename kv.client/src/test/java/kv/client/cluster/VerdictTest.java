@@ -71,6 +71,15 @@ class VerdictTest {
     }
 
     @Test
+    void reportsThatTheMemoryForDataIsFull() {
+        StatusResponse status = StatusResponse.newBuilder().setVersion("3.7.1")
+                .addErrors("etcdserver: mvcc: database space exceeded: it needs 70 MiB").build();
+        assertVerdict(Level.DEGRADED, "Writes fail, reads work: it needs 70 MiB.",
+                view(List.of(new MemberView(1, "m1", false, List.of("http://127.0.0.1:1"),
+                        Optional.of(status), Optional.empty()))));
+    }
+
+    @Test
     void reportsCorruptionBeforeSpace() {
         assertVerdict(Level.DEGRADED, "CORRUPT",
                 view(List.of(member(1, "3.7.1", 1)), "NOSPACE", "CORRUPT"));

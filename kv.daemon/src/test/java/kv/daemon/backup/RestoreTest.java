@@ -120,7 +120,7 @@ class RestoreTest {
         assertEquals(row.get("hash").getAsLong(), Integer.toUnsignedLong(hash.hash()),
                 row::toString);
         assertEquals(row.get("compact_revision").getAsLong(), hash.compactRevision());
-        assertEquals(row.get("header_revision").getAsLong(), state.view().revision());
+        assertEquals(row.get("header_revision").getAsLong(), state.position().revision());
         return true;
     }
 
@@ -243,8 +243,8 @@ class RestoreTest {
     void raisesTheRevisionLikeEtcdutl() throws IOException {
         Path directory = restore(unpack("snapshots/v3.7.1-tombstones"), 1000);
         try (StorageEngine engine = open(directory); StateSnapshot state = snapshot(engine)) {
-            assertEquals(1054, state.view().revision());
-            assertEquals(1054, state.view().compactRevision());
+            assertEquals(1054, state.position().revision());
+            assertEquals(1054, state.position().compactRevision());
             assertEquals(3_124_847_220L, Integer.toUnsignedLong(state.hashKv(0).hash()));
         }
     }

@@ -2,6 +2,7 @@ package kv.member.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,6 +35,16 @@ class MemberSurveyTest {
 
     private static OptionalInt level(String response) {
         return RemoteCluster.program(response).map(Program::level).orElseThrow();
+    }
+
+    @Test
+    void passesOnTheRoomOfMembersThatReportOne() {
+        List<Optional<Program.Room>> rooms = new ArrayList<>();
+        survey.onResponses(programs -> rooms.add(programs.known().get(2L).room()));
+        survey.ask().join();
+        response = LEVEL_2.replace("}", ",\"kvdDataLimit\":9,\"kvdDataNeeded\":4}");
+        survey.ask().join();
+        assertEquals(List.of(Optional.empty(), Optional.of(new Program.Room(9, 4))), rooms);
     }
 
     @Test

@@ -30,6 +30,8 @@ import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.schema.MemberRow;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
@@ -170,11 +172,10 @@ public final class DryRun {
     }
 
     private void memory(TakeoverPreview preview) {
-        long heap = Runtime.getRuntime().maxMemory();
+        MemoryPlan plan = MemoryPlan.ofProcess().within(config.limits().memoryBytes());
         String sizes = "the keys need up to " + megabytes(preview.indexBytes()) + " of a heap of "
-                + megabytes(heap);
-        // The other half is for requests and responses.
-        if (preview.indexBytes() <= heap / 2) {
+                + megabytes(plan.heapBytes());
+        if (preview.indexBytes() <= plan.bytes(Share.DATA)) {
             findings.ok("memory", sizes);
         } else {
             findings.warn("memory", sizes + "; compact etcd's history and check again, or set a"

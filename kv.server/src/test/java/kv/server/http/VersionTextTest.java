@@ -14,4 +14,10 @@ class VersionTextTest {
         assertTrue(VersionText.forPeers(member).endsWith("\",\"kvdLevel\":" + Program.LEVEL + "}"));
         assertFalse(VersionText.of(member).contains("kvd"));
     }
+
+    @Test
+    void peersAreToldTheRoom() {
+        assertTrue(VersionText.forPeers(SteadyMember.in("normal"))
+                .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
+    }
 }

@@ -25,7 +25,8 @@ public final class CompactionPass {
     /// The published tree that the current step reads.
     private IndexRoot tree;
     private final ReachableRows kept;
-    private final KvHasher hasher;
+    /// Null before the first step.
+    private KvHasher hasher;
     private byte[] next = RevisionKey.of(0, 0);
     private int deletedRows;
     private long allDeletedRows;
@@ -56,9 +57,7 @@ public final class CompactionPass {
     public CompactionPass(Order order, KeyIndex index) {
         this.order = order;
         this.index = index;
-        tree = index.published().orElseThrow();
         kept = new ReachableRows(() -> tree, order.revision(), true);
-        hasher = new KvHasher(kept, order.previous());
     }
 
     Summary summary() {
@@ -86,6 +85,9 @@ public final class CompactionPass {
     ///
     /// @return whether the pass is finished
     boolean turn(StorageEngine engine, int batchRows, CompactionHashes hashes) {
+        if (hasher == null) {
+            hasher = new KvHasher(engine, kept, order.previous());
+        }
         Batch batch = new Batch(batchRows);
         engine.scan(Table.KEY, next, RevisionKey.of(order.revision() + 1, 0), batch::row);
         deletedRows = batch.deletions.size();

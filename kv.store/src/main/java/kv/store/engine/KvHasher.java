@@ -2,6 +2,7 @@ package kv.store.engine;
 
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.schema.RevisionKey;
 
@@ -19,12 +20,13 @@ final class KvHasher {
     private final boolean nothingKept;
     private final long compactRevision;
 
+    /// @param rows contains all rows up to the revision of the hash
     /// @param kept rows reachable at the revision of the hash
     /// @param compactRevision compact revision, -1 for none
-    KvHasher(ReachableRows kept, long compactRevision) {
+    KvHasher(StorageReads rows, ReachableRows kept, long compactRevision) {
         this.kept = kept;
         this.compactRevision = compactRevision;
-        nothingKept = compactRevision >= 0 && kept.empty();
+        nothingKept = compactRevision >= 0 && kept.empty(rows);
         crc.update(Table.KEY.bucket().getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -1,6 +1,9 @@
 package kv.store.engine;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexRoot;
@@ -9,6 +12,10 @@ import kv.store.schema.RevisionKey;
 
 /// The rows still reachable at a revision: the newest one of each key. A compaction and a hash
 /// treat tombstones differently, as in etcd.
+///
+/// A compaction keeps the tombstones of exactly its revision, as in etcd since 3.5.16, so that a
+/// watcher starting there still receives the deletions. They stay only in the engine: in the index,
+/// deleting all keys and compacting would free no memory.
 ///
 /// Each lookup uses the index, so no set of revisions is built in memory. Any thread, as long as no
 /// compaction removes history at the revision.
@@ -20,24 +27,31 @@ import kv.store.schema.RevisionKey;
 record ReachableRows(Supplier<IndexRoot> index, long revision, boolean tombstones) {
 
     /// Whether no row is reachable. etcd's hash then includes every row.
-    boolean empty() {
+    boolean empty(StorageReads rows) {
         IndexCursor cursor = index.get().cursor(new byte[0], null);
         while (cursor.next()) {
-            if (counts(cursor.newest(revision))) {
+            if (cursor.existsAt(revision)) {
                 return false;
             }
         }
-        return true;
+        AtomicBoolean deleted = new AtomicBoolean();
+        if (tombstones) {
+            rows.scan(Table.KEY, RevisionKey.of(revision, 0), RevisionKey.of(revision + 1, 0),
+                    (key, _) -> {
+                        deleted.set(RevisionKey.tombstone(key));
+                        return !deleted.get();
+                    });
+        }
+        return !deleted.get();
     }
 
     /// Whether the row is still reachable.
     boolean contains(byte[] rowKey, byte[] rowValue) {
-        Hit newest = index.get().newest(KeyValueCodec.key(rowValue), revision);
-        return counts(newest) && newest.main() == RevisionKey.main(rowKey)
-                && newest.sub() == RevisionKey.sub(rowKey);
-    }
-
-    private boolean counts(Hit newest) {
-        return newest != null && (tombstones ? newest.keptAt(revision) : !newest.tombstone());
+        Hit hit = index.get().find(KeyValueCodec.key(rowValue), revision);
+        if (hit == null) {
+            return tombstones && RevisionKey.tombstone(rowKey)
+                    && RevisionKey.main(rowKey) == revision;
+        }
+        return hit.main() == RevisionKey.main(rowKey) && hit.sub() == RevisionKey.sub(rowKey);
     }
 }

@@ -29,7 +29,7 @@ public final class StateHash {
     public static KvHash hashKv(
             StorageReads rows, Supplier<IndexRoot> index, long compactRevision, long revision) {
         KvHasher hasher =
-                new KvHasher(new ReachableRows(index, revision, false), compactRevision);
+                new KvHasher(rows, new ReachableRows(index, revision, false), compactRevision);
         if (revision >= 0) {
             rows.scan(Table.KEY, RevisionKey.of(0, 0), RevisionKey.of(revision + 1, 0),
                     (key, value) -> {

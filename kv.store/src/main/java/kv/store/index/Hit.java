@@ -27,18 +27,6 @@ public record Hit(byte[] key, long main, long sub, long version, long create, lo
         return version == 0;
     }
 
-    /// Whether a compaction at `revision` keeps the version, which must be the newest at or below
-    /// `revision`. A put is always kept. A tombstone is kept only if it was written at exactly
-    /// `revision`, as in etcd since 3.5.16, so that a watcher starting there still receives the
-    /// deletion.
-    public boolean keptAt(long revision) {
-        return kept(tombstone(), main, revision);
-    }
-
-    static boolean kept(boolean tombstone, long main, long revision) {
-        return !tombstone || main == revision;
-    }
-
     /// Encodes the version as a `KeyValue` message without its value.
     ///
     /// @param shownLease the lease that the message contains

@@ -370,7 +370,7 @@ final class Leaf extends LeafLayout implements Node {
     int obsolete(int slot, long compacted) {
         int last = newestAt(slot, compacted);
         return last == Versions.NONE ? 0 : Versions.olderThan(bytes, last)
-                + (Versions.kept(bytes, last, compacted) ? 0 : 1);
+                + (Versions.tombstone(bytes, last) ? 1 : 0);
     }
 
     /// Size of a key in bytes.

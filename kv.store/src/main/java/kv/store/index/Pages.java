@@ -106,7 +106,8 @@ final class Pages {
         long all = liveBytes + youngBytes + growthBytes;
         // The newest page counts as a whole, and no page is needed for a few young leaves.
         long newestPage = Math.min(pageBytes, 2 * all);
-        return Math.max(heapBytes(), all + all / (TIGHT_GAPS_SHARE - 1) + newestPage + outsideBytes);
+        long gaps = all / (TIGHT_GAPS_SHARE - 1);
+        return Math.max(heapBytes(), all + gaps + newestPage + outsideBytes);
     }
 
     void tighten(boolean tight) {

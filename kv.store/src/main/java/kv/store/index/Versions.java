@@ -27,7 +27,7 @@ import kv.store.schema.Varints;
 /// 5 (version 1, created 5)   6 (version 2, created 5)   7 (tombstone)   8 (version 1, created 8)
 /// ```
 ///
-/// Compacting at 6 leaves 6, 7 and 8; compacting at 7 leaves 7 and 8; compacting at 8 leaves 8.
+/// Compacting at 6 leaves 6, 7 and 8; compacting at 7 or 8 leaves 8.
 final class Versions {
 
     /// Maximum size of a version's record in bytes.
@@ -159,11 +159,6 @@ final class Versions {
             at = main(from, jump) > revision && jump != at ? jump : previous(from, at);
         }
         return at;
-    }
-
-    /// Whether a compaction at `revision` keeps the version, see [Hit#keptAt].
-    static boolean kept(byte[] from, int at, long revision) {
-        return Hit.kept(tombstone(from, at), main(from, at), revision);
     }
 
     /// Offset of the older version to which a version's jump leads. The first version jumps to

@@ -55,7 +55,8 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
             leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
             return true;
         });
-        SavedIndex keys = loadIndex.apply(new RestoredKeys(engine, leases::contains, plan));
+        SavedIndex keys =
+                loadIndex.apply(new RestoredKeys(engine, leases::contains, finished, plan));
         Lessor lessor = new Lessor(
                 minLeaseTtlSeconds, leases, keys.index(), plan.bytes(Share.RECOVERY));
         // A compaction may have deleted the rows of the newest revisions.

@@ -34,6 +34,7 @@ final class RestoredKeys {
 
     private final StorageReads engine;
     private final LongPredicate leaseExists;
+    private final long compacted;
     private final IndexLoader loader;
     /// The first revision that no slice contains yet.
     private long next;
@@ -41,7 +42,9 @@ final class RestoredKeys {
     private long newest;
 
     /// @param leaseExists called by several threads
-    RestoredKeys(StorageReads engine, LongPredicate leaseExists, MemoryPlan plan) {
+    /// @param compacted revision of the newest finished compaction, whose tombstones are skipped
+    RestoredKeys(StorageReads engine, LongPredicate leaseExists, long compacted, MemoryPlan plan) {
+        this.compacted = compacted;
         this.engine = engine;
         this.leaseExists = leaseExists;
         loader = new IndexLoader(plan.bytes(Share.RECOVERY));
@@ -169,9 +172,11 @@ final class RestoredKeys {
                 return false;
             }
             KeyValueCodec.Fields kv = KeyValueCodec.read(value, 0, valueSize);
-            sorter.add(keySize == RevisionKey.TOMBSTONE_SIZE
-                    ? new Hit(kv.key(), main, RevisionKey.sub(key), 0, 0, 0)
-                    : put(kv, main, RevisionKey.sub(key), valueSize));
+            if (keySize != RevisionKey.TOMBSTONE_SIZE) {
+                sorter.add(put(kv, main, RevisionKey.sub(key), valueSize));
+            } else if (main != compacted) {
+                sorter.add(new Hit(kv.key(), main, RevisionKey.sub(key), 0, 0, 0));
+            }
             last = main;
             rows++;
             return true;

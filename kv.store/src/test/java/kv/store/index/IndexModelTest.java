@@ -167,7 +167,7 @@ class IndexModelTest {
         model.values().forEach(versions -> {
             Long newest = versions.floorKey(revision);
             if (newest != null) {
-                boolean kept = !versions.get(newest).tombstone() || newest == revision;
+                boolean kept = !versions.get(newest).tombstone();
                 versions.headMap(newest, !kept).clear();
             }
         });

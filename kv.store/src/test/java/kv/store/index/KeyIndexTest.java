@@ -81,8 +81,8 @@ class KeyIndexTest {
         }
 
         @Test
-        void keepsATombstoneOfTheCompactRevisionItself() {
-            assertEquals("7 8", versionsAfter(7));
+        void losesATombstoneOfTheCompactRevisionItself() {
+            assertEquals("8", versionsAfter(7));
         }
 
         @Test

@@ -2,6 +2,7 @@ package kv.store.restore;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,7 +52,7 @@ class RestoredKeysTest {
     @CsvSource({"1, 0", "7, 1000000000000", "100000, 0"})
     void equalThoseThatWereAddedOneByOne(int rowsPerRevision, long gap) {
         long newest = fill(rowsPerRevision, gap);
-        RestoredKeys keys = new RestoredKeys(table, id -> id == LEASE, PLAN);
+        RestoredKeys keys = new RestoredKeys(table, id -> id == LEASE, -1, PLAN);
         IndexRoot restored = keys.read(THREADS).publish();
         assertEquals(newest, keys.newest());
         assertEquals(expected.publish().liveKeys(), restored.liveKeys());
@@ -72,7 +73,7 @@ class RestoredKeysTest {
         leases.restore(new LeaseRow(LEASE, 100, 0));
         Lessor lessor =
                 new Lessor(1, leases,
-                        new RestoredKeys(table, leases::contains, PLAN).read(THREADS), 1 << 20);
+                        new RestoredKeys(table, leases::contains, -1, PLAN).read(THREADS), 1 << 20);
         byte[][] leased = IntStream.range(0, KEYS).mapToObj(row -> expected.find(key(row)))
                 .filter(hit -> hit != null && hit.lease() == LEASE)
                 .map(Hit::key).sorted(Arrays::compareUnsigned).toArray(byte[][]::new);
@@ -87,7 +88,7 @@ class RestoredKeysTest {
         fill(1, 0);
         table.rows.put(BigEndian.of(main), new byte[0]);
         assertThrows(InconsistentStore.class,
-                () -> new RestoredKeys(table, id -> true, PLAN).read(THREADS));
+                () -> new RestoredKeys(table, id -> true, -1, PLAN).read(THREADS));
         assertEquals(table.begun.get(), table.ended.get());
     }
 
@@ -96,15 +97,17 @@ class RestoredKeysTest {
     void includeATombstoneWhosePutIsCompacted() {
         table.rows.put(RevisionKey.of(3, 0, true),
                 KeyValueCodec.encode(key(0), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY));
-        IndexRoot restored = new RestoredKeys(table, id -> true, PLAN).read(THREADS).publish();
-        assertTrue(restored.newest(key(0), 3).keptAt(3));
+        IndexRoot restored = new RestoredKeys(table, id -> true, -1, PLAN).read(THREADS).publish();
+        assertTrue(restored.newest(key(0), 3).tombstone());
+        assertNull(new RestoredKeys(table, id -> true, 3, PLAN).read(THREADS).publish()
+                .newest(key(0), 3));
         assertEquals(0, restored.liveKeys());
     }
 
     @Test
     void canBeReadInOneScan() {
         fill(1, 1_000_000);
-        KeyIndex restored = new RestoredKeys(table, id -> true, PLAN).readInOneScan();
+        KeyIndex restored = new RestoredKeys(table, id -> true, -1, PLAN).readInOneScan();
         assertEquals(expected.current().liveKeys(), restored.current().liveKeys());
         assertEquals(1, table.begun.get());
     }

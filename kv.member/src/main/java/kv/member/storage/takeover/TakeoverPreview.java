@@ -90,7 +90,8 @@ public final class TakeoverPreview {
         AtomicLong bytes = new AtomicLong();
         try {
             new BoltRows(database).scan(Table.KEY, new byte[0], null, (_, value) -> {
-                bytes.addAndGet(keyBytes(value) + INDEX_BYTES_PER_KEY);
+                // Leaves and pages have free room.
+                bytes.addAndGet(keyBytes(value) * 5L / 4 + INDEX_BYTES_PER_KEY);
                 return true;
             });
         } catch (BoltDamage rewritten) {

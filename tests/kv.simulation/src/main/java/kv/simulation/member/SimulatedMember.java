@@ -65,6 +65,11 @@ final class SimulatedMember {
 
     /// Opens the member from its disk.
     void start() throws Exception {
+        start(memory());
+    }
+
+    /// Opens the member from its disk, with another memory.
+    void start(MemberMemory memory) throws Exception {
         eventLoop.clear();
         disk.createDirectories(config.member().memberDirectory());
         disk.syncDirectory(config.member().dataDirectory().toAbsolutePath().getParent());
@@ -73,7 +78,7 @@ final class SimulatedMember {
                 heap.open(config.member().dataDirectory(), StorageOptions.small());
         member = Member.open(config,
                 ClusterBootstrap.of(config.member().name(), config.cluster()), engine,
-                environment(), MemberLoops.Wakeups.NONE, Runnable::run);
+                environment(memory), MemberLoops.Wakeups.NONE, Runnable::run);
         MemberLoops parts = member.loops();
         loops = List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
                 member.services().snapshots(), member.services().leases());
@@ -82,10 +87,10 @@ final class SimulatedMember {
         member.tasks().publication().begin(ready);
     }
 
-    private MemberEnvironment environment() {
+    private MemberEnvironment environment(MemberMemory memory) {
         RandomGenerator elections = new SplittableRandom(random.nextLong());
         return new MemberEnvironment(disk, clock, elections::nextInt, MetricRegistry.none(),
-                Network.NONE, memory());
+                Network.NONE, memory);
     }
 
     /// Creates the memory of a simulated member. A run must not depend on the heap of its JVM.
