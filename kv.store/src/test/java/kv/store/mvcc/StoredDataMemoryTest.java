@@ -139,6 +139,26 @@ class StoredDataMemoryTest {
         assertEquals(KEYS, behind.store.view().range(ALL).count());
     }
 
+    /// Members compare this hash, and earlier releases had the tombstones in their index.
+    @Test
+    void hashesACompactionThatKeepsOnlyTombstonesAsBefore() {
+        MvccStore store = behind.store;
+        behind.apply(txn -> txn.compact(KEYS));
+        behind.apply(txn -> txn.deleteRange(
+                DeleteRangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build()));
+        finishCompaction();
+        behind.apply(txn -> txn.compact(KEYS + 2));
+        finishCompaction();
+        assertEquals(235759058, store.committer().hashes().find(KEYS + 2).orElseThrow().hash());
+    }
+
+    private void finishCompaction() {
+        while (!behind.store.compactions().isDone()) {
+            behind.store.compactSlice();
+            behind.store.committer().doWork(() -> Long.MAX_VALUE);
+        }
+    }
+
     @Test
     void compactsFirstAndCountsTheHistoryUntilItHasLeftTheEngine() {
         MvccStore store = behind.store;
