@@ -30,7 +30,7 @@ import kv.member.loop.Clock;
 /// Access to keys requires the current auth revision, so any change of users or roles invalidates
 /// older tokens for keys. Calls that only need the role `root` do not compare the revision. So
 /// that a new password ends them too, a token names its password by the claim `kvd_login`, a digest
-/// of the salted hash, which etcd ignores. For tokens without it, each member keeps the lowest
+/// of the salt, which etcd ignores. For tokens without it, each member keeps the lowest
 /// valid revision per user in memory, raised when the user is deleted or gets a new password.
 ///
 /// Verifying a signature takes up to 0.5 ms, so verified tokens are cached until they expire. Key
@@ -42,6 +42,8 @@ public final class SignedTokens implements Tokens {
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
     private static final String LOGIN = "kvd_login";
     private static final int LOGIN_BYTES = 12;
+    /// Where the salt ends in the shortest form of a bcrypt hash: `$2$10$` and 22 characters.
+    private static final int SALT_END = 28;
     /// The signed header and claims, and the signature. Nimbus would skip other characters.
     private static final Pattern FORM = Pattern.compile("(([\\w-]+)\\.([\\w-]+))\\.([\\w-]+)");
 
@@ -99,11 +101,13 @@ public final class SignedTokens implements Tokens {
         }
     }
 
-    /// Names a password. It does not help to guess the password, because the salt stays secret.
+    /// Names a password by its salt, which is new for each one. The rest of the hash is left out:
+    /// with a salt that can be guessed, whoever sees a token could try passwords against it.
     private static String login(ByteString passwordHash) {
+        ByteString salt = passwordHash.substring(0, Math.min(passwordHash.size(), SALT_END));
         try {
             return Base64URL.encode(Arrays.copyOf(MessageDigest.getInstance("SHA-256")
-                    .digest(passwordHash.toByteArray()), LOGIN_BYTES)).toString();
+                    .digest(salt.toByteArray()), LOGIN_BYTES)).toString();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

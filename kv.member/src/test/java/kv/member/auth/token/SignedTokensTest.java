@@ -128,11 +128,19 @@ class SignedTokensTest {
         String token = tokens(options).text("", 1, ANN, HASH);
         String ofDeleted = tokens(options).text("", 1, new Identity("bob", 9), HASH);
         Tokens restarted = tokens(options);
-        ByteString other = ByteString.copyFromUtf8("another hash");
+        ByteString other = OneUser.hash('e', 'b');
         assertEquals(Optional.of(ANN), restarted.find(token, at(10)));
         assertEquals(Optional.of(ANN), restarted.find(token, new OneUser(8, other)));
         assertEquals(Optional.empty(), restarted.find(token, new OneUser(10, other)));
         assertEquals(Optional.empty(), restarted.find(ofDeleted, at(10)));
+    }
+
+    /// The salt can be guessed if a member of etcd 3.4 has proposed the password.
+    @Test
+    void doNotDependOnThePassword() throws IOException {
+        Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
+        assertEquals(tokens.text("", 1, ANN, OneUser.hash('e', 'a')),
+                tokens.text("", 1, ANN, OneUser.hash('e', 'b')));
     }
 
     @ParameterizedTest
