@@ -4,13 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.MessageLite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.api.service.CallGate;
 import kv.plugin.api.v2.http.V2Handler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +130,36 @@ class KeySpaceTest {
                 + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n", put.text());
         cluster.refuse(false);
         assertEquals(200, send(member, TestExchange.put("/v2/keys/a", "3")).ended().status());
+    }
+
+    @Test
+    void refusesAWaitingCommandWhenTheMemberLearnsThatAuthenticationIsOn() {
+        var behind = new AtomicBoolean();
+        CallGate catchingUp = new CallGate() {
+            @Override
+            public void admit(CallContext call, MessageLite request) {
+                if (!behind.getAndSet(false)) {
+                    throw new KvException(ErrorCode.USER_EMPTY);
+                }
+            }
+
+            @Override
+            public Runnable admitStream(
+                    CallContext call, String method, Consumer<KvException> revoked) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        send(member(), TestExchange.put("/v2/keys/a", "secret")).ended();
+        String stored = cluster.dump();
+        var late = new V2Handler(
+                MemberServices.over(cluster).with(CallGate.class, catchingUp), clock);
+        members.add(late);
+        for (TestExchange request : List.of(TestExchange.put("/v2/keys/a", "changed"),
+                TestExchange.get("/v2/keys/a?quorum=true"))) {
+            behind.set(true);
+            assertEquals(401, send(late, request).ended().status(), request.text());
+        }
+        assertEquals(stored, cluster.dump());
     }
 
     @Test

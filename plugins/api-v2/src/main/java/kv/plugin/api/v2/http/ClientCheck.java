@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
@@ -34,9 +36,12 @@ record ClientCheck(CallGate gate, AuthService users) {
     }
 
     /// Runs `allowed` or the other action, possibly later and on another thread.
-    void check(HttpExchange exchange, Runnable allowed, Runnable refused) {
-        if (admits(new Call(exchange, Optional.empty()))) {
-            allowed.run();
+    ///
+    /// @param allowed receives a way to repeat the check
+    void check(HttpExchange exchange, Consumer<BooleanSupplier> allowed, Runnable refused) {
+        var anonymous = new Call(exchange, Optional.empty());
+        if (admits(anonymous)) {
+            allowed.accept(() -> admits(anonymous));
             return;
         }
         Optional<AuthenticateRequest> login =
@@ -45,11 +50,12 @@ record ClientCheck(CallGate gate, AuthService users) {
             refused.run();
             return;
         }
-        users.authenticate(new Call(exchange, Optional.empty()), login.get(), new Reply<>() {
+        users.authenticate(anonymous, login.get(), new Reply<>() {
             @Override
             public void complete(AuthenticateResponse message) {
                 var call = new Call(exchange, Optional.of(message.getToken()));
-                gate.begin(call, () -> (admits(call) ? allowed : refused).run(),
+                Runnable serve = () -> allowed.accept(() -> admits(call));
+                gate.begin(call, () -> (admits(call) ? serve : refused).run(),
                         refusal -> refused.run());
             }
 

@@ -1,5 +1,6 @@
 package kv.plugin.api.v2.http;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.StatusResponse;
@@ -18,7 +19,9 @@ record KeysHandler(KeySpace keys) {
     static final String PREFIX = "/v2/keys";
 
     /// Handles a request whose client is allowed to use the API.
-    void handle(HttpExchange exchange) {
+    ///
+    /// @param allowed returns whether it still is
+    void handle(HttpExchange exchange, BooleanSupplier allowed) {
         KeyRequest request;
         try {
             request = KeyRequest.read(exchange, PREFIX, keys.nowNs());
@@ -29,9 +32,9 @@ record KeysHandler(KeySpace keys) {
         switch (request) {
             case KeyRequest.Wait wait -> watch(exchange, wait);
             case KeyRequest.Run run when run.local() ->
-                    keys.read(run.command(), new Response(exchange, false));
-            case KeyRequest.Run run ->
-                    keys.run(run.command(), run.action(), new Response(exchange, run.quiet()));
+                    keys.read(run.command(), new Response(exchange, allowed, false));
+            case KeyRequest.Run run -> keys.run(
+                    run.command(), run.action(), new Response(exchange, allowed, run.quiet()));
         }
     }
 
@@ -67,11 +70,18 @@ record KeysHandler(KeySpace keys) {
     private final class Response implements Caller {
 
         private final HttpExchange exchange;
+        private final BooleanSupplier allowed;
         private final boolean quiet;
 
-        Response(HttpExchange exchange, boolean quiet) {
+        Response(HttpExchange exchange, BooleanSupplier allowed, boolean quiet) {
             this.exchange = exchange;
+            this.allowed = allowed;
             this.quiet = quiet;
+        }
+
+        @Override
+        public boolean allowed() {
+            return allowed.getAsBoolean();
         }
 
         @Override

@@ -2,6 +2,7 @@ package kv.plugin.api.v2.http;
 
 import java.time.InstantSource;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpExchange;
@@ -41,16 +42,16 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         String path = exchange.path();
         if (below(path, KeysHandler.PREFIX)) {
             if (KEY_METHODS.contains(exchange.method())) {
-                checked(exchange, keys::handle);
+                checked(exchange, allowed -> keys.handle(exchange, allowed));
             } else {
                 JsonReplies.wrongMethod(exchange, "HEAD,GET,PUT,POST,DELETE");
             }
         } else if (below(path, MembersHandler.MEMBERS)) {
-            checked(exchange, members::members);
+            checked(exchange, _ -> members.members(exchange));
         } else if (path.equals(MembersHandler.MACHINES)) {
-            checked(exchange, members::machines);
+            checked(exchange, _ -> members.machines(exchange));
         } else if (below(path, StatsHandler.PREFIX)) {
-            checked(exchange, stats::handle);
+            checked(exchange, _ -> stats.handle(exchange));
         } else {
             JsonReplies.notFound(exchange);
         }
@@ -60,8 +61,8 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         return path.equals(prefix) || path.startsWith(prefix + "/");
     }
 
-    private void checked(HttpExchange exchange, Consumer<HttpExchange> handler) {
-        clients.check(exchange, () -> handler.accept(exchange), () -> keys.refuse(exchange,
+    private void checked(HttpExchange exchange, Consumer<BooleanSupplier> handler) {
+        clients.check(exchange, handler, () -> keys.refuse(exchange,
                 new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials")));
     }
 

@@ -5,6 +5,12 @@ import kv.plugin.api.v2.tree.V2Failure;
 /// Receives the result of a command, once, on `kvd-v2`.
 public interface Caller {
 
+    /// Whether the command may still be executed. A member that was behind may have learned since
+    /// the request arrived that authentication is on, or that the client has lost its rights.
+    default boolean allowed() {
+        return true;
+    }
+
     /// Called when the changes of the command are committed.
     void done(Result result);
 

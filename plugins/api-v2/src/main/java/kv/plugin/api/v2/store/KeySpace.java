@@ -135,6 +135,11 @@ public final class KeySpace implements AutoCloseable {
     private Caller counting(Action kind, Caller caller) {
         return new Caller() {
             @Override
+            public boolean allowed() {
+                return caller.allowed();
+            }
+
+            @Override
             public void done(Result result) {
                 if (kind == Action.GET) {
                     statistics.success(kind); // the others are counted when they are applied

@@ -120,6 +120,9 @@ final class Writer {
 
     private static Outcome run(Request request, Draft draft) {
         try {
+            if (!request.caller().allowed()) {
+                throw new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials");
+            }
             var result = new Result(request.command().run(draft), draft.index());
             return new Outcome(request, () -> request.caller().done(result));
         } catch (V2Failure failure) {
