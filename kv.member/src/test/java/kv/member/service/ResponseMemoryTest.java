@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
@@ -91,6 +92,17 @@ class ResponseMemoryTest {
         assertTrue(responses.waiting() < 20);
         responses.release(4 * VALUE_BYTES);
         assertEquals(Collections.nCopies(1_000, "CANCELED"), results);
+        assertEquals(0, responses.usedBytes());
+    }
+
+    @Test
+    void thousandsOfWaitingCallsMayBeCancelledAtOnce() {
+        responses.take(4 * VALUE_BYTES);
+        List<ClientCall> calls = Stream.generate(ClientCall::unlimited).limit(10_000).toList();
+        calls.forEach(this::read);
+        calls.forEach(ClientCall::cancel);
+        responses.release(4 * VALUE_BYTES);
+        assertEquals(Collections.nCopies(calls.size(), "CANCELED"), results);
         assertEquals(0, responses.usedBytes());
     }
 }

@@ -1,9 +1,9 @@
 package kv.api.spi.memory;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.concurrent.Executor;
@@ -29,6 +29,8 @@ public final class MemoryBudget {
     /// The waiting reservations by client. This object's lock guards them and `smallBytes`.
     private final SequencedMap<Object, SequencedSet<Reservation>> turns = new LinkedHashMap<>();
     private long smallBytes;
+    /// The callbacks that the current thread still has to run; null outside of `grant`.
+    private final ThreadLocal<Queue<Runnable>> due = new ThreadLocal<>();
     private volatile int waiting;
 
     /// @param limitBytes what all users together may hold
@@ -96,17 +98,33 @@ public final class MemoryBudget {
         return new Reservation(client);
     }
 
+    /// A callback may release memory and so grant the next reservation. That callback runs after
+    /// it, not inside it, because thousands of cancelled calls would overflow the stack.
     private void grant() {
         if (waiting == 0) {
             return;
         }
-        List<Runnable> granted = new ArrayList<>();
+        Queue<Runnable> outer = due.get();
+        Queue<Runnable> granted = outer == null ? new ArrayDeque<>() : outer;
         synchronized (this) {
             while (!turns.isEmpty() && turns.firstEntry().getValue().getFirst().takeTurn(granted)) {
                 continue;
             }
         }
-        granted.forEach(Runnable::run);
+        if (outer == null && !granted.isEmpty()) {
+            runAll(granted);
+        }
+    }
+
+    private void runAll(Queue<Runnable> granted) {
+        due.set(granted);
+        try {
+            while (!granted.isEmpty()) {
+                granted.remove().run();
+            }
+        } finally {
+            due.remove();
+        }
     }
 
     /// Memory for one request or response. It never holds more than the limit, and it waits only
@@ -199,7 +217,7 @@ public final class MemoryBudget {
             grant();
         }
 
-        private boolean takeTurn(List<Runnable> granted) {
+        private boolean takeTurn(Queue<Runnable> granted) {
             if (!holdLarge(wantedBytes) && !holdSmall(wantedBytes)) {
                 return false;
             }
