@@ -138,7 +138,7 @@ public final class WatchHub {
                 revision = batch.lastRevision();
             }
         }
-        if (pin != null && revision != before) {
+        if (pin != null && (revision != before || pin.pins().retired())) {
             pin();
         }
         return revision < ring.lastRevision();
@@ -165,7 +165,9 @@ public final class WatchHub {
         Pin old = pin;
         pin = null; // deliverAll() below must not pin again
         while (pin == null && watchersWithPrev > 0) {
-            Pin wanted = new Pin(feed.reads().pins(), revision);
+            Pins pins = feed.reads().pins();
+            // A retired state grants only a pin without history, and its successor may take long.
+            Pin wanted = new Pin(pins, pins.retired() ? Long.MAX_VALUE : revision);
             if (wanted.take()) {
                 pin = wanted;
             } else {

@@ -1,8 +1,15 @@
 package kv.store.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.time.Duration;
 import java.util.List;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.mvcc.MvccOptions;
 import kv.store.range.KeyReads;
 import kv.store.watch.event.EventBatch;
 import kv.store.watch.event.PrevValues;
@@ -45,6 +52,27 @@ class ReplacedStateTest {
     void anEventLoopReadsItFromTheNewState() {
         offerFromTheOldState(false);
         world.run();
+        assertEquals(List.of("a@3<2"), client.events(1));
+    }
+
+    /// The event loop must not wait for the new state. It pins that one as soon as it is there,
+    /// even if its revision is the same.
+    @Test
+    void aWatcherIsCreatedWhileTheNewKeysAreLoaded() {
+        WatchedStore full = new WatchedStore(MvccOptions.defaults(
+                new MemberMemory(new MemoryPlan(1 << 28, 1 << 14, 1))).withWatchRingBytes(1 << 20),
+                new HeapEngine(HeapState.EMPTY));
+        full.put("a", "1");
+        world.put("a", "1");
+        world.settle();
+        WatchStream stream = full.hub().open(client);
+        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> full.replaceBy(
+                world, () -> stream.create(1, TestClient.withPrev(TestClient.all()))));
+        full.run();
+        full.put("a", "2");
+        full.compact(3);
+        full.settle();
+        full.run();
         assertEquals(List.of("a@3<2"), client.events(1));
     }
 }

@@ -1,7 +1,9 @@
 package kv.store.watch;
 
 import com.google.protobuf.ByteString;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +11,7 @@ import java.util.function.Consumer;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.storage.StorageEngine;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.Headers;
@@ -44,6 +47,7 @@ final class WatchedStore {
         this.engine = engine;
         store = MvccStore.open(
                 engine, options.withValueCacheBytes(1 << 16), Headers.REVISION_ONLY);
+        index = store.appliedIndex();
     }
 
     WatchedStore() {
@@ -119,7 +123,21 @@ final class WatchedStore {
 
     /// Replaces the state by that of another member that is ahead, as after a snapshot.
     void replaceBy(WatchedStore other) {
-        store.replaceBy(store.prepare(other.engine));
+        replaceBy(other, () -> { });
+    }
+
+    /// @param whileLoading runs once, if the new keys are loaded after the old ones were dropped
+    void replaceBy(WatchedStore other, Runnable whileLoading) {
+        Queue<Runnable> due = new ArrayDeque<>(List.of(whileLoading));
+        store.replaceBy(store.prepare((StorageEngine) Proxy.newProxyInstance(
+                StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class},
+                (_, method, arguments) -> {
+                    if (method.getName().equals("scanBriefly") && !due.isEmpty()
+                            && store.watch().reads().pins().retired()) {
+                        due.remove().run();
+                    }
+                    return method.invoke(other.engine, arguments);
+                })));
         index = other.index;
         store.watch().turn(nowNs);
     }
