@@ -32,8 +32,9 @@ final class LogReplay {
     private final MvccStore store;
     private final ApplyLoop loop;
 
-    LogReplay(StorageEngine engine) {
-        store = MvccStore.open(engine, MvccOptions.defaults(), Headers.REVISION_ONLY);
+    LogReplay(StorageEngine engine, MvccOptions options) {
+        store = MvccStore.open(engine, options, Headers.REVISION_ONLY);
+        store.neverAwaitCompactions();
         TableRows tables = store.view().tables();
         MetricRegistry none = MetricRegistry.none();
         RequestMeters meters = new RequestMeters(

@@ -14,6 +14,7 @@ import kv.member.loop.LoopThread;
 import kv.raft.model.EntryKind;
 import kv.raft.model.InvariantError;
 import kv.store.file.StoreRefusal;
+import kv.store.mvcc.MvccOptions;
 import kv.store.rows.UnfinishedRevision;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.ReadableLog;
@@ -71,7 +72,7 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
 
     private static StoppedState replay(StorageEngine engine, ReadableLog log, boolean uncommitted) {
         OverlayEngine rows = new OverlayEngine(engine);
-        LogReplay replay = new LogReplay(rows);
+        LogReplay replay = new LogReplay(rows, MvccOptions.defaults());
         WalPosition stored = RecoveredLog.appliedTo(engine);
         List<EncodedEntry> entries = log.tail().entries();
         int done = uncommitted ? entries.size()

@@ -1,15 +1,18 @@
 package kv.member.stopped;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -18,6 +21,9 @@ import kv.member.cluster.ConfChanges;
 import kv.member.storage.UnsyncedFiles;
 import kv.raft.model.EntryKind;
 import kv.store.file.DiskFiles;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.schema.MemberRow;
 import kv.store.wal.EncodedEntry;
@@ -87,6 +93,23 @@ class StoppedStateTest {
         }
         StoppedState state = StoppedState.read(new EmptyEngine(), log(52), false);
         assertEquals(new WalPosition(52, 1), state.applied());
+    }
+
+    @Test
+    void dataAboveItsShareDoesNotWaitForCompactionsThatAreNotRun() {
+        addVoter(1);
+        put(2000);
+        for (int revision = 2; revision <= 3; revision++) {
+            entries.add(EncodedEntry.of(entries.size() + 1, 1, 0, InternalRaftRequest.newBuilder()
+                    .setCompaction(CompactionRequest.newBuilder().setRevision(revision))
+                    .build().toByteArray()));
+        }
+        put(2000);
+        OverlayEngine rows = new OverlayEngine(new EmptyEngine());
+        LogReplay replay = new LogReplay(rows, MvccOptions.defaults(
+                new MemberMemory(new MemoryPlan(1 << 28, 1 << 16, 1))).withBatchBytes(1 << 20));
+        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> replay.apply(entries));
+        assertEquals(entries.size(), rows.lastCommit().consistentIndex());
     }
 
     @Test

@@ -51,6 +51,7 @@ public final class MvccStore {
     private final Supplier<ReadView> newest = this::readableView;
     private final LongEntry longEntry = new InLongEntry();
     private Consumer<BooleanSupplier> engineWait = this::commitUntil;
+    private boolean awaitsCompactions = true;
     private volatile EngineState state;
     private volatile ReadView view;
     private volatile Footprint footprint;
@@ -289,8 +290,13 @@ public final class MvccStore {
     /// and a compaction is about to free memory. A member that catches up would otherwise hold the
     /// history that the others have removed beside all that they have stored since.
     public boolean compactionFirst() {
-        return state.compactor().hasMoreToPrune()
+        return awaitsCompactions && state.compactor().hasMoreToPrune()
                 && footprint.usedBytes() > options.memory().bytes(Share.DATA);
+    }
+
+    /// Turns [#compactionFirst] off, for a caller that never deletes compacted rows.
+    public void neverAwaitCompactions() {
+        awaitsCompactions = false;
     }
 
     /// Whether a compaction cannot begin yet, usually because a reader needs its history.
