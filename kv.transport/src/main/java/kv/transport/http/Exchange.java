@@ -215,7 +215,6 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     private void beginStream(int status, Map<String, String> headers) {
         progress = Progress.STREAMING;
-        body = new byte[0]; // its memory is released
         connection.streaming();
         var response = new DefaultHttpResponse(
                 head.protocolVersion(), HttpResponseStatus.valueOf(status));
@@ -224,6 +223,8 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
         streamKeepsAlive = fill(response, headers) && chunked;
         HttpUtil.setKeepAlive(response, streamKeepsAlive);
         ctx.writeAndFlush(response);
+        // The body's memory is released, but the handler may still read it in this task.
+        ctx.executor().execute(() -> body = new byte[0]);
     }
 
     boolean streaming() {

@@ -124,6 +124,20 @@ class RequestMemoryTest {
     }
 
     @Test
+    void aStreamedResponseDropsTheBodyOnlyAfterTheHandlersTask() {
+        EmbeddedChannel channel = post(BODY_BYTES, BODY_BYTES);
+        HttpExchange exchange = asked.getFirst();
+        List<Integer> lengths = new ArrayList<>();
+        exchange.loop().execute(() -> {
+            exchange.stream(200, Map.of());
+            lengths.add(exchange.body().length);
+        });
+        channel.runPendingTasks();
+        assertEquals(List.of(BODY_BYTES), lengths);
+        assertEquals(0, exchange.body().length);
+    }
+
+    @Test
     void closedConnectionsReleaseTheirMemory() {
         EmbeddedChannel served = post(BODY_BYTES, BODY_BYTES);
         post(BODY_BYTES, 10_000).close();

@@ -21,7 +21,7 @@ public interface HttpExchange {
     Optional<String> header(String name);
 
     /// The complete body; empty if there is none. Limited by the listener's maximum request size.
-    /// Read it before the response begins; a streamed response drops it.
+    /// A streamed response drops it, after the task on [#loop()] that has begun the response.
     byte[] body();
 
     /// The peer's address, such as `127.0.0.1:41022`.

@@ -13,7 +13,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
@@ -25,6 +27,8 @@ import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.api.spi.http.HttpExchange;
+import kv.api.spi.http.HttpHandler;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.memory.MemoryBudget.Reservation;
@@ -203,6 +207,27 @@ class FlowTest {
         client.send(Frames.frame(0, 1, call.id, new byte[0]));
         assertEquals(1, handler.requests.get());
         assertEquals(0, memory.requests().usedBytes());
+    }
+
+    @Test
+    void aHandlerMayReadTheBodyAfterItHasBegunAStreamedResponse() {
+        HttpHandler echo = new HttpHandler() {
+            @Override
+            public Set<String> prefixes() {
+                return Set.of("/echo");
+            }
+
+            @Override
+            public void handle(HttpExchange exchange) {
+                exchange.stream(200, Map.of()).write(exchange.body());
+            }
+        };
+        protocol.share(List.of(new HttpProtocol(HttpConfig.standard(AccessControl.none()),
+                List.of(echo), MetricRegistry.none())));
+        Call call = client.post("/echo", "text/plain", new byte[100]);
+        client.send(Frames.frame(0, 1, call.id, new byte[0]));
+        client.run();
+        assertEquals(100, call.receivedBytes);
     }
 
     @Test

@@ -130,8 +130,9 @@ final class WebExchange implements HttpSite.Carried {
     public HttpBody stream(int status, Map<String, String> headers) {
         claimAnswer();
         streaming = true;
-        asked = new Asked(path(), query(), new byte[0]); // the body's memory is released
         onLoop(() -> stream.beginBody(status, fields(headers)));
+        // The body's memory is released, but the handler may still read it in this task.
+        loop().execute(() -> asked = new Asked(path(), query(), new byte[0]));
         return new Body();
     }
 
