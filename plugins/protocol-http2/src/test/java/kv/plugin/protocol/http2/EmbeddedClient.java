@@ -3,6 +3,7 @@ package kv.plugin.protocol.http2;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,11 +18,19 @@ final class EmbeddedClient {
 
     private static final int FRAME_BYTES = 16_384;
 
-    final EmbeddedChannel channel = new EmbeddedChannel(new ReadGate());
+    final EmbeddedChannel channel = new EmbeddedChannel(new ReadGate()) {
+        @Override
+        protected void doWrite(ChannelOutboundBuffer socket) throws Exception {
+            if (!socketFull) {
+                super.doWrite(socket);
+            }
+        }
+    };
     private final ByteBuf arrived = Unpooled.buffer();
     private final Map<Integer, Call> calls = new HashMap<>();
     private int initialWindow;
     boolean wentAway;
+    boolean socketFull;
 
     /// The client's view of one stream.
     static final class Call {

@@ -280,6 +280,23 @@ class FlowTest {
     }
 
     @Test
+    void aSlowReaderKeepsItsStreamWhileOthersWait() {
+        Call slow = pausedWatch(3 * LARGE);
+        client.socketFull = true;
+        client.send(Frames.frame(8, 0, slow.id, Frames.bytes("01000000")));
+        try (Reservation other = memory.responses().reservation("other")) {
+            other.await(6 * LARGE, Runnable::run, () -> { });
+            for (int second = 0; second < 3 * Stall.LIMIT_S; second++) {
+                client.channel.unsafe().outboundBuffer().removeBytes(4_000);
+                client.pass(1);
+            }
+            assertEquals(0, other.bytes());
+            client.pass(Stall.LIMIT_S + 1);
+            assertEquals(6 * LARGE, other.bytes());
+        }
+    }
+
+    @Test
     void aPausedStreamIsResetIfOthersWaitForItsMemory() {
         Call paused = pausedWatch(3 * LARGE);
         Call quiet = client.call("Watch/Watch", new byte[0]);

@@ -82,9 +82,11 @@ final class Outbound implements Runnable {
         return queued.permitted() + ahead();
     }
 
-    /// Number of bytes that the socket has accepted since the connection began.
+    /// Number of bytes that the socket has accepted since the connection began. Includes the
+    /// beginning of a large buffer, which a slow client may take a long time to read.
     long takenBytes() {
-        return writtenBytes - inSocket();
+        ChannelOutboundBuffer socket = ctx.channel().unsafe().outboundBuffer();
+        return writtenBytes - inSocket() + (socket == null ? 0 : socket.currentProgress());
     }
 
     private long ahead() {
