@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import kv.api.spi.memory.EngineSizes;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
-import kv.api.spi.storage.StorageOptions;
 import kv.api.text.SizeText;
 import kv.member.log.Log;
 import kv.store.memory.MemberMemory;
@@ -60,9 +60,9 @@ public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
 
     private long planned(Share share) {
         return switch (share) {
-            case ENGINE_CACHE -> setting(StorageOptions.CACHE_SIZE, memory.bytes(share));
+            case ENGINE_CACHE -> setting(EngineSizes.CACHE_SIZE, memory.bytes(share));
             case ENGINE_WRITES ->
-                    2 * setting(StorageOptions.WRITE_BUFFER_SIZE, memory.bytes(share) / 2);
+                    2 * setting(EngineSizes.WRITE_BUFFER_SIZE, memory.bytes(share) / 2);
             default -> memory.bytes(share);
         };
     }

@@ -101,7 +101,7 @@ class TakenMembersTest {
         writeSnapshotFile();
         var longer = new WalContents(log.metadata(), log.state(),
                 Stream.concat(log.entries().stream(), Stream.of(entries)).toList(),
-                log.snapshots(), log.earlier(), log.last(), log.torn());
+                log.leftOnDisk(), log.snapshots(), log.earlier(), log.last(), log.torn());
         var replayed = new ReplayedMembers(DiskFiles.INSTANCE, temp, temp, database(LISTED));
         return replayed.after(replayed.at(longer, 11), longer, 11).voters();
     }

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import kv.api.spi.memory.EngineSizes;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
@@ -34,7 +35,7 @@ public final class MapdbProvider implements StorageProvider {
 
     @Override
     public StorageEngine open(Path directory, StorageOptions given) {
-        StorageOptions options = given.withSizeSettings();
+        StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());
         PageFiles files = PageFiles.in(directory);
         return opened(directory, () -> new MapdbEngine(directory, options,
@@ -45,7 +46,7 @@ public final class MapdbProvider implements StorageProvider {
 
     @Override
     public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions given) {
-        StorageOptions options = given.withSizeSettings();
+        StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());
         PageFiles files = PageFiles.in(directory);
         if (!files.exists()) {

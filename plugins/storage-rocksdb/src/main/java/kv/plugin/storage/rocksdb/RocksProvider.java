@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kv.api.spi.memory.EngineSizes;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
@@ -42,7 +43,7 @@ public final class RocksProvider implements StorageProvider {
 
     @Override
     public StorageEngine open(Path directory, StorageOptions given) {
-        StorageOptions options = given.withSizeSettings();
+        StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
@@ -51,7 +52,7 @@ public final class RocksProvider implements StorageProvider {
 
     @Override
     public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions given) {
-        StorageOptions options = given.withSizeSettings();
+        StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
