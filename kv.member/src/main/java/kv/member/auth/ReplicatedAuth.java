@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.authpb.Permission;
@@ -105,14 +106,17 @@ public final class ReplicatedAuth implements AuthService {
     /// @param allowed throws if the caller may not make this query
     private <M extends MessageLite> void ask(CallContext call, Reply<M> reply,
             Consumer<AccessCheck> allowed, Answer<M> answer) {
-        context.reads().linearizable(call, () -> {
+        Supplier<M> response = () -> {
             ReadView view = context.view().get();
+            allowed.accept(view.access(context.callers().of(call)));
+            return answer.of(view.users(), context.headers().at(view.revision()));
+        };
+        context.reads().linearizable(call, () -> {
             try {
-                allowed.accept(view.access(context.callers().of(call)));
-                M response = answer.of(view.users(), context.headers().at(view.revision()));
-                // It shares its names and keys with the state until the protocol encodes it.
-                context.pool().memory().reserve(call, response.getSerializedSize(), budget -> {
-                    reply.complete(response);
+                // The response is built again when it has memory, so a call that waits holds none.
+                int sizeBytes = response.get().getSerializedSize();
+                context.pool().memory().reserve(call, sizeBytes, budget -> {
+                    reply.complete(response.get());
                     budget.close();
                 }, reply::fail);
             } catch (KvException refusal) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
+import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
@@ -78,6 +79,18 @@ class DataRoomTest {
         long heap = Long.parseLong(text.replaceAll(".*heap of (\\d+) MiB.*", "$1")) * MB;
         assertTrue(new MemoryPlan(2 * heap, heap, 1).bytes(Share.DATA) > 80 * MB, text);
         assertFalse(room.overfull());
+    }
+
+    @Test
+    void rolesAndHashesCountWithTheirLength() {
+        neededBytes = OWN_LIMIT - MB;
+        String name = "x".repeat(250_000);
+        check.admit(command().setAuthRoleAdd(AuthRoleAddRequest.newBuilder().setName("short")));
+        refusal(command().setAuthRoleAdd(AuthRoleAddRequest.newBuilder().setName(name)));
+        neededBytes = OWN_LIMIT;
+        var change = AuthUserChangePasswordRequest.newBuilder().setName("root");
+        check.admit(command().setAuthUserChangePassword(change.setHashedPassword("x".repeat(80))));
+        refusal(command().setAuthUserChangePassword(change.setHashedPassword(name)));
     }
 
     @Test

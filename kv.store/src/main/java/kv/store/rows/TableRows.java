@@ -33,8 +33,13 @@ public final class TableRows {
     }
 
     private static long heapBytes(Map<byte[], byte[]> rows) {
-        return rows.entrySet().stream().mapToLong(row -> ROW_BYTES
-                + (long) DECODED_FACTOR * (row.getKey().length + row.getValue().length)).sum();
+        return rows.entrySet().stream()
+                .mapToLong(row -> heapBytes(row.getKey().length + row.getValue().length)).sum();
+    }
+
+    /// An estimate of the heap that a row with a key and value of this size takes.
+    public static long heapBytes(long rowBytes) {
+        return ROW_BYTES + DECODED_FACTOR * rowBytes;
     }
 
     /// An estimate of the heap that the rows take, with the objects that are made of them.
