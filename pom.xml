@@ -527,6 +527,9 @@
                   <kvd.rounds>26</kvd.rounds>
                   <kvd.moves>6</kvd.moves>
                   <kvd.drill.seeds>3</kvd.drill.seeds>
+                  <kvd.memory.clients>300</kvd.memory.clients>
+                  <kvd.memory.methods>.</kvd.memory.methods>
+                  <kvd.memory.wide>2000</kvd.memory.wide>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

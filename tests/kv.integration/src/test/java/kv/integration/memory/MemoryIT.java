@@ -30,19 +30,21 @@ import org.junit.jupiter.api.io.TempDir;
 /// - `wrapper`: a command that replaces itself with its arguments, for example after it has entered
 ///   a control group. In it, `{}` stands for the member's name.
 /// - `seed`, `clients`, and `members`, which is 1 or 3.
-/// - For a shorter run, `methods`: a pattern that selects rows; `wide`: up to 16000, the length of
-///   the longest random keys.
+/// - `methods`: a pattern that selects rows; `wide`: up to 16000, the length of the longest random
+///   keys.
+///
+/// The defaults make a short round. The profile `long` selects all rows and 300 clients.
 @Tag("long")
 class MemoryIT {
 
     private static final long MEGABYTES = Long.getLong("kvd.memory.limit", 256);
     private static final int PROCESSORS = Integer.getInteger("kvd.memory.processors", 64);
-    private static final int CLIENTS = Integer.getInteger("kvd.memory.clients", 300);
+    private static final int CLIENTS = Integer.getInteger("kvd.memory.clients", 10);
     private static final long SEED = Long.getLong("kvd.memory.seed", 1);
     private static final int MEMBERS = Integer.getInteger("kvd.memory.members", 3);
-    private static final int WIDE_BYTES = Integer.getInteger("kvd.memory.wide", 2000);
+    private static final int WIDE_BYTES = Integer.getInteger("kvd.memory.wide", 16000);
     private static final Pattern METHODS =
-            Pattern.compile(System.getProperty("kvd.memory.methods", ""));
+            Pattern.compile(System.getProperty("kvd.memory.methods", "KV/(Put|Txn)"));
     private static final List<String> WRAPPER =
             Arrays.stream(System.getProperty("kvd.memory.wrapper", "").split(" "))
                     .filter(word -> !word.isEmpty()).toList();
