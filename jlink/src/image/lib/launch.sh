@@ -127,6 +127,10 @@ size_outside_heap() {
     fi
     # The C library would keep large blocks that RocksDB and Netty have freed.
     [ "$memory" -ge 1024 ] || export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-131072}"
+    # At a random address the AOT cache must be rewritten, which copies 25 MB that the kernel could
+    # otherwise share and reclaim.
+    [ "$memory" -ge 1024 ] \
+        || sizes="$sizes -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
     [ "$memory" -ge 2048 ] || sizes="$sizes -XX:CICompilerCount=2"
 }
 
