@@ -44,6 +44,11 @@ public final class ResponseMemory {
         return sizeBytes <= MemoryBudget.FREE_BYTES || !responses.scarce();
     }
 
+    /// Whether calls wait for memory, or would have to.
+    public boolean scarce() {
+        return responses.scarce();
+    }
+
     /// Size that the next piece of a response should not exceed.
     int pieceBytes() {
         return Math.clamp((responses.limitBytes() - responses.usedBytes()) / PIECES,

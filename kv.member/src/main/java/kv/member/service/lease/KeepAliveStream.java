@@ -15,7 +15,8 @@ import kv.member.service.ServiceContext;
 ///
 /// Renewals run concurrently, but their responses are sent in the order of the requests. For each
 /// renewal, the leader confirms its leadership first, with one round trip for many renewals. While
-/// too many responses are pending, no further requests are read from the client.
+/// too many responses are pending, in this stream or in all, no further requests are read from the
+/// client.
 final class KeepAliveStream implements RequestSink<LeaseKeepAliveRequest> {
 
     private static final int MAX_PENDING = 1_024;
@@ -55,7 +56,8 @@ final class KeepAliveStream implements RequestSink<LeaseKeepAliveRequest> {
 
     @Override
     public boolean takesMore() {
-        return pending.size() < MAX_PENDING && reply.ready();
+        return (pending.isEmpty() || pending.size() < MAX_PENDING && !leases.busy())
+                && reply.ready();
     }
 
     @Override

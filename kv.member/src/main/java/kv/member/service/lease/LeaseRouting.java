@@ -6,6 +6,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
@@ -37,6 +39,9 @@ public final class LeaseRouting implements LeaderLeases {
     private static final long ASK_MS = 2_000;
     private static final Set<ErrorCode> MOVED =
             EnumSet.of(ErrorCode.LEADER_CHANGED, ErrorCode.NO_LEADER, ErrorCode.NOT_LEADER);
+    /// A renewal that waits for the leader takes more than a kilobyte.
+    private static final int MANY_RENEWALS = 2_048;
+    private static final int MAX_KEY_LISTS = 4;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
@@ -46,6 +51,10 @@ public final class LeaseRouting implements LeaderLeases {
     private final Network network;
     private final Clock clock;
     private final long timeoutNs;
+    private final AtomicInteger renewing = new AtomicInteger();
+    /// The size of a list of keys is unknown until the leader has sent it, so few are fetched at
+    /// a time, and only while there is memory for responses.
+    private final Semaphore keyLists = new Semaphore(MAX_KEY_LISTS);
 
     /// @param times creates the responses if this member leads
     /// @param raft identifies the leader
@@ -61,18 +70,41 @@ public final class LeaseRouting implements LeaderLeases {
         this.timeoutNs = timeoutNs;
     }
 
+    /// Whether so many renewals of all clients are under way that each should wait for its own.
+    boolean busy() {
+        return renewing.get() >= MANY_RENEWALS;
+    }
+
     /// Renews a lease, on this member or on the leader.
     void renew(Renewal renewal) {
         byte[] body = LeaseKeepAliveRequest.newBuilder()
                 .setID(renewal.leaseId()).build().toByteArray();
-        Renewal.Outcome outcome = renewal.outcome();
+        renewing.incrementAndGet();
+        Renewal.Outcome outcome = new Counted(renewal.outcome(), renewing);
         ask(new Query("/leases", body, renewal.loop()::execute,
                 answer -> outcome.renewed(answer.status() == NOT_FOUND ? 0
                         : LeaseKeepAliveResponse.parseFrom(answer.body()).getTTL()),
                 outcome::refused,
                 refused -> renewHere(new Renewal(renewal.leaseId(), renewal.loop(),
                         new Attempt(outcome, refused))),
-                clock.nowNs() + timeoutNs));
+                clock.nowNs() + timeoutNs, false));
+    }
+
+    /// Takes a renewal out of the count when it ends.
+    private record Counted(Renewal.Outcome outcome, AtomicInteger count)
+            implements Renewal.Outcome {
+
+        @Override
+        public void renewed(long ttlSeconds) {
+            count.decrementAndGet();
+            outcome.renewed(ttlSeconds);
+        }
+
+        @Override
+        public void refused(KvException reason) {
+            count.decrementAndGet();
+            outcome.refused(reason);
+        }
     }
 
     /// An attempt to renew a lease on this member. If it is refused, `failed` decides whether to
@@ -101,7 +133,7 @@ public final class LeaseRouting implements LeaderLeases {
                 found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
                         : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body()))),
                 refused, failed -> timeToLiveHere(call, request, answer, failed),
-                clock.nowNs() + timeoutNs));
+                clock.nowNs() + timeoutNs, request.getKeys()));
     }
 
     @Override
@@ -147,7 +179,8 @@ public final class LeaseRouting implements LeaderLeases {
     /// @param here answers the request if this member leads; if that fails, it passes the error to
     ///     its argument
     private record Query(String path, byte[] body, Consumer<Runnable> loop, Done done,
-            Consumer<KvException> refused, Consumer<Consumer<KvException>> here, long deadlineNs) {
+            Consumer<KvException> refused, Consumer<Consumer<KvException>> here, long deadlineNs,
+            boolean withKeys) {
     }
 
     private interface Done {
@@ -170,7 +203,8 @@ public final class LeaseRouting implements LeaderLeases {
         List<URI> leader = context.cluster().membership().find(raft.view().leader())
                 .map(member -> member.peerUrls().stream().map(URI::create).toList())
                 .orElse(List.of());
-        if (leader.isEmpty()) {
+        if (leader.isEmpty() || query.withKeys() && (context.pool().memory().scarce()
+                || !keyLists.tryAcquire())) {
             retryLater(query);
             return;
         }
@@ -178,6 +212,9 @@ public final class LeaseRouting implements LeaderLeases {
                         Map.of("Content-Type", "application/protobuf"), query.body(), ASK_MS)
                         .asRepeatable())
                 .whenComplete((answer, failure) -> {
+                    if (query.withKeys()) {
+                        keyLists.release();
+                    }
                     if (failure == null
                             && (answer.status() == OK || answer.status() == NOT_FOUND)) {
                         query.loop().accept(() -> take(query, answer));

@@ -36,6 +36,12 @@ public final class NettyPeerLinks implements PeerLinks {
     private final ConcurrentHashMap<Long, RemotePeer> peers = new ConcurrentHashMap<>();
     private boolean closed;
 
+    /// Creates links on which reading pauses at 32 MB.
+    public NettyPeerLinks(PeerIdentity self, EventLoops loops, Dialer dialer, PeerEvents events,
+            MetricRegistry metrics) {
+        this(self, loops, dialer, events, metrics, 32L << 20);
+    }
+
     /// @param self identifies this member to its peers
     /// @param dialer opens the connections
     /// @param events receives messages and failures

@@ -50,7 +50,7 @@ class MemoryIT {
                     .filter(word -> !word.isEmpty()).toList();
     private static final int AUDIENCE = 10;
     /// More entries than the members keep for one that is down.
-    private static final int MISSED_ENTRIES = 150;
+    private static final int MISSED_ENTRIES = 500;
 
     private final List<String> faults = new ArrayList<>();
     private SmallCluster cluster;
@@ -154,6 +154,8 @@ class MemoryIT {
 
     private void installSnapshot(ClusterMember member) throws IOException {
         member.kill();
+        // The leader keeps its log for a member until that was silent for a whole round of checks.
+        Await.pause(3L * SmallCluster.ELECTION_MS);
         for (int i = 0; i < MISSED_ENTRIES; i++) {
             cluster.change("KV/DeleteRange",
                     DeleteRangeRequest.newBuilder().setKey(Filling.text("hot/" + i)));
@@ -161,7 +163,8 @@ class MemoryIT {
         cluster.start(member);
         member.awaitLeader();
         requireSameData();
-        assertTrue(member.metric("etcd_network_snapshot_receive_success") > 0, "no snapshot");
+        Await.until(member.name() + " has received a snapshot",
+                () -> member.metric("etcd_network_snapshot_receive_success") > 0);
         report("snapshot", "");
     }
 

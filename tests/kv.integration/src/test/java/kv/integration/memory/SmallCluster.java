@@ -37,6 +37,8 @@ import kv.integration.program.ClusterMember;
 /// Members with little memory. Clients use the first one. Used by one thread.
 final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
 
+    static final int ELECTION_MS = 3000;
+
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final List<ClusterMember> members = new ArrayList<>();
@@ -56,7 +58,8 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
         for (String name : List.of("m1", "m2", "m3").subList(0, size)) {
             List<String> entrance = new ArrayList<>();
             wrapper.forEach(word -> entrance.add(word.replace("{}", name)));
-            entrance.addAll(List.of("env", "KVD_JVM_OPTS=-XX:ActiveProcessorCount=" + processors));
+            entrance.addAll(List.of("env", "KVD_JVM_OPTS=-XX:ActiveProcessorCount=" + processors
+                    + " " + System.getenv().getOrDefault("KVD_JVM_OPTS", "")));
             members.add(ClusterMember.kvd(name, directory).startedThrough(entrance));
         }
         for (ClusterMember member : members) {
@@ -69,7 +72,7 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
         member.start("--initial-cluster", ClusterMember.initialCluster(members),
                 "--memory-limit", megabytes + "m", "--quota-backend-bytes", Long.toString(1L << 40),
                 "--snapshot-count", "100", "--snapshot-catchup-entries", "10",
-                "--bcrypt-cost", "4", "--election-timeout", "3000");
+                "--bcrypt-cost", "4", "--election-timeout", Integer.toString(ELECTION_MS));
     }
 
     List<ClusterMember> members() {
