@@ -146,7 +146,7 @@ class KeySpaceTest {
             @Override
             public Runnable admitStream(
                     CallContext call, String method, Consumer<KvException> revoked) {
-                throw new UnsupportedOperationException();
+                throw new AssertionError("the v2 API opens no stream at the gate");
             }
         };
         send(member(), TestExchange.put("/v2/keys/a", "secret")).ended();
