@@ -62,8 +62,14 @@ public final class ClusterReader {
                 call(), RangeRequest.newBuilder().setKey(HEALTH_KEY).build(), reply));
         var readTime = read.future().handle((answer, refusal) -> System.nanoTime() - started);
         try {
+            if (status.await().getLeader() != 0) {
+                // The list of alarms goes through the log, which would look like a lag meanwhile.
+                answered(alarms);
+            }
+            // Without a quorum the read takes its whole time limit, as do the silent members.
+            List<MemberView> views = members(status.await(), members);
             checkToken(read);
-            return view(status.await(), members, alarms,
+            return view(status.await(), views, alarms,
                     new ClusterView.Read(failure(read), readTime.join() / 1_000));
         } catch (KvException refusal) {
             if (Logins.needed(refusal)) {
@@ -84,20 +90,23 @@ public final class ClusterReader {
         }
     }
 
-    private ClusterView view(
-            StatusResponse status, AwaitedReply<MemberListResponse> members,
-            AwaitedReply<AlarmResponse> alarms, ClusterView.Read read) {
+    private List<MemberView> members(
+            StatusResponse status, AwaitedReply<MemberListResponse> members) {
         long answering = status.getHeader().getMemberId();
-        List<MemberView> views = answered(members)
+        return answered(members)
                 .map(list -> members(list.getMembersList(), answering, status))
                 .filter(list -> !list.isEmpty())
                 .orElseGet(() -> List.of(alone(answering, status)));
+    }
+
+    private static ClusterView view(StatusResponse status, List<MemberView> views,
+            AwaitedReply<AlarmResponse> alarms, ClusterView.Read read) {
         List<ClusterView.Alarm> raised = answered(alarms).stream()
                 .flatMap(answer -> answer.getAlarmsList().stream())
                 .map(alarm -> new ClusterView.Alarm(alarm.getMemberID(), alarm.getAlarm().name()))
                 .toList();
         return new ClusterView(Optional.empty(), status.getHeader().getClusterId(),
-                status.getLeader(), answering, status.getRaftTerm(),
+                status.getLeader(), status.getHeader().getMemberId(), status.getRaftTerm(),
                 status.getHeader().getRevision(), views, raised, read);
     }
 
@@ -107,9 +116,7 @@ public final class ClusterReader {
         List<AwaitedReply<StatusResponse>> asked = new ArrayList<>();
         for (Member member : members) {
             if (member.getID() == answering) {
-                var known = new AwaitedReply<StatusResponse>();
-                known.complete(answer);
-                asked.add(known);
+                asked.add(again(answer));
             } else {
                 asked.add(statusOf(member));
             }
@@ -119,6 +126,16 @@ public final class ClusterReader {
             views.add(view(members.get(i), asked.get(i)));
         }
         return views;
+    }
+
+    /// Asks the member that has responded first, at the same moment as the others. Its own client
+    /// URL may not be reachable from here.
+    private AwaitedReply<StatusResponse> again(StatusResponse first) {
+        var latest = new AwaitedReply<StatusResponse>();
+        status(session.services()).future().whenComplete((now, _) -> latest.complete(
+                now != null && now.getHeader().getMemberId() == first.getHeader().getMemberId()
+                        ? now : first));
+        return latest;
     }
 
     private AwaitedReply<StatusResponse> statusOf(Member member) {

@@ -14,6 +14,9 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 /// @param commands of kvsh that carry out the advice, in this order
 public record Verdict(Level level, String sentence, String advice, List<String> commands) {
 
+    /// The last resort after the loss of the quorum.
+    static final String LOST = "Only if they are lost for good, restart the survivor with"
+            + " --force-new-cluster, as docs/recovery.md describes.";
     /// The beginning of the error of a kvd member whose memory for data is full.
     private static final String NO_MEMORY = ErrorCode.NO_SPACE.text() + ": ";
 
@@ -68,7 +71,9 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             faults.add(new Verdict(Level.DEGRADED, "There is no leader: reads and writes fail."
                     + (silent.isEmpty() ? "" : " Not reachable: " + silent + "."),
                     silent.isEmpty() ? "If this lasts, check that the members reach each other."
-                            : "Start at least " + missingVoters(view) + " of them."));
+                            : "Start at least " + missingVoters(view) + " of them. Until then, get,"
+                                    + " ls and export can read from a survivor with"
+                                    + " --consistency s. " + LOST));
         }
     }
 
@@ -125,8 +130,17 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
                 + (last ? "; if one more voting member fails, they stop." : ".");
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
-                silent.size() == 1 ? "Start it again, or replace it if it is lost."
-                        : "Start them again, or replace them if they are lost."));
+                remedy(silent)));
+    }
+
+    /// A member that has ended refuses connections at once. One that hangs lets calls time out.
+    private static String remedy(List<MemberView> silent) {
+        if (silent.size() > 1) {
+            return "Start them again, or replace them if they are lost.";
+        }
+        return silent.getFirst().silence().orElseThrow().contains("deadline exceeded")
+                ? "It hangs or is cut off. Check its machine and its log, then restart it."
+                : "Start it again, or replace it if it is lost.";
     }
 
     private static String names(List<MemberView> members) {

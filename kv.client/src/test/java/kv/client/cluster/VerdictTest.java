@@ -61,7 +61,16 @@ class VerdictTest {
         ClusterView halved =
                 view(0, GOOD_READ, List.of(member(1, "3.7.1", 1), silent(2), silent(3)));
         assertVerdict(Level.DEGRADED, "Not reachable: m2, m3.", halved);
-        assertEquals("Start at least 1 of them.", Verdict.of(halved).advice());
+        assertEquals("Start at least 1 of them. Until then, get, ls and export can read from a"
+                + " survivor with --consistency s. " + Verdict.LOST, Verdict.of(halved).advice());
+    }
+
+    @Test
+    void doesNotAdviseStartingAMemberThatHangs() {
+        var hung = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"),
+                Optional.empty(), Optional.of("context deadline exceeded"));
+        assertTrue(Verdict.of(view(List.of(member(1, "3.7.1", 1), member(2, "3.7.1", 1), hung)))
+                .advice().startsWith("It hangs"));
     }
 
     @Test
