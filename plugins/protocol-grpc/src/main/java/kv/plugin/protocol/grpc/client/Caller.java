@@ -2,8 +2,8 @@ package kv.plugin.protocol.grpc.client;
 
 import com.google.protobuf.MessageLite;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -28,11 +28,11 @@ final class Caller {
 
     private static final String CANCELLED = "context canceled";
 
-    private final ManagedChannel channel;
+    private final Channel channel;
     private final Map<Method<?, ?, ?>, MethodDescriptor<?, ?>> descriptors =
             new ConcurrentHashMap<>();
 
-    Caller(ManagedChannel channel) {
+    Caller(Channel channel) {
         this.channel = channel;
     }
 

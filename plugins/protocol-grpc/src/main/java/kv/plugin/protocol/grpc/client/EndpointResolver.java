@@ -1,6 +1,5 @@
 package kv.plugin.protocol.grpc.client;
 
-import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.NameResolver;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -27,35 +25,35 @@ import kv.net.Url;
 import kv.net.dns.Resolver;
 import kv.transport.netty.EventLoops;
 
-/// Lets gRPC connect to a fixed list of endpoints. They are tried in order, each with all addresses
-/// of its host. After a connection is lost, the names are looked up again, and the next attempt
-/// starts with the first endpoint. Immutable.
-final class Endpoints extends NameResolverProvider {
+/// Lets gRPC connect to an endpoint, with all addresses of its host. After a connection is lost,
+/// the name is looked up again. Immutable.
+final class EndpointResolver extends NameResolverProvider {
 
     private static final String SCHEME = "kvd";
     private static final int PRIORITY = 5;
 
-    private final List<Endpoint> endpoints;
+    private final Endpoint endpoint;
     private final EventLoops loops;
 
-    private Endpoints(List<Endpoint> endpoints, EventLoops loops) {
-        this.endpoints = endpoints;
+    private EndpointResolver(Endpoint endpoint, EventLoops loops) {
+        this.endpoint = endpoint;
         this.loops = loops;
     }
 
-    /// Begins a channel to these endpoints, on these event loops.
+    /// Begins a channel to this endpoint, on these event loops.
     @SuppressWarnings("deprecation") // the replacement is a registry for the whole JVM
-    static NettyChannelBuilder channel(List<Endpoint> endpoints, EventLoops loops) {
+    static NettyChannelBuilder channel(Endpoint endpoint, EventLoops loops) {
         NettyChannelBuilder channel = NettyChannelBuilder.forTarget(SCHEME + ":///members")
-                .nameResolverFactory(new Endpoints(endpoints, loops)).eventLoopGroup(loops.group());
-        ChannelFactory<Channel> channels = () -> endpoints.getFirst().transport().newChannel(loops);
+                .nameResolverFactory(new EndpointResolver(endpoint, loops))
+                .eventLoopGroup(loops.group());
+        ChannelFactory<Channel> channels = () -> endpoint.transport().newChannel(loops);
         // gRPC sets an option that only TCP has, and whose transport sets it anyway.
         return channel.withOption(ChannelOption.SO_KEEPALIVE, null)
-                .channelFactory(channels, addressType(endpoints));
+                .channelFactory(channels, addressType(endpoint));
     }
 
-    private static Class<? extends SocketAddress> addressType(List<Endpoint> endpoints) {
-        return endpoints.getFirst().url().isTcp() ? InetSocketAddress.class : SocketAddress.class;
+    private static Class<? extends SocketAddress> addressType(Endpoint endpoint) {
+        return endpoint.url().isTcp() ? InetSocketAddress.class : SocketAddress.class;
     }
 
     @Override
@@ -75,7 +73,7 @@ final class Endpoints extends NameResolverProvider {
 
     @Override
     public Collection<Class<? extends SocketAddress>> getProducedSocketAddressTypes() {
-        return Set.of(addressType(endpoints));
+        return Set.of(addressType(endpoint));
     }
 
     @Override
@@ -83,7 +81,7 @@ final class Endpoints extends NameResolverProvider {
         return new LookUps(args.getOffloadExecutor());
     }
 
-    /// Resolves the host names, on a thread other than the event loop.
+    /// Resolves the host name, on a thread other than the event loop.
     private final class LookUps extends NameResolver {
 
         private final Executor executor;
@@ -95,7 +93,7 @@ final class Endpoints extends NameResolverProvider {
 
         @Override
         public String getServiceAuthority() {
-            return endpoints.getFirst().authority();
+            return endpoint.authority();
         }
 
         @Override
@@ -110,28 +108,16 @@ final class Endpoints extends NameResolverProvider {
         }
 
         private void resolve() {
-            List<EquivalentAddressGroup> groups = new ArrayList<>();
-            String unknown = "";
-            for (Endpoint endpoint : endpoints) {
-                try {
-                    // The server's certificate must match this endpoint, not the first one of the
-                    // list.
-                    groups.add(new EquivalentAddressGroup(lookUp(endpoint), Attributes.newBuilder()
-                            .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE,
-                                    endpoint.authority())
-                            .build()));
-                } catch (IOException | IllegalArgumentException e) {
-                    unknown = e.getMessage();
-                }
+            StatusOr<List<EquivalentAddressGroup>> found;
+            try {
+                found = StatusOr.fromValue(List.of(new EquivalentAddressGroup(lookUp())));
+            } catch (IOException | IllegalArgumentException e) {
+                found = StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(e.getMessage()));
             }
-            listener.onResult(ResolutionResult.newBuilder()
-                    .setAddressesOrError(groups.isEmpty()
-                            ? StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(unknown))
-                            : StatusOr.fromValue(groups))
-                    .build());
+            listener.onResult(ResolutionResult.newBuilder().setAddressesOrError(found).build());
         }
 
-        private List<SocketAddress> lookUp(Endpoint endpoint) throws IOException {
+        private List<SocketAddress> lookUp() throws IOException {
             Optional<Url> proxy = HttpProxies.SYSTEM.forGrpc(endpoint.url());
             if (proxy.isEmpty()) {
                 return endpoint.transport().addresses(endpoint.url().toUri(), loops);

@@ -46,6 +46,13 @@ final class Failures {
         };
     }
 
+    /// Whether another member may serve the call. After a timeout it would only wait as long again.
+    static boolean isOfOneMember(Status status) {
+        KvException failure = of(status);
+        return failure.status() == StatusCode.UNAVAILABLE
+                && !failure.getMessage().startsWith("etcdserver: request timed out");
+    }
+
     private static boolean saidByServer(Status status) {
         String text = status.getDescription();
         return text != null && text.startsWith("etcdserver: ");

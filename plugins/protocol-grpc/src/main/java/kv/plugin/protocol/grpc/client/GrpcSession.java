@@ -1,9 +1,11 @@
 package kv.plugin.protocol.grpc.client;
 
+import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,18 +28,25 @@ import kv.api.spi.client.ClientSession;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.Transports;
 
-/// A session over gRPC. It has one channel for all endpoints, and a separate one for each endpoint
-/// passed to [#servicesOf]. All channels share one event loop. `https` endpoints use TLS.
-/// Thread-safe.
+/// A session over gRPC. It has a channel for each endpoint, and a [Failover] among those of its
+/// options. All channels share one event loop. `https` endpoints use TLS. Thread-safe.
 public final class GrpcSession implements ClientSession {
+
+    /// How long an endpoint may be silent before the next one is tried.
+    private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final ClientOptions options;
     private final Transports transports;
-    private final Map<List<String>, ManagedChannel> channels = new HashMap<>();
+    private final Map<Route, ManagedChannel> channels = new HashMap<>();
+    private Channel any;
     private EventLoops loops;
     private ClientCertificates certificates;
     private Pages pages;
     private boolean closed;
+
+    /// An endpoint, and whether it is reached with TLS.
+    private record Route(String endpoint, boolean secure) {
+    }
 
     /// Creates a session, which connects with its first call.
     ///
@@ -53,13 +62,12 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public Services services() {
-        return over(channel(options.endpoints()));
+        return over(any());
     }
 
     @Override
     public Services servicesOf(String endpoint) {
-        parse(endpoint);
-        return over(channel(List.of(endpoint)));
+        return over(channel(new Route(endpoint, parse(endpoint).url().secure())));
     }
 
     private List<Endpoint> parse(List<String> endpoints) {
@@ -74,7 +82,7 @@ public final class GrpcSession implements ClientSession {
         }
     }
 
-    private static Services over(ManagedChannel channel) {
+    private static Services over(Channel channel) {
         var caller = new Caller(channel);
         return Services.none()
                 .with(KvService.class, new RemoteKv(caller))
@@ -88,10 +96,20 @@ public final class GrpcSession implements ClientSession {
                 .with(HealthService.class, new RemoteHealth(caller));
     }
 
-    private synchronized ManagedChannel channel(List<String> endpoints) {
+    /// Returns the channel to all endpoints. A single one needs no probes.
+    private synchronized Channel any() {
+        if (any == null) {
+            boolean secure = parse(options.endpoints()).getFirst().url().secure();
+            List<ManagedChannel> all = options.endpoints().stream().distinct()
+                    .map(endpoint -> channel(new Route(endpoint, secure))).toList();
+            any = all.size() == 1 ? all.getFirst() : new Failover(all, PATIENCE);
+        }
+        return any;
+    }
+
+    private synchronized ManagedChannel channel(Route route) {
         EventLoops open = loops();
-        return channels.computeIfAbsent(
-                endpoints, _ -> connect(parse(endpoints), open));
+        return channels.computeIfAbsent(route, _ -> connect(route, open));
     }
 
     private synchronized EventLoops loops() {
@@ -104,9 +122,9 @@ public final class GrpcSession implements ClientSession {
         return loops;
     }
 
-    private ManagedChannel connect(List<Endpoint> endpoints, EventLoops open) {
-        NettyChannelBuilder channel = Endpoints.channel(endpoints, open);
-        if (endpoints.getFirst().url().secure()) {
+    private ManagedChannel connect(Route route, EventLoops open) {
+        NettyChannelBuilder channel = EndpointResolver.channel(parse(route.endpoint()), open);
+        if (route.secure()) {
             channel.sslContext(certificates());
         } else {
             channel.usePlaintext();
@@ -148,13 +166,21 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public byte[] call(String method, byte[] request) {
-        return OtherService.call(channel(options.endpoints()), method, request);
+        return OtherService.call(any(), method, request);
     }
 
     @Override
     public boolean awaitConnected() {
-        ManagedChannel channel = channel(options.endpoints());
         long end = System.nanoTime() + options.dialTimeout().toNanos();
+        if (!(any() instanceof Failover failover)) {
+            return awaitReady((ManagedChannel) any(), end);
+        }
+        ManagedChannel found = failover.responding().completeOnTimeout(
+                null, options.dialTimeout().toNanos(), TimeUnit.NANOSECONDS).join();
+        return found != null && awaitReady(found, end);
+    }
+
+    private static boolean awaitReady(ManagedChannel channel, long end) {
         ConnectivityState state = channel.getState(true);
         while (state != ConnectivityState.READY && System.nanoTime() < end) {
             var changed = new CountDownLatch(1);
@@ -177,6 +203,7 @@ public final class GrpcSession implements ClientSession {
         closed = true;
         channels.values().forEach(ManagedChannel::shutdownNow);
         channels.clear();
+        any = null;
         if (loops != null) {
             loops.close();
         }

@@ -1,8 +1,8 @@
 package kv.plugin.protocol.grpc.client;
 
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
@@ -44,7 +44,7 @@ final class OtherService {
     /// Makes a unary call and waits for its end.
     ///
     /// @throws KvException if it fails
-    static byte[] call(ManagedChannel channel, String method, byte[] request) {
+    static byte[] call(Channel channel, String method, byte[] request) {
         var descriptor = MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(method)
                 .setRequestMarshaller(BYTES).setResponseMarshaller(BYTES).build();

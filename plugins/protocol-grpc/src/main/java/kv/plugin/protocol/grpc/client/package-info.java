@@ -7,5 +7,7 @@
 /// Responses arrive on the session's event loop. With [kv.api.service.AwaitedReply] the caller can
 /// wait on its own thread.
 ///
-/// Not here: retries. The caller decides whether a failed call may be repeated.
+/// Among several endpoints, [Failover] finds one that responds, and [FailoverCall] repeats reads.
+///
+/// Not here: repeating a write. Only the caller can find out whether it has had its effect.
 package kv.plugin.protocol.grpc.client;

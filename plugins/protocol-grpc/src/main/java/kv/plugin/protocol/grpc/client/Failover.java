@@ -1,0 +1,144 @@
+package kv.plugin.protocol.grpc.client;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.method.HealthMethods;
+import kv.api.pb.health.HealthCheckRequest;
+import kv.api.pb.health.HealthCheckResponse;
+import kv.api.service.AwaitedReply;
+
+/// A channel to whichever of several endpoints responds. It stays with an endpoint as long as that
+/// one does. A member that hangs keeps its connections open, so an endpoint that has been quiet for
+/// a while must respond to a probe before it gets a call. Thread-safe.
+final class Failover extends Channel {
+
+    private static final long PROBE_LIMIT_S = 3;
+    /// The ends of a probe that are no response. Others are, such as `Unimplemented`.
+    private static final Set<StatusCode> NO_RESPONSE = Set.of(StatusCode.UNAVAILABLE,
+            StatusCode.DEADLINE_EXCEEDED, StatusCode.CANCELED, StatusCode.INTERNAL);
+
+    private final List<ManagedChannel> endpoints;
+    private final Duration patience;
+    private ManagedChannel current;
+    /// Until when the last response of the current endpoint makes a probe unnecessary.
+    private long trustedUntilNs = System.nanoTime();
+    private CompletableFuture<ManagedChannel> search = CompletableFuture.completedFuture(null);
+
+    /// @param endpoints in the order in which they are tried
+    /// @param patience how long silence is no reason to try the next endpoint
+    Failover(List<ManagedChannel> endpoints, Duration patience) {
+        this.endpoints = endpoints;
+        this.patience = patience;
+        current = endpoints.getFirst();
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+        return new FailoverCall<>(this, method, options);
+    }
+
+    @Override
+    public String authority() {
+        return endpoints.getFirst().authority();
+    }
+
+    int size() {
+        return endpoints.size();
+    }
+
+    Duration patience() {
+        return patience;
+    }
+
+    /// Notes a response.
+    synchronized void heard(ManagedChannel endpoint) {
+        if (endpoint == current) {
+            trustedUntilNs = System.nanoTime() + patience.toNanos();
+        }
+    }
+
+    /// Notes that an endpoint could not serve a call. The next search tries it last.
+    synchronized void failed(ManagedChannel endpoint) {
+        if (endpoint == current) {
+            current = endpoints.get((endpoints.indexOf(endpoint) + 1) % endpoints.size());
+            trustedUntilNs = System.nanoTime();
+        }
+    }
+
+    /// Finds an endpoint that responds. If none does, the result is one that may still do so, or
+    /// else the last one, whose error the call then gets.
+    CompletableFuture<ManagedChannel> responding() {
+        CompletableFuture<ManagedChannel> found = new CompletableFuture<>();
+        List<ManagedChannel> order = new ArrayList<>(endpoints);
+        CompletableFuture<ManagedChannel> result;
+        synchronized (this) {
+            if (!search.isDone()) {
+                return search.copy();
+            }
+            if (trustedUntilNs - System.nanoTime() > 0
+                    && current.getState(false) == ConnectivityState.READY) {
+                return CompletableFuture.completedFuture(current);
+            }
+            Collections.rotate(order, -order.indexOf(current));
+            search = found.thenApply(this::use);
+            result = search.copy();
+        }
+        probeNext(order, new ArrayList<>(), found);
+        return result;
+    }
+
+    private synchronized ManagedChannel use(ManagedChannel endpoint) {
+        current = endpoint;
+        return endpoint;
+    }
+
+    /// Probes the endpoints in their order, without giving up on the earlier ones.
+    ///
+    /// @param probes how the probes so far have ended, or will end
+    private void probeNext(List<ManagedChannel> order, List<CompletableFuture<StatusCode>> probes,
+            CompletableFuture<ManagedChannel> found) {
+        if (found.isDone()) {
+            return;
+        }
+        if (probes.size() == order.size()) {
+            CompletableFuture.allOf(probes.toArray(CompletableFuture[]::new)).thenRun(() -> {
+                int silent = probes.stream().map(CompletableFuture::join).toList()
+                        .indexOf(StatusCode.DEADLINE_EXCEEDED);
+                found.complete(silent < 0 ? order.getLast() : order.get(silent));
+            });
+            return;
+        }
+        ManagedChannel endpoint = order.get(probes.size());
+        probes.add(probe(endpoint).whenComplete((end, _) -> {
+            if (!NO_RESPONSE.contains(end)) {
+                found.complete(endpoint);
+            }
+        }));
+        probes.getLast().copy().completeOnTimeout(null, patience.toNanos(), TimeUnit.NANOSECONDS)
+                .thenRun(() -> probeNext(order, probes, found));
+    }
+
+    private static CompletableFuture<StatusCode> probe(ManagedChannel endpoint) {
+        // After a long outage, gRPC would wait for up to two minutes before it dials again.
+        endpoint.resetConnectBackoff();
+        var reply = new AwaitedReply<HealthCheckResponse>();
+        new Caller(endpoint).call(HealthMethods.CHECK,
+                kv.api.service.ClientCall.within(Duration.ofSeconds(PROBE_LIMIT_S)),
+                HealthCheckRequest.getDefaultInstance(), reply);
+        return reply.future().handle((_, failure) ->
+                failure instanceof KvException refusal ? refusal.status() : StatusCode.OK);
+    }
+}
