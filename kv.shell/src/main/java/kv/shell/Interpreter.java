@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.client.copy.SavedText;
 import kv.shell.line.Command;
+import kv.shell.line.TypedBytes;
+import kv.shell.session.Confirmation;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine;
@@ -110,16 +112,31 @@ final class Interpreter {
     }
 
     private int run(Command command) {
-        if (command.words().stream().anyMatch(SavedText::isDamaged)) {
+        if (command.words().stream().anyMatch(TypedBytes::isDamaged)) {
             abandoned = true;
             return refuse(SavedText.DAMAGED);
         }
         if (command.background()) {
             return startInBackground(command);
         }
+        if (jobs.isPresent() && !isMeantForTheSystem(command)) {
+            abandoned = true;
+            output.err().println("Nothing was run. Put commands of kvsh on a line of their own.");
+            return ExitCode.INTERRUPTED.number();
+        }
         return command.program().isEmpty() ? runWithInput(command)
-                : output.pipe(() -> runWithInput(command), "cat " + command.program(),
+                : output.pipe(() -> runWithInput(command), command.program(),
                         variables, connection::cancel);
+    }
+
+    /// Asks before `get a > file; mv a b` renames a file instead of a key.
+    private boolean isMeantForTheSystem(Command command) {
+        return command.laterNames().stream()
+                .filter(commands.getCommandSpec().subcommands()::containsKey).findFirst()
+                .map(name -> input.answer("After | or >, the line belongs to the system's shell."
+                        + " Run its " + name + ", and not that of kvsh? (yes/no) ")
+                        .filter(Confirmation::isYes).isPresent())
+                .orElse(true);
     }
 
     private int startInBackground(Command command) {

@@ -47,19 +47,26 @@ public final class Main {
         // commands.
         LogManager.getLogManager().reset();
         Logger.getLogger("").setLevel(Level.OFF);
-        int code = run(Interpreter.arguments(List.of(arguments)));
-        System.exit(code);
+        System.exit(ProgramArguments.exact(List.of(arguments), ProgramArguments.OF_PROCESS)
+                .map(exact -> run(Interpreter.arguments(exact))).orElseGet(Main::refuseBytes));
+    }
+
+    private static int refuseBytes() {
+        System.err.println("Error: an argument is not UTF-8, and Java cannot read its bytes here:"
+                + " write it as $'a\\xff' in the shell of kvsh, or in a script");
+        return ExitCode.BAD_ARGUMENTS.number();
     }
 
     private static int run(String[] arguments) {
         boolean terminal = StandardInput.isTerminal();
-        OutputStream results = new FileOutputStream(FileDescriptor.out);
+        OutputStream results = new StandardOutput(
+                new FileOutputStream(FileDescriptor.out), System.err, System::exit);
         Output output = new Output(
                 Terminal.onStandardOutput() ? new TerminalText(results) : results,
                 Terminal.onStandardError() ? new TerminalText(System.err) : System.err,
-                () -> System.exit(ExitCode.CLOSED_OUTPUT.number()));
+                () -> { });
         BufferedReader input =
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.ISO_8859_1));
         Kvsh.Streams streams = new Kvsh.Streams(Kvsh.Source.COMMAND_LINE,
                 new StandardInput(input, output.out()), output.out(), output.err(),
                 terminal ? text -> System.err.print(Shell.inPlace(text)) : Progress.NONE, () -> 0);

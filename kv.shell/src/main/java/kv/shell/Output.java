@@ -1,9 +1,12 @@
 package kv.shell;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +18,16 @@ import kv.shell.session.UserProgram;
 /// before them. Used by the thread that runs a command and by the connection's thread.
 final class Output {
 
+    /// Begins a line for the system's shell, which alone knows what the name of a file expands to.
+    /// It enters the function after it has opened the files, and then reports a zero byte. Nothing
+    /// else on the line gets the results as its input, so nothing can wait for them in vain.
+    private static final String REPORTING_CAT =
+            "exec 8<&0 9>&2 </dev/null; results() { printf '\\0' >&9; cat <&8; }; results ";
+
     private final Results results;
     private final PrintStream out;
     private final PrintStream err;
+    private final OutputStream errors;
     private final Runnable onEnd;
 
     /// @param results the destination of results
@@ -30,10 +40,11 @@ final class Output {
     /// @param onEnd called after each command of a shell
     Output(OutputStream results, OutputStream errors, Runnable onClosed, Runnable onEnd) {
         this.onEnd = onEnd;
+        this.errors = errors;
         this.results = new Results(new Target(results, onClosed));
         out = new PrintStream(
                 new BufferedOutputStream(this.results), false, StandardCharsets.UTF_8);
-        err = new PrintStream(new AfterResults(errors), true, StandardCharsets.UTF_8);
+        err = new PrintStream(new AfterResults(), true, StandardCharsets.UTF_8);
     }
 
     /// The stream for results. Prints them when [#flush()] is called.
@@ -57,23 +68,29 @@ final class Output {
         onEnd.run();
     }
 
-    /// Runs a command, with its results as the standard input of a program.
+    /// Runs a command, with its results as the standard input of a program. It does not run if its
+    /// own redirection fails.
     ///
-    /// @param program a command line for `/bin/sh`
+    /// @param program the rest of a command line for `/bin/sh`, from `|` or `>` on
     /// @param variables are added to its environment
     /// @param onClosed called once when the program ends before it has read everything, as in
     ///         `get / --prefix | head`
     /// @return the exit code of the program; if that is 0, the exit code of the command
     int pipe(IntSupplier command, String program, Map<String, String> variables,
             Runnable onClosed) {
+        boolean redirects = !program.startsWith("|");
         try {
-            ProcessBuilder shell = UserProgram.of(List.of("/bin/sh", "-c", program))
-                    .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT);
+            ProcessBuilder shell = UserProgram
+                    .of(List.of("/bin/sh", "-c", (redirects ? REPORTING_CAT : "cat ") + program))
+                    .redirectOutput(Redirect.INHERIT)
+                    .redirectError(redirects ? Redirect.PIPE : Redirect.INHERIT);
             shell.environment().putAll(variables);
             Process process = shell.start();
-            int commandCode = feed(process, command, onClosed);
+            boolean ready = !redirects || awaitRedirection(process);
+            Thread passing = Thread.startVirtualThread(() -> passOn(process.getErrorStream()));
+            int commandCode = ready ? feed(process, command, onClosed) : notRun();
             int code = process.waitFor();
+            passing.join();
             return code == 0 ? commandCode : code;
         } catch (IOException e) {
             err.println("Error: " + e.getMessage());
@@ -82,6 +99,32 @@ final class Output {
             err.println("Error: interrupted");
             return ExitCode.INTERRUPTED.number();
         }
+    }
+
+    /// Passes on the errors of the system's shell until it has opened the files, or has ended.
+    private boolean awaitRedirection(Process process) throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        int next = process.getErrorStream().read();
+        while (next > 0) {
+            text.write(next);
+            next = process.getErrorStream().read();
+        }
+        text.writeTo(err);
+        return next == 0;
+    }
+
+    private void passOn(InputStream programErrors) {
+        try (programErrors) {
+            programErrors.transferTo(errors);
+            errors.flush();
+        } catch (IOException e) {
+            // There is no other place for errors.
+        }
+    }
+
+    private int notRun() {
+        err.println("Error: the command was not run, because its redirection has failed");
+        return ExitCode.ERROR.number();
     }
 
     private int feed(Process process, IntSupplier command, Runnable onClosed) {
@@ -165,12 +208,6 @@ final class Output {
 
     /// Prints buffered results before each error.
     private final class AfterResults extends OutputStream {
-
-        private final OutputStream errors;
-
-        AfterResults(OutputStream errors) {
-            this.errors = errors;
-        }
 
         @Override
         public void write(int b) throws IOException {

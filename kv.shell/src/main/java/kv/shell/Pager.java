@@ -4,6 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,6 +31,8 @@ final class Pager extends OutputStream {
 
     /// What the command has printed, as long as it fits on the screen.
     private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+    /// Errors while the pager runs. In it, they would be lost when the user leaves it early.
+    private final ByteArrayOutputStream lateErrors = new ByteArrayOutputStream();
     private int rows;
     private int column;
     private boolean direct;
@@ -136,6 +140,9 @@ final class Pager extends OutputStream {
                 // The user has left the pager already.
             }
             process.onExit().join();
+            new PrintStream(screen, true, StandardCharsets.UTF_8)
+                    .writeBytes(lateErrors.toByteArray());
+            lateErrors.reset();
         }
         process = null;
         direct = false;
@@ -143,7 +150,7 @@ final class Pager extends OutputStream {
         column = 0;
     }
 
-    /// Returns a stream for errors, which appear in the pager, too.
+    /// Returns a stream for errors, which appear on the screen, at the latest after the pager.
     OutputStream errors() {
         return new OutputStream() {
             @Override
@@ -155,7 +162,7 @@ final class Pager extends OutputStream {
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 synchronized (Pager.this) {
                     if (process != null) {
-                        feed(bytes, offset, length);
+                        lateErrors.write(bytes, offset, length);
                     } else {
                         screen.write(bytes, offset, length);
                         screen.flush();

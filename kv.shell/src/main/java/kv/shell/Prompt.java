@@ -46,7 +46,7 @@ final class Prompt implements AutoCloseable {
     }
 
     /// Returns the prompt with the state that was read last. Where it would leave too little room
-    /// for typing, it has only the warnings and the place.
+    /// for typing, it has only the name of the environment, the warnings and the place.
     ///
     /// @param width the terminal's number of columns
     String text(int width) {
@@ -56,7 +56,8 @@ final class Prompt implements AutoCloseable {
         return Stream.of(joined(user + where(), now.details(), now.warning(), place),
                         joined(where(), now.warning(), place))
                 .filter(text -> width == 0 || text.length() <= width - ROOM).findFirst()
-                .orElse(joined(now.warning(), place));
+                .orElse(joined(where().equals(environment) ? environment : "", now.warning(),
+                        place));
     }
 
     private static String joined(String... parts) {

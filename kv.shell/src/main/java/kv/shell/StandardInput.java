@@ -6,18 +6,19 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.UserInput;
 
 /// The input of the command on the command line. Passwords come from the terminal, if there is one.
 ///
-/// @param lines standard input
+/// @param lines standard input as ISO 8859-1, which keeps all bytes
 /// @param out receives the prompts for passwords that are read from `lines`
 record StandardInput(BufferedReader lines, PrintStream out) implements UserInput {
 
     @Override
     public Optional<String> line(String prompt) {
         try {
-            return Optional.ofNullable(lines.readLine());
+            return Optional.ofNullable(lines.readLine()).map(TypedBytes::ofLatin);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

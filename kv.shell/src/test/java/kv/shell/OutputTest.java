@@ -56,7 +56,7 @@ class OutputTest {
         int code = output.pipe(() -> {
             output.out().println("x".repeat(1_000_000));
             return 0;
-        }, "true", Map.of(), ended::incrementAndGet);
+        }, "| true", Map.of(), ended::incrementAndGet);
         output.out().println("next");
         output.flush();
         assertEquals("next\n", screen.toString(StandardCharsets.UTF_8));

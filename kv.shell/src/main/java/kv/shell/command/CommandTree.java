@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import kv.shell.command.interactive.SharedFlags;
 import kv.shell.command.tree.TreeCommands;
 import kv.shell.flags.Arguments;
 import kv.shell.flags.SharedHelp;
+import kv.shell.flags.TextArguments;
 import kv.shell.render.Advice;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
@@ -137,6 +139,7 @@ public final class CommandTree {
     }
 
     private static int execute(ParseResult parsed, Kvsh kvsh) {
+        TextArguments.check(parsed);
         if (!kvsh.debug()) {
             return new CommandLine.RunLast().execute(parsed);
         }
@@ -194,6 +197,9 @@ public final class CommandTree {
             err.println("Error: " + (kvsh.streams().source() == Kvsh.Source.TERMINAL
                     ? Advice.inPlainWords(command.getMessage()) : command.getMessage()));
             Advice.step(command.getMessage()).ifPresent(err::println);
+            if (command.getCause() instanceof KvException cause) {
+                Advice.printState(cause, kvsh.connection(), kvsh.streams().program(), err);
+            }
             return command.code().number();
         }
         if (failure instanceof KvException refusal) {
@@ -205,6 +211,10 @@ public final class CommandTree {
                 instanceof IOException file) {
             err.println("Error: " + CommandFailure.describe(file));
             return ExitCode.ERROR.number();
+        }
+        if (failure instanceof InvalidPathException path) {
+            err.println("Error: the name of a file must be text: " + path.getReason());
+            return ExitCode.BAD_ARGUMENTS.number();
         }
         throw failure;
     }

@@ -9,6 +9,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.Confirmation;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,6 +31,9 @@ final class CompactionCommand implements Callable<Integer> {
     @Option(names = "--physical", description = "wait until it is removed from storage")
     private boolean physical;
 
+    @Option(names = "--yes", description = "do not ask in the interactive shell")
+    private boolean meant;
+
     CompactionCommand(Kvsh kvsh) {
         this.kvsh = kvsh;
     }
@@ -44,6 +48,11 @@ final class CompactionCommand implements Callable<Integer> {
                 .setRevision(revision(arguments.getFirst()))
                 .setPhysical(physical)
                 .build();
+        if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
+            Confirmation.require(kvsh.streams().input(), "Remove the history of all keys before"
+                    + " revision " + request.getRevision() + "? Earlier changes can then no longer"
+                    + " be undone.", "nothing was removed");
+        }
         kvsh.connection().<KvService, CompactionResponse>call(KvService.class,
                 (service, call, reply) -> service.compact(call, request, reply));
         kvsh.streams().out().println("compacted revision " + request.getRevision());

@@ -1,8 +1,6 @@
 package kv.shell.command;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +12,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.Confirmation;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +28,6 @@ final class DelCommand implements Callable<Integer> {
 
     private static final int WARNING_SECONDS = 2;
     private static final int SAMPLE = 3;
-    private static final Set<String> YES = Set.of("yes", "y");
 
     private final Kvsh kvsh;
 
@@ -92,15 +90,8 @@ final class DelCommand implements Callable<Integer> {
         String names = found.getKvsList().stream()
                 .map(pair -> GoText.quoted(pair.getKey())).collect(Collectors.joining(", "));
         String question = "Delete " + found.getCount()
-                + (found.getCount() == 1 ? " key: " : " keys, such as ") + names + "? (yes/no) ";
-        Optional<String> answer = kvsh.streams().input().answer(question);
-        if (answer.isEmpty()) {
-            throw new CommandFailure(ExitCode.INTERRUPTED,
-                    "nothing was deleted: answer yes, or use --yes");
-        }
-        if (!YES.contains(answer.get().strip())) {
-            throw new CommandFailure(ExitCode.INTERRUPTED, "nothing was deleted");
-        }
+                + (found.getCount() == 1 ? " key: " : " keys, such as ") + names + "?";
+        Confirmation.require(kvsh.streams().input(), question, "nothing was deleted");
     }
 
     private void warn() {

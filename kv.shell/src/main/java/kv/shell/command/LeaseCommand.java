@@ -7,8 +7,12 @@ import kv.api.pb.etcdserverpb.LeaseLeasesRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.LeaseService;
+import kv.shell.render.GoText;
+import kv.shell.report.Counted;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.Confirmation;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,8 +46,13 @@ final class LeaseCommand {
     }
 
     @Command(name = "revoke", description = "Revokes a lease and deletes its keys.")
-    int revoke(@Parameters(arity = "0..*", paramLabel = "LEASE") List<String> arguments) {
+    int revoke(@Parameters(arity = "0..*", paramLabel = "LEASE") List<String> arguments,
+            @Option(names = "--yes", description = "do not ask in the interactive shell")
+            boolean meant) {
         long id = id(arguments, "lease revoke command needs 1 argument");
+        if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
+            confirm(id);
+        }
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         LeaseRevokeResponse answer;
         try {
@@ -59,6 +68,19 @@ final class LeaseCommand {
             kvsh.format().acknowledged(sentence, answer.getHeader(), answer);
         }
         return 0;
+    }
+
+    private void confirm(long id) {
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build();
+        LeaseTimeToLiveResponse lease = kvsh.connection().call(LeaseService.class,
+                (service, call, reply) -> service.leaseTimeToLive(call, request, reply));
+        if (lease.getKeysCount() > 0) {
+            Confirmation.require(kvsh.streams().input(), "Revoke the lease and delete "
+                    + Counted.keys(lease.getKeysCount())
+                    + (lease.getKeysCount() == 1 ? ": " : ", such as ")
+                    + GoText.quoted(lease.getKeys(0)) + "?", "nothing was revoked");
+        }
     }
 
     @Command(name = "timetolive", description = "Prints the remaining time of a lease.")
@@ -120,7 +142,7 @@ final class LeaseCommand {
     }
 
     private static CommandFailure failed(String what, KvException cause) {
-        return new CommandFailure(
-                ExitCode.ERROR, "failed to " + what + " lease (" + cause.getMessage() + ")");
+        return new CommandFailure(ExitCode.ERROR,
+                "failed to " + what + " lease (" + cause.getMessage() + ")", cause);
     }
 }

@@ -43,7 +43,7 @@ final class MaintenanceCommands {
             + " and what to do. With -w, the same as endpoint status.")
     record Status(Kvsh kvsh) implements Callable<Integer> {
 
-        private static final Duration LIMIT = Duration.ofSeconds(3);
+        private static final Duration LIMIT = Duration.ofSeconds(2);
 
         @Override
         public Integer call() {
@@ -229,16 +229,26 @@ final class MaintenanceCommands {
                 throw Kvsh.badArguments("move-leader command needs 1 argument");
             }
             long target = MemberCommand.parse(kvsh, arguments.getFirst(), "", "");
+            KvException failure = null;
             for (String endpoint : kvsh.endpoints()) {
-                StatusResponse status = kvsh.connection().callAt(endpoint,
-                        MaintenanceService.class, (service, call, reply) -> service.status(
-                                call, StatusRequest.getDefaultInstance(), reply));
+                StatusResponse status;
+                try {
+                    status = kvsh.connection().callAt(endpoint, MaintenanceService.class,
+                            (service, call, reply) -> service.status(
+                                    call, StatusRequest.getDefaultInstance(), reply));
+                } catch (KvException e) {
+                    if (kvsh.connection().interrupted()) {
+                        throw e;
+                    }
+                    failure = e; // the leader may be among the next ones
+                    continue;
+                }
                 if (status.getLeader() == status.getHeader().getMemberId()) {
                     move(endpoint, status.getLeader(), target);
                     return 0;
                 }
             }
-            throw Kvsh.badArguments(
+            throw failure != null ? failure : Kvsh.badArguments(
                     "no leader endpoint given at [" + String.join(" ", kvsh.endpoints()) + "]");
         }
 

@@ -24,6 +24,7 @@ import kv.api.service.LeaseService;
 import kv.client.keys.Found;
 import kv.client.keys.Found.Name;
 import kv.client.keys.KeyLevels;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.Connection;
 
 /// Names that exist in the cluster, for completion. The shell's thread asks for them, and a
@@ -49,7 +50,7 @@ public final class ServerNames implements AutoCloseable {
     /// Finds keys that begin with a text, up to the next `/`.
     Found keys(String typed) {
         return lookup.ask("key " + typed, progress ->
-                new KeyLevels(ByteString.copyFromUtf8(typed), this::read).search(progress));
+                new KeyLevels(TypedBytes.of(typed), this::read).search(progress));
     }
 
     private List<ByteString> read(ByteString from, ByteString end, int limit) {

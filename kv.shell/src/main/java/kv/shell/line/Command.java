@@ -3,7 +3,9 @@ package kv.shell.line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import kv.shell.line.Words.Word;
 
 /// One command of a line.
@@ -17,13 +19,17 @@ import kv.shell.line.Words.Word;
 public record Command(List<String> words, Optional<String> input, String program,
         boolean background, int end) {
 
+    /// Quoted text and `>&`, which are skipped, or a separator with the word after it.
+    private static final Pattern LATER = Pattern.compile(
+            "'[^']*'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\\\.|>&|(?:;|&&?|\\|\\|)\\s*([\\w-]+)");
+
     /// Reads the command that begins at an index of a line.
     ///
     /// @param variables values that replace `$name`
-    /// @param jobs whether commands can run in the background; otherwise `&` is text
+    /// @param typed whether a user has typed the line. In a script, `&` is text
     /// @throws IllegalArgumentException if an operator is misused or a variable is empty
-    public static Command at(String line, int start, Map<String, String> variables, boolean jobs) {
-        List<Word> all = Words.from(line, start, variables).list();
+    public static Command at(String line, int start, Map<String, String> variables, boolean typed) {
+        List<Word> all = Words.from(line, start, variables, typed).list();
         List<String> words = new ArrayList<>();
         Optional<String> input = Optional.empty();
         for (int i = 0; i < all.size(); i++) {
@@ -38,7 +44,7 @@ public record Command(List<String> words, Optional<String> input, String program
                 return new Command(
                         words, input, program(line, word, all.getLast()), false, line.length());
             }
-            if (isOne(word, ";") || jobs && isOne(word, "&")) {
+            if (isOne(word, ";") || typed && isOne(word, "&")) {
                 return new Command(words, input, "", isOne(word, "&"), word.start() + 1);
             }
             if (isOne(word, "<") && readsInput(words) && i + 1 < all.size()
@@ -50,6 +56,13 @@ public record Command(List<String> words, Optional<String> input, String program
             }
         }
         return new Command(words, input, "", false, line.length());
+    }
+
+    /// Returns the first word of each further command in the program, such as `mv` in
+    /// `> file; mv a b`. Those that only read a pipe are not among them.
+    public List<String> laterNames() {
+        return LATER.matcher(program).results().map(found -> found.group(1))
+                .filter(Objects::nonNull).toList();
     }
 
     /// Whether `<` can name a file after these words. Elsewhere it is a key or a value.

@@ -24,15 +24,31 @@ public final class TypedBytes {
         return text.toString();
     }
 
+    /// Converts bytes that were read as ISO 8859-1, in which each is one character.
+    public static String ofLatin(String bytes) {
+        return text(ByteString.copyFrom(bytes, StandardCharsets.ISO_8859_1));
+    }
+
     /// Returns the bytes of an argument.
     public static ByteString of(String text) {
-        if (text.codePoints().noneMatch(TypedBytes::isByte)) {
+        if (!isBinary(text)) {
             return ByteString.copyFromUtf8(text);
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         text.codePoints().forEach(c -> bytes.writeBytes(isByte(c) ? new byte[] {(byte) c}
                 : Character.toString(c).getBytes(StandardCharsets.UTF_8)));
         return ByteString.copyFrom(bytes.toByteArray());
+    }
+
+    /// Whether an argument has bytes that are not UTF-8.
+    public static boolean isBinary(String text) {
+        return text.codePoints().anyMatch(TypedBytes::isByte);
+    }
+
+    /// Whether an argument comes from a file with another encoding, so that its bytes are unknown.
+    public static boolean isDamaged(String text) {
+        return text.codePoints()
+                .anyMatch(c -> Character.getType(c) == Character.SURROGATE && !isByte(c));
     }
 
     private static boolean isByte(int codePoint) {

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 
 /// The words of one line, split with the quoting rules of a POSIX shell:
 ///
 /// - Text in single quotes is literal.
 /// - In double quotes, a backslash escapes `"` and `\`. Before other characters it is literal.
+/// - In `$'...'`, escapes such as `\n` and `\xff` stand for bytes.
 /// - Elsewhere, a backslash escapes the next character. Before a line feed it joins two lines.
 /// - `$name` and `${name}` outside single quotes are replaced if there is a variable with this
 ///   name. Otherwise they are text.
@@ -56,12 +58,14 @@ public record Words(List<Word> list, int end, char open) {
 
     /// Splits the command that begins at an index. `$` has no special meaning.
     public static Words from(String text, int start) {
-        return from(text, start, Map.of());
+        return from(text, start, Map.of(), false);
     }
 
     /// Splits the command that begins at an index.
-    static Words from(String text, int start, Map<String, String> variables) {
-        return new Scanner(text, start, variables).scan();
+    ///
+    /// @param typed whether a user has typed it, who may copy a binary key from the screen
+    static Words from(String text, int start, Map<String, String> variables, boolean typed) {
+        return new Scanner(text, start, variables, typed).scan();
     }
 
     /// Splits a text into commands, one for each line. There is at least one.
@@ -86,6 +90,7 @@ public record Words(List<Word> list, int end, char open) {
 
         private final String text;
         private final Variables variables;
+        private final boolean typed;
         private final List<Word> words = new ArrayList<>();
         private final StringBuilder word = new StringBuilder();
         private int at;
@@ -94,15 +99,18 @@ public record Words(List<Word> list, int end, char open) {
         private boolean plain;
         private char quote = NONE;
 
-        Scanner(String text, int start, Map<String, String> variables) {
+        Scanner(String text, int start, Map<String, String> variables, boolean typed) {
             this.text = text;
+            this.typed = typed;
             this.variables = new Variables(variables);
             this.at = start;
         }
 
         Words scan() {
             while (at < text.length() && !endsHere()) {
-                step(text.charAt(at));
+                if (!takeEscaped(text.charAt(at))) {
+                    step(text.charAt(at));
+                }
                 at++;
             }
             endWord();
@@ -111,6 +119,22 @@ public record Words(List<Word> list, int end, char open) {
 
         private boolean endsHere() {
             return quote == NONE && text.charAt(at) == '\n';
+        }
+
+        /// Reads quotes with [Escapes], if they begin here.
+        private boolean takeEscaped(char c) {
+            if (quote != NONE || c != '$' && !(typed && c == '"')) {
+                return false;
+            }
+            Matcher found = (c == '$' ? Escapes.DOLLAR_QUOTES : Escapes.PRINTED_KEY)
+                    .matcher(text).region(at, text.length());
+            if (!found.lookingAt()) {
+                return false;
+            }
+            begin(false);
+            word.append(Escapes.replace(found.group(1)));
+            at = found.end() - 1;
+            return true;
         }
 
         private void step(char c) {

@@ -57,13 +57,22 @@ public final class Advice {
             err.println("This server does not offer that. It may be too old: " + program
                     + "status shows its version.");
         }
+        printState(refusal, connection, program, err);
+    }
+
+    /// Prints what is wrong with the cluster, if that may be the reason for an error.
+    public static void printState(
+            KvException refusal, Connection connection, String program, PrintStream err) {
         if (!STATE.contains(refusal.status())) {
             return;
         }
         try {
             Verdict verdict = refusal.code().filter(ErrorCode.NO_SPACE::equals).isPresent()
-                    ? Verdict.noSpace() : Verdict.of(connection.cluster(LIMIT));
-            if (verdict.level().compareTo(Level.DEGRADED) >= 0) {
+                    ? Verdict.noSpace() : connection.verdict(LIMIT);
+            // One silent member is enough to explain a timeout.
+            Level least = refusal.status() == StatusCode.DEADLINE_EXCEEDED
+                    ? Level.CONCERN : Level.DEGRADED;
+            if (verdict.level().compareTo(least) >= 0) {
                 StatusText.print(verdict, program, err);
             }
         } catch (KvException | CommandFailure unknown) {

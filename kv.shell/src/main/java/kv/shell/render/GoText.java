@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.shell.line.TypedBytes;
 
 /// Formats bytes and quoted strings exactly like etcdctl, because scripts parse them.
 public final class GoText {
@@ -88,7 +89,7 @@ public final class GoText {
 
     private static int plain(String text, int at, ByteArrayOutputStream out) {
         int point = text.codePointAt(at);
-        out.writeBytes(Character.toString(point).getBytes(StandardCharsets.UTF_8));
+        out.writeBytes(TypedBytes.of(Character.toString(point)).toByteArray());
         return Character.charCount(point);
     }
 

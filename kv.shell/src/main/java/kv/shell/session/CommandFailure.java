@@ -3,6 +3,7 @@ package kv.shell.session;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import kv.api.KvException;
 
 /// Ends a failed command, with a message and an exit code.
 public final class CommandFailure extends RuntimeException {
@@ -13,7 +14,12 @@ public final class CommandFailure extends RuntimeException {
 
     /// @param message the text for the user; empty if it was already printed
     public CommandFailure(ExitCode code, String message) {
-        super(message, null, false, false);
+        this(code, message, null);
+    }
+
+    /// @param cause the error of a call, which the state of the cluster may explain
+    public CommandFailure(ExitCode code, String message, KvException cause) {
+        super(message, cause, false, false);
         this.code = code;
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -28,6 +29,8 @@ import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
+import kv.client.cluster.Diagnosis;
+import kv.client.cluster.Verdict;
 import kv.client.history.KeyHistory;
 
 /// The connection to the endpoints of the command line. It opens with the first call and is shared
@@ -46,6 +49,9 @@ public final class Connection implements AutoCloseable {
 
     private static final Set<ErrorCode> OLD_TOKEN =
             Set.of(ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION);
+    /// The errors of a connection that was open. All others mean that nothing was sent.
+    private static final Pattern LOST = Pattern.compile(
+            "(?i)closed|reset by peer|connection reset|broken pipe|keepalive failed|goaway");
 
     private final Function<ClientOptions, ClientSession> connect;
     private final boolean background;
@@ -154,7 +160,7 @@ public final class Connection implements AutoCloseable {
         try {
             return await(session().services(), type, method);
         } catch (KvException e) {
-            throw e.status() == StatusCode.UNAVAILABLE && !isAnswer(e) ? nobodyThere(e) : e;
+            throw e.status() == StatusCode.UNAVAILABLE && !isAnswer(e) ? unreachable(e) : e;
         }
     }
 
@@ -186,6 +192,22 @@ public final class Connection implements AutoCloseable {
                 (service, call, reply) ->
                         service.status(call, StatusRequest.getDefaultInstance(), reply));
         return new ClusterReader(session(), () -> signed(ClientCall.within(limit))).read();
+    }
+
+    /// Finds out what is wrong after a call has failed. Does not try again to log in.
+    ///
+    /// @param limit time limit for the response of each member
+    /// @throws KvException if the server refuses to return its status
+    public Verdict verdict(Duration limit) {
+        if (!lacksToken()) {
+            return Verdict.of(
+                    new ClusterReader(session(), () -> signed(ClientCall.within(limit))).read());
+        }
+        return Diagnosis.read(session(), endpoints(), limit.plus(options.dialTimeout())).verdict();
+    }
+
+    private synchronized boolean lacksToken() {
+        return login.isPresent() && token.isEmpty();
     }
 
     /// Reads the latest changes of a key.
@@ -264,7 +286,10 @@ public final class Connection implements AutoCloseable {
                 return "";
             }
             if (refusal.status() == StatusCode.UNAVAILABLE && !isAnswer(refusal)) {
-                throw nobodyThere(refusal);
+                throw LOST.matcher(refusal.getMessage()).find()
+                        ? new CommandFailure(ExitCode.ERROR, "the connection was lost during the"
+                                + " login (" + refusal.getMessage() + "): try again", refusal)
+                        : nobodyThere(refusal);
             }
             if (refusal.status() != StatusCode.UNAVAILABLE
                     && refusal.status() != StatusCode.DEADLINE_EXCEEDED) {
@@ -272,7 +297,7 @@ public final class Connection implements AutoCloseable {
             }
             throw new CommandFailure(ExitCode.BAD_CONNECTION,
                     (refusal.status() == StatusCode.UNKNOWN ? "rpc error: code = Unknown desc = "
-                            : "") + refusal.getMessage());
+                            : "") + refusal.getMessage(), refusal);
         }
     }
 
@@ -324,6 +349,16 @@ public final class Connection implements AutoCloseable {
         return refusal.code().isPresent() || refusal.getMessage().startsWith("etcdserver: ")
                 || refusal.getMessage().startsWith("tls: ")
                 || refusal.getMessage().startsWith("this port ");
+    }
+
+    /// Explains a call whose connection has failed. The session has repeated it if it was a read.
+    private CommandFailure unreachable(KvException failure) {
+        if (!LOST.matcher(failure.getMessage()).find()) {
+            return nobodyThere(failure);
+        }
+        return new CommandFailure(ExitCode.ERROR, "the connection was lost during the call ("
+                + failure.getMessage() + "). If it was a change, it may have been made: check"
+                + " that before you repeat it", failure);
     }
 
     private CommandFailure nobodyThere(KvException failure) {

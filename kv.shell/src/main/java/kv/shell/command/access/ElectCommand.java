@@ -15,6 +15,7 @@ import kv.api.service.AwaitedReply;
 import kv.api.service.ElectionService;
 import kv.api.service.KvService;
 import kv.client.call.AwaitedStream;
+import kv.shell.line.TypedBytes;
 import kv.shell.render.Format;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
@@ -56,7 +57,7 @@ public final class ElectCommand implements Callable<Integer> {
         if (count == 2 && listen) {
             throw Invocation.badArguments("proposal given but -l is set");
         }
-        ByteString name = ByteString.copyFromUtf8(arguments.getFirst());
+        ByteString name = TypedBytes.of(arguments.getFirst());
         Connection connection = kvsh.connection();
         try (LeaseSession lease = new LeaseSession(connection, TTL)) {
             if (listen) {
@@ -72,7 +73,7 @@ public final class ElectCommand implements Callable<Integer> {
         AwaitedReply<CampaignResponse> reply = new AwaitedReply<>();
         connection.service(ElectionService.class).campaign(connection.open(),
                 CampaignRequest.newBuilder().setName(name).setLease(lease.id())
-                        .setValue(ByteString.copyFromUtf8(arguments.getLast())).build(), reply);
+                        .setValue(TypedBytes.of(arguments.getLast())).build(), reply);
         ByteString key = reply.await().getLeader().getKey();
         kvsh.format().range(connection.call(KvService.class,
                 (service, call, answer) -> service.range(

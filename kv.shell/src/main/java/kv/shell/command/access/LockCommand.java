@@ -1,6 +1,5 @@
 package kv.shell.command.access;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +10,7 @@ import kv.api.pb.v3lockpb.LockResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.KvService;
 import kv.api.service.LockService;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
@@ -51,7 +51,7 @@ public final class LockCommand implements Callable<Integer> {
         try (LeaseSession lease = new LeaseSession(connection, ttl > 0 ? ttl : DEFAULT_TTL)) {
             AwaitedReply<LockResponse> reply = new AwaitedReply<>();
             connection.service(LockService.class).lock(connection.open(), LockRequest.newBuilder()
-                    .setName(ByteString.copyFromUtf8(arguments.getFirst()))
+                    .setName(TypedBytes.of(arguments.getFirst()))
                     .setLease(lease.id()).build(), reply);
             LockResponse lock = reply.await();
             if (arguments.size() > 1) {

@@ -16,6 +16,7 @@ import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionRequest;
 import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionResponse;
 import kv.api.service.AuthService;
 import kv.client.keys.KeyPrefix;
+import kv.shell.line.TypedBytes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -150,7 +151,7 @@ public final class RoleCommand {
         if (prefix && fromKey && (arguments.size() == 1 || arguments.getFirst().isEmpty())) {
             throw Invocation.badArguments("--from-key and --prefix flags are mutually exclusive");
         }
-        ByteString key = ByteString.copyFromUtf8(arguments.getFirst());
+        ByteString key = TypedBytes.of(arguments.getFirst());
         if (key.isEmpty()) {
             return new Keys(ENDLESS, prefix || fromKey ? ENDLESS : ByteString.EMPTY);
         }
@@ -162,6 +163,6 @@ public final class RoleCommand {
             throw Invocation.badArguments("unexpected endkey argument with --"
                     + (prefix ? "prefix" : "from-key") + " flag");
         }
-        return new Keys(key, ByteString.copyFromUtf8(arguments.get(1)));
+        return new Keys(key, TypedBytes.of(arguments.get(1)));
     }
 }

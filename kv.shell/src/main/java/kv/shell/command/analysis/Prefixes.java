@@ -3,6 +3,7 @@ package kv.shell.command.analysis;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 
 /// Reads the argument that all commands of this package have.
 final class Prefixes {
@@ -16,7 +17,7 @@ final class Prefixes {
         if (arguments.size() > 1) {
             throw Invocation.badArguments(command + " needs at most one prefix");
         }
-        return ByteString.copyFromUtf8(arguments.isEmpty() ? kvsh.place().prefix()
+        return TypedBytes.of(arguments.isEmpty() ? kvsh.place().prefix()
                 : kvsh.place().key(arguments.getFirst()));
     }
 }

@@ -10,6 +10,7 @@ import kv.client.keys.Separator;
 import kv.client.usage.ChangeCounts;
 import kv.client.usage.ChangeCounts.Count;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.Progress;
@@ -91,7 +92,7 @@ public final class TopCommand implements Callable<Integer> {
 
     /// Returns what a change counts for: the key, or the folder that the user has asked for.
     private ByteString name(ByteString key, ByteString prefix) {
-        Separator levels = new Separator(ByteString.copyFromUtf8(separator));
+        Separator levels = new Separator(TypedBytes.of(separator));
         ByteString name = prefix;
         for (int i = 0; i < depth; i++) {
             name = levels.level(key, name.size());

@@ -17,9 +17,10 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
-import kv.shell.command.access.Invocation;
-import kv.shell.render.GoText;
 import kv.client.keys.KeyPrefix;
+import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
+import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
@@ -170,7 +171,7 @@ public final class CheckCommand {
     }
 
     private static void refuseExisting(Connection connection, String prefix) {
-        ByteString first = ByteString.copyFromUtf8(prefix);
+        ByteString first = TypedBytes.of(prefix);
         RangeResponse found = connection.call(KvService.class, (service, call, reply) ->
                 service.range(call, RangeRequest.newBuilder().setKey(first)
                         .setRangeEnd(KeyPrefix.end(first)).setLimit(1).build(), reply));
@@ -181,7 +182,7 @@ public final class CheckCommand {
     }
 
     private void cleanUp(Connection connection, String prefix, LoadOptions options) {
-        ByteString first = ByteString.copyFromUtf8(prefix);
+        ByteString first = TypedBytes.of(prefix);
         AwaitedReply<DeleteRangeResponse> deleted = new AwaitedReply<>();
         connection.service(KvService.class).deleteRange(connection.open(), DeleteRangeRequest
                 .newBuilder().setKey(first).setRangeEnd(KeyPrefix.end(first)).build(), deleted);

@@ -24,6 +24,7 @@ import kv.api.pb.mvccpb.Event.EventType;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.KvService;
 import kv.client.keys.KeyPrefix;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
@@ -58,16 +59,16 @@ final class Mirror {
         private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
         ByteString first() {
-            return prefix.isEmpty() ? ZERO : ByteString.copyFromUtf8(prefix);
+            return prefix.isEmpty() ? ZERO : TypedBytes.of(prefix);
         }
 
         ByteString end() {
-            return prefix.isEmpty() ? ZERO : KeyPrefix.end(ByteString.copyFromUtf8(prefix));
+            return prefix.isEmpty() ? ZERO : KeyPrefix.end(TypedBytes.of(prefix));
         }
 
         ByteString there(ByteString key) {
-            return ByteString.copyFromUtf8(prefixThere)
-                    .concat(key.substring(ByteString.copyFromUtf8(prefix).size()));
+            return TypedBytes.of(prefixThere)
+                    .concat(key.substring(TypedBytes.of(prefix).size()));
         }
     }
 

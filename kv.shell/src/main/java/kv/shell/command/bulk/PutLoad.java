@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
@@ -44,7 +45,7 @@ final class PutLoad {
             byte[] name = new byte[RANDOM_BYTES];
             random.nextBytes(name);
             return PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8(prefix).concat(ByteString.copyFrom(name))
+                    .setKey(TypedBytes.of(prefix).concat(ByteString.copyFrom(name))
                             .concat(ByteString.copyFrom(new byte[keyBytes - RANDOM_BYTES])))
                     .setValue(ByteString.copyFrom(new byte[valueBytes])).build();
         }

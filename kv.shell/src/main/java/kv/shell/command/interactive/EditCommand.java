@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.Replacement;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 import kv.shell.session.UserProgram;
@@ -42,7 +43,7 @@ public final class EditCommand implements Callable<Integer> {
             throw Invocation.badArguments("edit needs one key");
         }
         Replacement key = new Replacement(kvsh.connection(),
-                ByteString.copyFromUtf8(kvsh.place().key(arguments.getFirst())));
+                TypedBytes.of(kvsh.place().key(arguments.getFirst())));
         RangeResponse now = key.read(0);
         ByteString before = now.getKvsCount() == 0
                 ? ByteString.EMPTY : now.getKvs(0).getValue();

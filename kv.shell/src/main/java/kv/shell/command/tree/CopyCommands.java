@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import kv.client.copy.TreeCopy;
 import kv.client.keys.KeySpace;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
@@ -102,7 +103,7 @@ public final class CopyCommands {
                 to += from.substring(from.lastIndexOf('/') + 1);
             }
             return new TreeCopy(
-                    ByteString.copyFromUtf8(from), ByteString.copyFromUtf8(to), single, move);
+                    TypedBytes.of(from), TypedBytes.of(to), single, move);
         }
     }
 

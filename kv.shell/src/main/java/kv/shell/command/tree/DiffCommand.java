@@ -20,6 +20,7 @@ import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.bulk.MakeMirrorCommand.DestinationOptions;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
 import kv.shell.session.Connection;
@@ -79,13 +80,13 @@ public final class DiffCommand implements Callable<Integer> {
         }
 
         Tree tree() {
-            ByteString prefix = ByteString.copyFromUtf8(name);
+            ByteString prefix = TypedBytes.of(name);
             return new Tree(new PagedRange(keys, prefix, revision), prefix);
         }
 
         /// Reads the key; the default instance if it is missing.
         KeyValue read() {
-            List<KeyValue> found = keys.range(KeyRange.key(ByteString.copyFromUtf8(name)).request()
+            List<KeyValue> found = keys.range(KeyRange.key(TypedBytes.of(name)).request()
                     .setRevision(revision).build()).getKvsList();
             return found.isEmpty() ? KeyValue.getDefaultInstance() : found.getFirst();
         }
@@ -183,7 +184,7 @@ public final class DiffCommand implements Callable<Integer> {
         }
         try (InputStream text = Files.newInputStream(file)) {
             ExportReader export = new ExportReader(SavedText.of(text));
-            String name = arguments.isEmpty() ? export.prefix().toStringUtf8()
+            String name = arguments.isEmpty() ? TypedBytes.text(export.prefix())
                     : kvsh.place().key(arguments.getFirst());
             Side now = new Side(keys, name, 0, name.isEmpty() ? "the cluster" : name);
             try (DifferencePrinter printer =

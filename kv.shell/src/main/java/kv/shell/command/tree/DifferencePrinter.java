@@ -1,6 +1,5 @@
 package kv.shell.command.tree;
 
-import com.google.protobuf.ByteString;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -8,6 +7,7 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.client.diff.Difference;
 import kv.client.diff.ValueText;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 
@@ -40,7 +40,7 @@ final class DifferencePrinter implements Consumer<Difference>, AutoCloseable {
         KeyValue second = difference.to();
         String lines = namesOnly ? "" : lines(first, second);
         listing.add(text(difference, lines),
-                difference.name().isEmpty() ? ByteString.copyFromUtf8(from) : difference.name(),
+                difference.name().isEmpty() ? TypedBytes.of(from) : difference.name(),
                 difference.added() ? "added" : difference.removed() ? "removed" : "changed",
                 first.getModRevision(), second.getModRevision(), lines);
     }

@@ -20,6 +20,7 @@ import kv.client.file.PrivateFile;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.report.Counted;
 import kv.shell.report.ListingStream;
 import kv.shell.session.CommandFailure;
@@ -63,7 +64,7 @@ public final class FileCommands {
             if (arguments.size() > 2) {
                 throw Invocation.badArguments("export needs a prefix and a file");
             }
-            ByteString prefix = ByteString.copyFromUtf8(
+            ByteString prefix = TypedBytes.of(
                     kvsh.place().key(arguments.isEmpty() ? "" : arguments.getFirst()));
             try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
                 if (arguments.size() < 2) {

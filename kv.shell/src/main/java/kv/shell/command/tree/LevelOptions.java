@@ -5,6 +5,7 @@ import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
 import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import picocli.CommandLine.Option;
 
 /// The flags of commands that read levels of keys.
@@ -22,7 +23,7 @@ public final class LevelOptions {
         if (separator.isEmpty()) {
             throw Invocation.badArguments("--separator needs at least one character");
         }
-        return new Separator(ByteString.copyFromUtf8(separator));
+        return new Separator(TypedBytes.of(separator));
     }
 
     /// The revision to read; 0 for the current one.

@@ -9,6 +9,7 @@ import kv.client.keys.KeySpace;
 import kv.client.keys.Level;
 import kv.client.keys.Levels;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
 import kv.shell.report.Counted;
 import kv.shell.report.KeyText;
@@ -49,13 +50,13 @@ public final class ListCommand implements Callable<Integer> {
             throw Invocation.badArguments("ls needs at most one folder");
         }
         String typed = arguments.isEmpty() ? "" : arguments.getFirst();
-        ByteString folder = ByteString.copyFromUtf8(options.prefix(kvsh, typed));
+        ByteString folder = TypedBytes.of(options.prefix(kvsh, typed));
         try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection());
                 ListingStream listing = new ListingStream(kvsh.format(), kvsh.out(),
                         "name", "key", "folder", "keys", "mod_revision", "version")) {
             Levels levels = options.levels(keys, folder);
             if (!levels.hasNext() && !folder.isEmpty()) {
-                Level key = key(keys, ByteString.copyFromUtf8(kvsh.place().key(typed)));
+                Level key = key(keys, TypedBytes.of(kvsh.place().key(typed)));
                 print(listing, key.name(), key, 1);
             }
             boolean counts = detailed || !listing.simple();

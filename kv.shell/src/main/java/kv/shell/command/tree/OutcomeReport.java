@@ -50,15 +50,23 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     public void add(Outcome outcome, ByteString key) {
         counts.merge(outcome, 1L, Long::sum);
         done++;
-        if (detailed && outcome != Outcome.SAME || listing.simple() && outcome == Outcome.KEPT) {
+        if (detailed && outcome != Outcome.SAME || listing.simple() && isLeftOut(outcome)) {
             progress.close();
             listing.add(String.format("%-8s %s", WORDS.get(outcome), KeyText.of(key)),
                     key, name(outcome));
+            if (!dryRun) {
+                // Output that is flushed gets no pager, which would hold the command halfway.
+                kvsh.out().flush();
+            }
         } else if (total > 0) {
             progress.show(verb, done, total);
         } else {
             progress.show(() -> verb + " " + done + " keys");
         }
+    }
+
+    private static boolean isLeftOut(Outcome outcome) {
+        return outcome == Outcome.KEPT || outcome == Outcome.EXPIRED;
     }
 
     private static String name(Outcome outcome) {
@@ -78,6 +86,10 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
             for (Outcome outcome : List.of(Outcome.values())) {
                 listing.add("", name(outcome), counts.getOrDefault(outcome, 0L));
             }
+        }
+        if (counts.containsKey(Outcome.EXPIRED)) {
+            kvsh.err().println("Keys whose leases have ended were left out"
+                    + (verb.equals("import") ? ": --no-leases puts them without one." : "."));
         }
         if (!counts.containsKey(Outcome.KEPT)) {
             return 0;

@@ -1,12 +1,12 @@
 package kv.shell.command.tree;
 
-import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.client.keys.KeyRange;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.session.ConnectedKeys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -51,7 +51,7 @@ public final class PlaceCommands {
         }
 
         private boolean isEmpty(String folder) {
-            RangeRequest request = KeyRange.prefix(ByteString.copyFromUtf8(folder))
+            RangeRequest request = KeyRange.prefix(TypedBytes.of(folder))
                     .request()
                     .setKeysOnly(true).setLimit(1).build();
             try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {

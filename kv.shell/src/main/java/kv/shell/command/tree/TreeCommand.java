@@ -7,6 +7,7 @@ import kv.client.keys.KeySpace;
 import kv.client.keys.Level;
 import kv.client.keys.Levels;
 import kv.shell.command.access.Invocation;
+import kv.shell.line.TypedBytes;
 import kv.shell.report.Counted;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -55,7 +56,7 @@ public final class TreeCommand implements Callable<Integer> {
             if (listing.simple()) {
                 kvsh.out().println(folder.isEmpty() ? "(top)" : folder);
             }
-            print(ByteString.copyFromUtf8(folder), "", 1, keys, listing);
+            print(TypedBytes.of(folder), "", 1, keys, listing);
         }
         return 0;
     }
