@@ -26,6 +26,10 @@ module kv.client {
     exports kv.client.diff to kv.shell, kv.admin;
     exports kv.client.usage to kv.shell, kv.admin;
     exports kv.client.call to kv.shell, kv.admin;
+    // They ask each member who uses it, and who has changed what.
+    exports kv.client.local to kv.shell, kv.admin;
+    exports kv.client.traffic to kv.shell, kv.admin;
+    exports kv.client.audit to kv.shell, kv.admin;
     // `kvsh snapshot save` and `kvd snapshot save`.
     exports kv.client.file to kv.shell, kv.daemon;
     // The pages of the console: members, leases, access and advice.

@@ -25,6 +25,7 @@ module kv.member {
     exports kv.member.config to kv.server, kv.daemon;
     exports kv.member.consensus to kv.daemon;
     exports kv.member.lease to kv.server;
+    exports kv.member.local to kv.server;
     exports kv.member.log to kv.server, kv.daemon;
     exports kv.member.loop to kv.server, kv.daemon;
     exports kv.member.peer to kv.server, kv.daemon;

@@ -24,6 +24,7 @@ import kv.member.cluster.RemovedMember;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
+import kv.member.local.LocalCalls;
 import kv.member.loop.Loop;
 import kv.member.loop.LoopCall;
 import kv.member.loop.LoopThread;
@@ -157,6 +158,16 @@ public final class KvServer implements RunningMember {
     @Override
     public Services measuredServices(UnaryOperator<Services> measure) {
         return services.measured(measure);
+    }
+
+    @Override
+    public LocalCalls localCalls() {
+        return services.tracking().localCalls();
+    }
+
+    /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
+    public void forgetClients() {
+        services.tracking().traffic().clear();
     }
 
     @Override

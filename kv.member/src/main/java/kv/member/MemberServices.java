@@ -114,7 +114,7 @@ public final class MemberServices {
     private final LeaseRouting leaseRouting;
     private final SnapshotStreams snapshots;
     private final Leadership leadership;
-    private final Reconfiguration reconfiguration;
+    private final MemberTracking tracking;
     private final Promotion promotion;
     private final Services unchecked;
 
@@ -140,23 +140,32 @@ public final class MemberServices {
                 new MemberTimes(member.world()).snapshots());
         leadership = new Leadership(member.loops().raft(), context.cluster()::membership,
                 member.loops().peers().links(), member.world().clock(), member.requestTimeoutNs());
-        reconfiguration = new Reconfiguration(context.proposer(), member.loops().raft()::tell);
+        var reconfiguration = new Reconfiguration(context.proposer(), member.loops().raft()::tell);
         ReconfigurationRules rules = reconfigurationRules();
-        promotion = newPromotion(rules);
+        promotion = newPromotion(reconfiguration, rules);
+        Passwords passwords = new Passwords(context.pool().threads(ReadLane.PASSWORD),
+                new SecureRandom(), member.config().auth().bcryptCost());
+        Logins logins = new Logins(context, passwords, member.state().tokens());
+        MemberWatch watch = watch();
+        tracking = new MemberTracking(member, context, logins, watch);
         Services basic = Services.none()
                 .with(KvService.class, kv(quota))
-                .with(WatchService.class, watch())
+                .with(WatchService.class, watch)
                 .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
-                .with(ClusterService.class, cluster(rules))
+                .with(ClusterService.class, cluster(reconfiguration, rules))
                 .with(MaintenanceService.class, maintenance(quota))
-                .with(AuthService.class, auth())
+                .with(AuthService.class,
+                        new ReplicatedAuth(context, passwords, logins, versions.survey()))
                 .with(HealthService.class, new MemberHealth());
-        // The outer call has passed the member's gate, so only the caller's rights remain to check.
-        Services inner = Dispatcher.behindGate(
-                basic.with(CallGate.class, new AccessGate(CallGate.OPEN, context)));
         unchecked = basic.with(CallGate.class, new AccessGate(gate, context))
-                .with(LockService.class, new MemberLock(inner))
-                .with(ElectionService.class, new MemberElection(inner));
+                .with(LockService.class, new MemberLock(within("Lock", basic)))
+                .with(ElectionService.class, new MemberElection(within("Election", basic)));
+    }
+
+    /// The outer call has passed the member's gate, so only the caller's rights remain to check.
+    private Services within(String service, Services basic) {
+        return Dispatcher.behindGate(basic.with(CallGate.class,
+                tracking.gateWithin(service, new AccessGate(CallGate.OPEN, context))));
     }
 
     private ServiceContext newContext(ReadPool pool, MemberSurvey survey, MemberGrowth growth) {
@@ -187,13 +196,6 @@ public final class MemberServices {
                         member.config().timing().requestTimeoutMs())).toList();
         return plugins.isEmpty()
                 ? own : new PluginCallers(plugins, own, state.tokens(), users, clock);
-    }
-
-    private ReplicatedAuth auth() {
-        Passwords passwords = new Passwords(context.pool().threads(ReadLane.PASSWORD),
-                new SecureRandom(), member.config().auth().bcryptCost());
-        return new ReplicatedAuth(context, passwords,
-                new Logins(context, passwords, member.state().tokens()), versions.survey());
     }
 
     private MemberGate newGate() {
@@ -252,7 +254,7 @@ public final class MemberServices {
                 id -> links.activeSinceNs(id) != PeerLinks.NEVER);
     }
 
-    private Promotion newPromotion(ReconfigurationRules rules) {
+    private Promotion newPromotion(Reconfiguration reconfiguration, ReconfigurationRules rules) {
         RemoteCluster remote = new RemoteCluster(
                 member.world().network(), member.config().timing().requestTimeoutMs());
         return new Promotion(member.loops().raft(), context.cluster()::membership,
@@ -274,7 +276,7 @@ public final class MemberServices {
                         member.config().timing().watchProgressNs(), member.world().memory()));
     }
 
-    private MemberCluster cluster(ReconfigurationRules rules) {
+    private MemberCluster cluster(Reconfiguration reconfiguration, ReconfigurationRules rules) {
         return new MemberCluster(context, reconfiguration, promotion, new MemberCluster.Rules(
                 member.config().cluster().strictReconfigCheck(), rules,
                 new LearnerLimit(member.config().limits().maxLearners()),
@@ -302,14 +304,21 @@ public final class MemberServices {
 
     /// See [RunningMember#services()].
     Services gated() {
-        return Dispatcher.behindGate(unchecked);
+        return Dispatcher.behindGate(unchecked.with(
+                CallGate.class, tracking.gate(unchecked.find(CallGate.class).orElseThrow())));
     }
 
     /// See [RunningMember#measuredServices].
     Services measured(UnaryOperator<Services> measure) {
         CallGate counted = new CountedGate(
                 unchecked.find(CallGate.class).orElseThrow(), member.world().metrics());
-        return Dispatcher.behindGate(measure.apply(unchecked).with(CallGate.class, counted));
+        return Dispatcher.behindGate(
+                measure.apply(unchecked).with(CallGate.class, tracking.gate(counted)));
+    }
+
+    /// What follows the calls of clients, and kvd's own calls.
+    MemberTracking tracking() {
+        return tracking;
     }
 
     /// The objects that all services use.

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import kv.api.service.Services;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
+import kv.member.local.LocalCalls;
 import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 
@@ -28,6 +29,9 @@ public interface RunningMember extends AutoCloseable {
     ///
     /// @param measure wraps the services between the gate and their work
     Services measuredServices(UnaryOperator<Services> measure);
+
+    /// kvd's own calls, for the client port. Others may be added.
+    LocalCalls localCalls();
 
     /// The member's id.
     long memberId();

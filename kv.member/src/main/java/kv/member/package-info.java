@@ -11,6 +11,7 @@
 /// | Topic | Package |
 /// |---|---|
 /// | requests of clients | `service`; who may make them: `auth` |
+/// | who calls, and how much | `call`, `traffic`, `audit`; kvd's own calls: `local` |
 /// | a write on its way | `command`, `consensus`, `apply` |
 /// | leases and their expiry | `lease` |
 /// | membership, and messages to other members | `cluster`, `peer` |

@@ -8,13 +8,17 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
 import kv.api.service.ClientCall;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 
 /// A gate that also lends an event loop to each [ClientCall], which has none. The services need
@@ -72,6 +76,18 @@ record LoopGate(CallGate gate, Executor loop) implements CallGate {
                         .ifPresent(step), call::revoke);
             }
         };
+    }
+
+    @Override
+    public <R extends MessageLite> void serve(CallContext call, String method,
+            MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
+        gate.serve(call, method, request, reply, service);
+    }
+
+    @Override
+    public <R extends MessageLite> AdmittedStream<R> open(
+            CallContext call, String method, ReplyStream<R> reply, Consumer<KvException> revoked) {
+        return gate.open(call, method, reply, revoked);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package kv.api.method;
 
 import com.google.protobuf.MessageLite;
+import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
 import kv.api.service.ClientCall;
@@ -38,10 +39,8 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
                 lender.run(() -> call(lender.adopt(call), request, reply), reply::fail);
                 return;
             }
-            gate.begin(call, request, () -> {
-                gate.admit(call, request);
-                method.target().serve(service, call, request, reply);
-            }, reply::fail);
+            gate.serve(call, method.fullName(), request, reply, (admitted, receiver) ->
+                    method.target().serve(service, admitted, request, receiver));
         }
     }
 
@@ -59,8 +58,10 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
         /// Handles one call. The protocol calls this on the call's event loop.
         public void call(StreamCall call, Q request, ReplyStream<R> reply) {
             gate.begin(call, request, () -> {
-                call.onEnd(gate.admitStream(call, method.fullName(), call::revoke));
-                method.target().serve(service, call, request, reply);
+                AdmittedStream<R> stream = gate.open(call, method.fullName(), reply, call::revoke);
+                call.onEnd(stream.ended());
+                stream.received().accept(request);
+                method.target().serve(service, stream.call(), request, stream.reply());
             }, reply::fail);
         }
     }
@@ -82,8 +83,10 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
         public RequestSink<Q> open(StreamCall call, ReplyStream<R> reply) {
             EarlyRequests<Q> early = new EarlyRequests<>();
             gate.begin(call, () -> {
-                call.onEnd(gate.admitStream(call, method.fullName(), call::revoke));
-                early.passTo(method.target().open(service, call, reply));
+                AdmittedStream<R> stream = gate.open(call, method.fullName(), reply, call::revoke);
+                call.onEnd(stream.ended());
+                early.passTo(new SeenRequests<>(stream.received(),
+                        method.target().open(service, stream.call(), stream.reply())));
             }, reply::fail);
             return early.sink();
         }

@@ -1,6 +1,7 @@
 package kv.api.service;
 
 import com.google.protobuf.MessageLite;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import kv.api.KvException;
 
@@ -21,6 +22,25 @@ public interface CallGate {
             return () -> { };
         }
     };
+
+    /// Takes a unary call through [#begin] and [#admit] to its service. A gate that measures calls
+    /// overrides this, and gives the service its own context and reply.
+    ///
+    /// @param method full name, such as `etcdserverpb.KV/Put`
+    default <R extends MessageLite> void serve(CallContext call, String method,
+            MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
+        begin(call, request, () -> {
+            admit(call, request);
+            service.accept(call, reply);
+        }, reply::fail);
+    }
+
+    /// Checks a streaming call with [#admitStream], after [#begin]. A gate that measures calls
+    /// overrides this.
+    default <R extends MessageLite> AdmittedStream<R> open(
+            CallContext call, String method, ReplyStream<R> reply, Consumer<KvException> revoked) {
+        return new AdmittedStream<>(call, reply, _ -> { }, admitStream(call, method, revoked));
+    }
 
     /// The first step of every call. Runs `serve` immediately, or later on the call's event loop if
     /// this member must first apply entries that the caller relies on, such as its login, or must

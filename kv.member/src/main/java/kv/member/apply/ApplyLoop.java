@@ -48,7 +48,7 @@ public final class ApplyLoop implements Loop {
     private final EntryQueue committed;
     private final Mailbox<ReadBatch> confirmed;
     private final Mailbox<Runnable> tasks;
-    private final PendingResponses responses = new PendingResponses();
+    private final PendingResponses responses;
     private final ArrayDeque<ReadBatch> waiting = new ArrayDeque<>();
     private boolean unsealed;
     private long nextSealNs = Long.MAX_VALUE;
@@ -77,6 +77,7 @@ public final class ApplyLoop implements Loop {
         this.applier = new CommandApplier(
                 cluster, parts.alarms(), parts.tokens(), parts.meter());
         this.registry = parts.registry();
+        this.responses = new PendingResponses(parts.meter()::start);
         this.raft = raft;
         this.engine = engine;
         this.committed = new EntryQueue(wakeup);
@@ -173,13 +174,14 @@ public final class ApplyLoop implements Loop {
             if (entry == null) {
                 break;
             }
+            responses.applying();
             apply(entry);
             count++;
         }
         if (count > 0) {
             store.publish();
             raft.accept(new RaftEvent.Applied(store.appliedIndex()));
-            responses.release();
+            responses.release(!committed.isEmpty());
             if (!unsealed) {
                 unsealed = true;
                 nextSealNs = nowNs + sealCheckNs();

@@ -1,6 +1,7 @@
 package kv.member.auth;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -58,6 +59,24 @@ public final class Logins {
         context.reads().linearizable(call, () -> login.ifPresentOrElse(
                 found -> askPlugin(unnamed, credentials.name(), found, reply),
                 () -> checkPassword(unnamed, credentials, reply)), reply::fail);
+    }
+
+    /// Checks a password against this member's own state, and issues no token. So it needs no
+    /// quorum, but may not know the newest password.
+    ///
+    /// @return the user; empty if the password is wrong
+    /// @throws KvException if the user has no password, or too many logins wait
+    public CompletableFuture<Optional<String>> checkLocally(AuthenticateRequest request) {
+        Optional<PluginLogin> login = plugins.flatMap(callers -> callers.login(request));
+        if (login.isPresent()) {
+            return login.get().check().get();
+        }
+        Credentials given = Credentials.of(request);
+        var user = new CompletableFuture<Optional<String>>();
+        passwords.check(given.password(),
+                account(context.view().get().users(), given.name()).passwordHash(),
+                right -> user.complete(Optional.of(given.name()).filter(_ -> right)));
+        return user;
     }
 
     private void askPlugin(

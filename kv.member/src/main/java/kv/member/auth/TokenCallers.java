@@ -40,6 +40,10 @@ public final class TokenCallers implements Callers {
         if (!users.enabled()) {
             return Identity.NONE;
         }
+        Identity known = Callers.known(call, users);
+        if (known != null) {
+            return known;
+        }
         if (call.internal()) {
             return itself();
         }

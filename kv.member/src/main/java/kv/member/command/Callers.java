@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
+import kv.store.auth.AuthState;
 
 /// Identifies the user of a call. Any thread.
 public interface Callers {
@@ -57,6 +58,11 @@ public interface Callers {
 
     /// The identity under which the member proposes its own commands.
     Identity itself();
+
+    /// The caller whom the gate has identified among these users; null if it has not.
+    static Identity known(CallContext call, AuthState users) {
+        return call instanceof FollowedCall followed ? followed.callerAmong(users) : null;
+    }
 
     /// The token in a call's metadata.
     static Optional<String> token(CallContext call) {

@@ -22,8 +22,12 @@ public final class PendingProposal implements Runnable {
     private final AtomicBoolean answered = new AtomicBoolean();
     private long leaderTerm;
     private long handedTerm;
+    /// The response, or a [KvException].
     private Object result;
-    private KvException refusal;
+    /// Null unless a client waits.
+    private StageTimes stages;
+    /// Null unless the command was applied.
+    private ApplyTurn turn;
 
     /// @param id the request id in the command's header
     /// @param startNs the time when the request arrived, from [kv.member.loop.Clock#nowNs]
@@ -97,6 +101,17 @@ public final class PendingProposal implements Runnable {
         return waiter.responseBudget();
     }
 
+    /// Adds the time of the proposal to that of a call. Called before the proposal is passed on.
+    void measure(StageTimes ofCall) {
+        stages = ofCall;
+        ofCall.enter(Stage.CONSENSUS, startNs);
+    }
+
+    /// Notes the turn that applies the command. Called on kvd-apply.
+    public void appliedIn(ApplyTurn current) {
+        turn = current;
+    }
+
     /// Sets the result of an applied command.
     public void succeed(Object outcome) {
         result = outcome;
@@ -104,12 +119,15 @@ public final class PendingProposal implements Runnable {
 
     /// Sets the error of a refused command.
     public void refuse(KvException reason) {
-        refusal = reason;
+        result = reason;
     }
 
     @Override
     public void run() {
-        if (refusal != null) {
+        if (stages != null && turn != null) {
+            turn.addTo(stages);
+        }
+        if (result instanceof KvException refusal) {
             waiter.refused(refusal);
         } else {
             waiter.applied(result);

@@ -76,7 +76,11 @@ public final class Proposer {
         if (!budget.admit(payload.sizeBytes())) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
-        submit(id, payload, 0, call.loop(), waiter);
+        PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
+        if (call instanceof FollowedCall followed) {
+            proposal.measure(followed.stages());
+        }
+        raft.accept(proposal);
     }
 
     /// Proposes a command of the member itself, which may use the reserved memory.
@@ -99,7 +103,7 @@ public final class Proposer {
         if (!budget.admitInternal(payload.sizeBytes())) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
-        submit(id, payload, term, loop, waiter);
+        raft.accept(enter(id, payload, term, loop, waiter));
     }
 
     /// Registers a membership change, which the caller itself passes to kvd-raft. It may use the
@@ -133,11 +137,6 @@ public final class Proposer {
                 .setUsername(caller.user()).setAuthRevision(caller.authRevision()));
         limits.check().admit(command);
         return CommandPayload.of(command.build());
-    }
-
-    private void submit(long id, CommandPayload payload, long term, Executor loop,
-            PendingProposal.Waiter waiter) {
-        raft.accept(enter(id, payload, term, loop, waiter));
     }
 
     private PendingProposal enter(long id, CommandPayload payload, long term, Executor loop,

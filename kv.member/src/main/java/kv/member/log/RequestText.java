@@ -19,6 +19,11 @@ public final class RequestText {
     private RequestText() {
     }
 
+    /// Shortens the full name of a method: `KV/Put` for `etcdserverpb.KV/Put`.
+    public static String method(String fullName) {
+        return fullName.substring(fullName.lastIndexOf('.') + 1);
+    }
+
     /// Formats a transaction with its nested transactions.
     public static String of(TxnRequest txn) {
         return "compare:<" + join(txn.getCompareList(), RequestText::of)

@@ -19,6 +19,8 @@ import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.member.loop.Clock;
+import kv.member.traffic.Counts;
+import kv.member.traffic.OpenWatches;
 import kv.store.memory.MemberMemory;
 import kv.store.range.Interval;
 import kv.store.watch.WatchFeed;
@@ -36,6 +38,7 @@ public final class MemberWatch implements WatchService {
     private final WatchFeed feed;
     private final ServiceContext context;
     private final WatchHub.Shared shared;
+    private final OpenWatches open = new OpenWatches();
     private final Map<Executor, WatchHub> hubs = new ConcurrentHashMap<>();
 
     public MemberWatch(
@@ -61,8 +64,25 @@ public final class MemberWatch implements WatchService {
         WatchHub hub = hubs.computeIfAbsent(
                 call.loop(), loop -> new WatchHub(feed, loop, shared));
         WatchStream stream = hub.open(reply);
-        call.onCancel(stream::close);
+        Runnable closed = call.internal() ? () -> { } : open.add(call, user(call), stream);
+        call.onCancel(() -> {
+            closed.run();
+            stream.close();
+        });
         return new Requests(call, stream, context);
+    }
+
+    private String user(CallContext call) {
+        try {
+            return context.callers().of(call).user();
+        } catch (KvException invalidToken) {
+            return "";
+        }
+    }
+
+    /// See [OpenWatches#count()].
+    public Counts count() {
+        return open.count();
     }
 
     /// Handles the requests of one client stream in order. Events continue after the client has

@@ -10,6 +10,7 @@ import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
+import kv.member.command.Stage;
 import kv.member.loop.StallCheck;
 import kv.store.range.ReadBudget;
 
@@ -96,6 +97,7 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
             send(budget);
         }
         if (!ended) {
+            Stage.SENDING.enter(call);
             producing.set(false);
             resume();
         }

@@ -3,6 +3,8 @@ package kv.member.service;
 import java.util.concurrent.Executor;
 import kv.api.KvException;
 import kv.api.service.CallContext;
+import kv.member.command.FollowedCall;
+import kv.member.command.Stage;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.ReadRequest;
 import kv.member.loop.Clock;
@@ -24,7 +26,11 @@ public final class Reads {
 
     /// Runs `read` on the call's event loop when the view is recent enough.
     public void linearizable(CallContext call, Runnable read, Refusal refusal) {
-        raft.read(new Waiting(call.loop(), clock.nowNs() + timeoutNs, read, refusal));
+        long nowNs = clock.nowNs();
+        if (call instanceof FollowedCall followed) {
+            followed.stages().enter(Stage.CONSENSUS, nowNs);
+        }
+        raft.read(new Waiting(call, nowNs + timeoutNs, read, refusal));
     }
 
     /// Receives the error of a read that cannot be served.
@@ -35,11 +41,17 @@ public final class Reads {
         void refuse(KvException reason);
     }
 
-    private record Waiting(Executor loop, long deadlineNs, Runnable read, Refusal refusal)
+    private record Waiting(CallContext call, long deadlineNs, Runnable read, Refusal refusal)
             implements ReadRequest {
 
         @Override
+        public Executor loop() {
+            return call.loop();
+        }
+
+        @Override
         public void run() {
+            Stage.READ.enter(call);
             read.run();
         }
 

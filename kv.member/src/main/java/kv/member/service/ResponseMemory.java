@@ -9,6 +9,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
+import kv.member.command.Stage;
 import kv.store.range.ReadBudget;
 
 /// Lets calls wait for the memory of their responses. A call that waits holds no thread, no state
@@ -78,7 +79,9 @@ public final class ResponseMemory {
     }
 
     private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
+        Stage.WAITING.enter(call.call());
         pool.run(lane, () -> {
+            Stage.READ.enter(call.call());
             try {
                 read.accept(call.budget());
                 if (call.budget().mustClose()) {
@@ -115,6 +118,7 @@ public final class ResponseMemory {
     }
 
     private void await(Waiting call, Executor loop, Runnable next) {
+        Stage.WAITING.enter(call.call());
         List<Waiting> cancelled = add(call);
         call.budget().await(loop, () -> {
             remove(call);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import kv.api.service.ClientCall;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
@@ -77,6 +78,11 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
         @Override
         public String page(String endpoint, String path) {
             return members.page(endpoint, path);
+        }
+
+        @Override
+        public String post(String endpoint, String path, String json, ClientCall call) {
+            return members.post(endpoint, path, json, call);
         }
 
         @Override

@@ -86,6 +86,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     HttpProtocol clients(ClientMemory memory) {
         List<HttpHandler> handlers = new ArrayList<>(health());
         handlers.add(JsonDocument.version(() -> VersionText.of(member)));
+        handlers.add(member.localCalls());
         metrics.handler().ifPresent(handlers::add);
         member.services().find(MaintenanceService.class)
                 .ifPresent(maintenance -> handlers.add(new DebugVars(maintenance)));

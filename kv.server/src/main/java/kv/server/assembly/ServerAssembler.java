@@ -145,6 +145,7 @@ final class ServerAssembler {
         new WarmUp(new UnixTransport(), ports.assembler().loops(), Clock.SYSTEM,
                 System.getenv()).run(plugins.protocols().stream().map(Plugin::provider).toList(),
                         member.services(), limits());
+        member.forgetClients();
     }
 
     /// The bound URLs, in the order of the configured ones.

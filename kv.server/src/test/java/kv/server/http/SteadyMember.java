@@ -12,6 +12,7 @@ import kv.api.KvException;
 import kv.api.service.Services;
 import kv.member.RunningMember;
 import kv.member.lease.LeaderLeases;
+import kv.member.local.LocalCalls;
 import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 
@@ -61,6 +62,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     @Override
     public Services measuredServices(UnaryOperator<Services> measure) {
         return measure.apply(services());
+    }
+
+    @Override
+    public LocalCalls localCalls() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -32,6 +32,7 @@ import kv.client.cluster.ClusterView;
 import kv.client.cluster.Diagnosis;
 import kv.client.cluster.Verdict;
 import kv.client.history.KeyHistory;
+import kv.client.local.MemberCalls;
 
 /// The connection to the endpoints of the command line. It opens with the first call and is shared
 /// by all commands of a shell while the endpoints stay the same. Commands call it from one thread;
@@ -220,6 +221,26 @@ public final class Connection implements AutoCloseable {
             running.set(call);
             return call;
         }, key, most));
+    }
+
+    /// Makes kvd's own calls at the members. If there is no quorum for a login, each member checks
+    /// the password itself.
+    ///
+    /// @throws KvException if the members refuse
+    public <T> T atMembers(Function<MemberCalls, T> calls) {
+        return withValidToken(() -> {
+            ClientCall call = signedForMembers();
+            return calls.apply(new MemberCalls(session(), options.endpoints(), () -> call));
+        });
+    }
+
+    private ClientCall signedForMembers() {
+        try {
+            return signed(ClientCall.unlimited());
+        } catch (CommandFailure noLogin) {
+            Login user = login.orElseThrow(() -> noLogin);
+            return ClientCall.unlimited().with(MemberCalls.password(user.user(), user.password()));
+        }
     }
 
     /// Opens a call like [#open()], for a stream that has lost its server.

@@ -2,11 +2,13 @@ package kv.store.watch;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.ReplyStream;
+import kv.store.range.Interval;
 import kv.store.watch.event.EventsResponse;
 import kv.store.watch.event.Selection;
 import kv.store.watch.ranges.WatchedKeys;
@@ -187,6 +189,25 @@ public final class WatchStream {
         waiting.forEach(response -> account(response, -1));
         waiting.clear();
         hub.closed(this);
+    }
+
+    /// The number of watchers.
+    public int size() {
+        return watchers.size();
+    }
+
+    /// Passes on the keys of every `step`-th watcher, after skipping some.
+    ///
+    /// @return how many must be skipped in the next stream, to keep the step
+    public int sample(int skip, int step, Consumer<Interval> keys) {
+        int left = skip;
+        for (var watcher = watchers.first(); watcher != null; watcher = watchers.after(watcher)) {
+            if (left-- == 0) {
+                keys.accept(hub.table().keys.interval(watcher.slot()));
+                left = step - 1;
+            }
+        }
+        return left;
     }
 
     WatchHub hub() {

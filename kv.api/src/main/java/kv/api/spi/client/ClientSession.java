@@ -2,6 +2,7 @@ package kv.api.spi.client;
 
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.service.ClientCall;
 import kv.api.service.Services;
 
 /// Connections to a cluster's members. Thread-safe.
@@ -20,6 +21,16 @@ public interface ClientSession extends AutoCloseable {
     ///
     /// @throws KvException if it is unreachable or refuses the request
     default String page(String endpoint, String path) {
+        throw new KvException(StatusCode.UNIMPLEMENTED, "this client makes no HTTP requests");
+    }
+
+    /// Posts JSON to one of kvd's own paths at an endpoint, and returns the response. Blocks until
+    /// the call's deadline at the latest.
+    ///
+    /// @param path such as `/kvd/clients`
+    /// @param call its metadata become headers; `token` is sent as a bearer token
+    /// @throws KvException the member's refusal; `Unimplemented` if the server lacks the path
+    default String post(String endpoint, String path, String json, ClientCall call) {
         throw new KvException(StatusCode.UNIMPLEMENTED, "this client makes no HTTP requests");
     }
 

@@ -61,6 +61,10 @@ public final class PluginCallers implements Callers {
     @Override
     public Identity of(CallContext call) {
         AuthState now = users.get();
+        Identity known = Callers.known(call, now);
+        if (known != null) {
+            return known;
+        }
         return token(call, now).flatMap(token -> user(token, now))
                 .map(user -> new Identity(user, now.revision())).orElseGet(() -> others.of(call));
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.AuthService;
+import kv.api.service.ClientCall;
 import kv.api.service.ClusterService;
 import kv.api.service.ElectionService;
 import kv.api.service.HealthService;
@@ -154,6 +155,11 @@ public final class GrpcSession implements ClientSession {
     @Override
     public String page(String endpoint, String path) {
         return pages().get(parse(endpoint), path);
+    }
+
+    @Override
+    public String post(String endpoint, String path, String json, ClientCall call) {
+        return pages().post(parse(endpoint), path, json, call);
     }
 
     private synchronized Pages pages() {

@@ -1,12 +1,18 @@
 package kv.plugin.protocol.grpc.client;
 
+import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientOptions;
+import kv.plugin.protocol.grpc.wire.Refusals;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.Transports;
 import kv.transport.peer.client.Dialer;
@@ -19,6 +25,7 @@ import kv.transport.tls.TlsContext;
 final class Pages {
 
     private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
     private static final long TIMEOUT_MS = 10_000;
 
     private final PeerClient client;
@@ -35,18 +42,46 @@ final class Pages {
     ///
     /// @throws KvException if the endpoint is unreachable or refuses the request
     String get(Endpoint endpoint, String path) {
-        String page = endpoint.url() + path;
+        PeerAnswer answer = ask(endpoint,
+                PeerRequest.get(endpoint.url().toUri(), path, dialMs + TIMEOUT_MS));
+        if (answer.status() != OK) {
+            throw new KvException(StatusCode.UNKNOWN, unexpected(endpoint, path, answer));
+        }
+        return new String(answer.body(), StandardCharsets.UTF_8);
+    }
+
+    /// See [kv.api.spi.client.ClientSession#post].
+    String post(Endpoint endpoint, String path, String json, ClientCall call) {
+        Map<String, String> headers = new HashMap<>(call.metadata());
+        headers.put("content-type", "application/json");
+        call.metadata("token").ifPresent(token -> headers.put("authorization", "Bearer " + token));
+        headers.remove("token");
+        long timeoutMs = call.deadlineNs() == Long.MAX_VALUE ? dialMs + TIMEOUT_MS
+                : Math.max(1, TimeUnit.NANOSECONDS.toMillis(call.deadlineNs() - System.nanoTime()));
+        // A kept connection may be dead after a restart, and these calls are idempotent.
+        PeerAnswer answer = ask(endpoint, new PeerRequest("POST", endpoint.url().toUri(), path,
+                headers, json.getBytes(StandardCharsets.UTF_8), timeoutMs).asRepeatable());
+        if (answer.status() == OK) {
+            return answer.text();
+        }
+        throw answer.header("kvd-status").filter(code -> code.matches("[1-9][0-9]?"))
+                .map(code -> Refusals.refusal(Status.fromCodeValue(Integer.parseInt(code))
+                        .withDescription(answer.text())))
+                .orElseGet(() -> new KvException(answer.status() == NOT_FOUND
+                        ? StatusCode.UNIMPLEMENTED : StatusCode.UNKNOWN,
+                        unexpected(endpoint, path, answer)));
+    }
+
+    private static String unexpected(Endpoint endpoint, String path, PeerAnswer answer) {
+        return endpoint.url() + path + " responds with status " + answer.status();
+    }
+
+    private PeerAnswer ask(Endpoint endpoint, PeerRequest request) {
         try {
-            PeerAnswer answer = client.ask(
-                    PeerRequest.get(endpoint.url().toUri(), path, dialMs + TIMEOUT_MS)).join();
-            if (answer.status() != OK) {
-                throw new KvException(
-                        StatusCode.UNKNOWN, page + " responds with status " + answer.status());
-            }
-            return new String(answer.body(), StandardCharsets.UTF_8);
+            return client.ask(request).join();
         } catch (CompletionException e) {
-            throw new KvException(StatusCode.UNAVAILABLE, page + ": " + Objects.toString(
-                    e.getCause().getMessage(), "no response in time"));
+            throw new KvException(StatusCode.UNAVAILABLE, endpoint.url() + request.path() + ": "
+                    + Objects.toString(e.getCause().getMessage(), "no response in time"));
         }
     }
 }

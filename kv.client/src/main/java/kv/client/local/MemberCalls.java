@@ -1,0 +1,166 @@
+package kv.client.local;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.service.ClientCall;
+import kv.api.service.ClusterService;
+import kv.api.spi.client.ClientSession;
+import kv.client.call.Caller;
+
+/// Makes one of kvd's own calls at all members at once. It needs no quorum, and a hung member costs
+/// two seconds. The caller blocks. Thread-safe.
+///
+/// @param session connects to the members
+/// @param endpoints those that the user has named; they are tried for a member whose advertised
+///     URLs cannot be reached from here
+/// @param context creates the context of a call, with the user's token or [#password]
+public record MemberCalls(
+        ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
+
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+    /// The first call also loads classes and connects, and any one member's answer is enough.
+    private static final Duration LIST_LIMIT = Duration.ofSeconds(10);
+    private static final Set<ErrorCode> ABOUT_CALLER = Set.of(ErrorCode.USER_EMPTY,
+            ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION, ErrorCode.AUTH_FAILED,
+            ErrorCode.PERMISSION_DENIED, ErrorCode.USER_NOT_FOUND);
+
+    /// The metadata with which each member checks a password itself, for when there is no quorum
+    /// for a login.
+    public static Map<String, String> password(String user, String password) {
+        return Map.of("authorization", "Basic " + Base64.getEncoder().encodeToString(
+                (user + ":" + password).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// Asks all members.
+    ///
+    /// @param name the path after `/kvd/`
+    /// @param parse reads the answer of one member
+    /// @throws KvException if the members cannot be listed, or if none answers and one refuses the
+    ///     caller or the request
+    public <T> Answers<T> askAll(String name, JsonObject request, Function<JsonObject, T> parse) {
+        ClientCall call = context.get();
+        List<Member> members = members(call).stream()
+                .sorted(Comparator.comparing(MemberCalls::name)).toList();
+        List<CompletableFuture<T>> asked = members.stream().map(member ->
+                start(() -> parse.apply(ask(member, name, request, call)))).toList();
+        List<Answer<T>> answers = new ArrayList<>();
+        List<KvException> refusals = new ArrayList<>();
+        for (Member member : members) {
+            answers.add(asked.get(answers.size()).handle((value, failure) -> {
+                Optional<KvException> refusal =
+                        Optional.ofNullable(failure).map(MemberCalls::refusal);
+                refusal.filter(MemberCalls::aboutCall).ifPresent(refusals::add);
+                return new Answer<>(member.getID(), name(member), Optional.ofNullable(value),
+                        refusal.map(MemberCalls::reason));
+            }).join());
+        }
+        var all = new Answers<>(List.copyOf(answers));
+        if (all.values().isEmpty() && !refusals.isEmpty()) {
+            throw refusals.getFirst();
+        }
+        return all;
+    }
+
+    /// etcd lists its members only through gRPC, and that takes no password.
+    private List<Member> members(ClientCall call) {
+        Supplier<ClientCall> limited = () -> ClientCall.within(LIST_LIMIT).with(call.metadata());
+        if (call.metadata("authorization").isEmpty() || endpoints.isEmpty()) {
+            return new Caller(session.services(), limited).ask(ClusterService.class,
+                    ClusterService::memberList, MemberListRequest.getDefaultInstance())
+                    .getMembersList();
+        }
+        var first = new CompletableFuture<List<Member>>();
+        var left = new AtomicInteger(endpoints.size());
+        endpoints.forEach(endpoint -> start(() -> members(endpoint, limited.get()))
+                .whenComplete((members, failure) -> {
+                    if (failure == null) {
+                        first.complete(members);
+                    } else if (left.decrementAndGet() == 0 || aboutCall(refusal(failure))) {
+                        first.completeExceptionally(failure);
+                    }
+                }));
+        Optional<KvException> refusal = first.handle(
+                (_, failure) -> Optional.ofNullable(failure).map(MemberCalls::refusal)).join();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        return first.join();
+    }
+
+    private List<Member> members(String endpoint, ClientCall call) {
+        return JsonParser.parseString(session.post(endpoint, "/kvd/members", "{}", call))
+                .getAsJsonObject().getAsJsonArray("members").asList().stream()
+                .map(JsonElement::getAsJsonObject).map(json -> Member.newBuilder()
+                        .setID(Long.parseUnsignedLong(json.get("id").getAsString(), 16))
+                        .setName(json.get("name").getAsString())
+                        .addAllClientURLs(json.getAsJsonArray("client_urls").asList().stream()
+                                .map(JsonElement::getAsString).toList()).build()).toList();
+    }
+
+    /// Tries the URLs of a member, and then the endpoints, until the time is over.
+    private JsonObject ask(Member member, String name, JsonObject request, ClientCall call) {
+        if (member.getClientURLsCount() == 0) {
+            throw new KvException(StatusCode.UNAVAILABLE, "it has not started yet");
+        }
+        List<String> urls = new ArrayList<>(member.getClientURLsList());
+        endpoints.stream().filter(endpoint -> !urls.contains(endpoint)).forEach(urls::add);
+        String path = "/kvd/" + name + "?member=" + Long.toHexString(member.getID());
+        ClientCall limited = ClientCall.within(LIMIT).with(call.metadata());
+        KvException first = null;
+        for (String url : urls) {
+            try {
+                return JsonParser.parseString(session.post(url, path, request.toString(), limited))
+                        .getAsJsonObject();
+            } catch (KvException refusal) {
+                first = first == null || aboutCall(refusal) ? refusal : first;
+                if (aboutCall(refusal) || limited.deadlineNs() - System.nanoTime() <= 0) {
+                    break;
+                }
+            }
+        }
+        throw first;
+    }
+
+    private static <T> CompletableFuture<T> start(Supplier<T> task) {
+        return CompletableFuture.supplyAsync(task, Thread::startVirtualThread);
+    }
+
+    private static KvException refusal(Throwable failure) {
+        return failure.getCause() instanceof KvException refusal ? refusal
+                : new KvException(StatusCode.UNKNOWN, "its answer cannot be read");
+    }
+
+    private static boolean aboutCall(KvException refusal) {
+        return refusal.status() == StatusCode.INVALID_ARGUMENT
+                || refusal.code().filter(ABOUT_CALLER::contains).isPresent();
+    }
+
+    private static String reason(KvException refusal) {
+        return refusal.status() == StatusCode.UNIMPLEMENTED
+                ? "it runs etcd or an earlier kvd, or serves no HTTP at its client URL"
+                : refusal.getMessage().replaceFirst("/kvd/\\S*: ", ": ");
+    }
+
+    private static String name(Member member) {
+        return member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+    }
+}

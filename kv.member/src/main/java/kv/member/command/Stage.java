@@ -1,0 +1,24 @@
+package kv.member.command;
+
+import kv.api.service.CallContext;
+
+/// Where a call spends its time.
+public enum Stage {
+    /// For its login, its turn, memory or a thread.
+    WAITING,
+    /// For the leader, the other members and their disks.
+    CONSENSUS,
+    /// For its entry to be applied, and the committed ones before it.
+    APPLY,
+    /// In the service, which reads the state.
+    READ,
+    /// Until the protocol has the whole response.
+    SENDING;
+
+    /// Notes that a call is in this stage from now on. Only the thread that has the call may do so.
+    public void enter(CallContext call) {
+        if (call instanceof FollowedCall followed) {
+            followed.stages().enter(this);
+        }
+    }
+}
