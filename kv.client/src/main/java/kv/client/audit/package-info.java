@@ -1,2 +1,4 @@
-/// Who has changed what: the audit files of all members, as one [AuditTrail]. Only for root.
+/// Who has changed what. [AuditTrail] reads the audit files of all members, which only root may do.
+///
+/// Not here: the changes themselves, which are in `kv.client.history`.
 package kv.client.audit;
