@@ -18,6 +18,7 @@ import kv.member.consensus.WalLoop;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.service.Headers;
+import kv.member.version.ApplyRules;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.rows.TableRows;
@@ -27,19 +28,27 @@ import kv.store.wal.EncodedEntry;
 /// caller's thread. A compaction is accepted but not run, as if the member had stopped just then.
 final class LogReplay {
 
-    private static final int BATCH_ENTRIES = 1024;
+    static final int BATCH_ENTRIES = 1024;
 
     private final MvccStore store;
     private final ApplyLoop loop;
 
     LogReplay(StorageEngine engine, MvccOptions options) {
-        store = MvccStore.open(engine, options, Headers.REVISION_ONLY);
+        this(MvccStore.open(engine, options, Headers.REVISION_ONLY), new LearnerLimit(1),
+                ApplyRules.CURRENT);
+    }
+
+    /// @param assumed see [Cluster#assume]
+    LogReplay(MvccStore store, LearnerLimit learners, ApplyRules assumed) {
+        this.store = store;
         store.neverAwaitCompactions();
         TableRows tables = store.view().tables();
+        Cluster cluster = new Cluster(tables, learners);
+        cluster.assume(assumed);
         MetricRegistry none = MetricRegistry.none();
         RequestMeters meters = new RequestMeters(
                 Clock.SYSTEM, new KeyCounts(none), new SlowRequests(none, Long.MAX_VALUE));
-        loop = new ApplyLoop(new ApplyLoop.Parts(store, new Cluster(tables, new LearnerLimit(1)),
+        loop = new ApplyLoop(new ApplyLoop.Parts(store, cluster,
                 new Alarms(tables), new NoTokens(), new ProposalRegistry(new ProposalBudget(0)),
                 new CommandMeter(none, meters)), event -> { }, Wakeup.NONE, Wakeup.NONE);
     }

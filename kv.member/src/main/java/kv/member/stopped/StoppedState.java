@@ -3,14 +3,10 @@ package kv.member.stopped;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.consensus.RecoveredLog;
-import kv.member.loop.LoopThread;
 import kv.raft.model.EntryKind;
 import kv.raft.model.InvariantError;
 import kv.store.file.StoreRefusal;
@@ -52,21 +48,12 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
         if (log.tail().entries().isEmpty() && !UnfinishedRevision.isIn(engine)) {
             return new StoppedState(engine, stored, log, List.of());
         }
-        // Commands may be nested too deeply for an ordinary stack.
-        Executor deep = task -> Thread.ofPlatform().name("kvd-apply")
-                .stackSize(LoopThread.STACK_BYTES).start(task);
         try {
-            return CompletableFuture.supplyAsync(() -> replay(engine, log, uncommitted), deep)
-                    .join();
-        } catch (CompletionException failed) {
-            switch (failed.getCause()) {
-                case InvariantError entry -> throw new StoreRefusal(directory.path(), "has an entry"
-                        + " that this version cannot apply (" + entry.getMessage() + ")",
-                        "use the release of kvd that wrote it, or the data of another member.");
-                case Error error -> throw error;
-                case RuntimeException exception -> throw exception;
-                default -> throw failed;
-            }
+            return Replay.onLargeStack(() -> replay(engine, log, uncommitted));
+        } catch (InvariantError entry) {
+            throw new StoreRefusal(directory.path(), "has an entry that this version cannot apply ("
+                    + entry.getMessage() + ")",
+                    "use the release of kvd that wrote it, or the data of another member.");
         }
     }
 

@@ -30,7 +30,7 @@ public final class Lessor {
     /// leader, or for the table of a snapshot that a follower installs.
     public static final int LEASE_BYTES = 88;
 
-    private final long minTtlSeconds;
+    private long minTtlSeconds;
     private LeaseTable table;
     private volatile Attachments attachments;
     /// The highest [Lease#serial()] so far.
@@ -59,6 +59,11 @@ public final class Lessor {
     /// Sets the listener for grants and revocations. Called before the first entry is applied.
     public void listen(LeaseListener newListener) {
         listener = newListener;
+    }
+
+    /// Changes the shortest time to live, to apply the next entries as another member has.
+    public synchronized void setMinTtlSeconds(long seconds) {
+        minTtlSeconds = seconds;
     }
 
     /// Finds a lease by its id.

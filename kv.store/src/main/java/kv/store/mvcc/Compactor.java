@@ -58,6 +58,18 @@ final class Compactor {
         return newest;
     }
 
+    /// Replaces the compactions that have not begun by the newest one, which leaves the same rows.
+    /// The futures of the others are completed at once, so no client may wait for them.
+    void merge() {
+        while (waiting.size() > 1) {
+            Order skipped = waiting.remove();
+            Order later = waiting.remove();
+            skipped.finished().complete(null);
+            waiting.addFirst(new Order(later.revision(), skipped.previous(), false,
+                    later.batchSequence(), later.finished()));
+        }
+    }
+
     /// Returns a future that is completed when the newest compaction has finished.
     CompletableFuture<Void> newest() {
         return newest;

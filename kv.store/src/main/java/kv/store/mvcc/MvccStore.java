@@ -299,6 +299,16 @@ public final class MvccStore {
         awaitsCompactions = false;
     }
 
+    /// Runs all accepted compactions to their end on this thread, in at most two passes over the
+    /// rows. For a store without readers and without kvd-engine, whose changes are published.
+    public void finishCompactions() {
+        seal();
+        state.compactor().merge();
+        commitUntil(() -> !compactSlice() && !state.compactor().running()
+                && compactions().isDone());
+        publish();
+    }
+
     /// Whether a compaction cannot begin yet, usually because a reader needs its history.
     public boolean compactionWaits() {
         return state.compactor().waits();
