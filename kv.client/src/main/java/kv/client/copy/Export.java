@@ -14,7 +14,7 @@ import kv.api.pb.mvccpb.KeyValue;
 /// Writes keys to a file as a sequence of JSON objects, in the order of the keys:
 ///
 /// ```
-/// {"kvsh_export":1,"prefix":"/app/","revision":12,"cluster":"cdf818194e3a8c32"}
+/// {"kvsh_export":2,"prefix":"/app/","revision":12,"cluster":"cdf818194e3a8c32"}
 /// {"lease":"694d81a1b2c3d4e5","ttl":60}
 /// {"key":"/app/lock","lease":"694d81a1b2c3d4e5","value":"host-1"}
 /// {"key":"/app/logo","value_base64":"iVBORw0KGgo="}
@@ -22,16 +22,19 @@ import kv.api.pb.mvccpb.KeyValue;
 /// {"key":"/app/settings","value_lines":[
 ///   "port: 80",
 ///   ""]}
+/// {"end":true}
 /// ```
 ///
 /// The first object says what the file contains. A lease comes before its first key. A text of
 /// several lines is a list, so that tools show which lines differ. JSON without blanks is written
-/// as it is. Bytes that are not UTF-8 are in base64. Used by one thread.
+/// as it is. Bytes that are not UTF-8 are in base64. The last object shows that the file is whole.
+/// It has no count, because people add and remove keys. Used by one thread.
 public final class Export {
 
     /// The version of the format.
-    static final int VERSION = 1;
-
+    static final int VERSION = 2;
+    /// The last line. Version 1 has none.
+    static final String END = "{\"end\":true}";
 
     private final Appendable out;
     private final Leases leases;
@@ -59,10 +62,7 @@ public final class Export {
     /// Writes a key.
     public void add(KeyValue pair) throws IOException {
         if (pair.getLease() != 0 && written.add(pair.getLease())) {
-            JsonObject lease = new JsonObject();
-            lease.addProperty("lease", Long.toHexString(pair.getLease()));
-            lease.addProperty("ttl", leases.ttl(pair.getLease()));
-            line(CompactJson.text(lease));
+            lease(pair.getLease());
         }
         JsonObject object = new JsonObject();
         put(object, "key", pair.getKey());
@@ -78,6 +78,21 @@ public final class Export {
         CompactJson.parse(text).ifPresentOrElse(json -> object.add("value_json", json),
                 () -> put(object, "value", pair.getValue()));
         line(CompactJson.text(object));
+    }
+
+    private void lease(long id) throws IOException {
+        long ttl = leases.ttl(id);
+        if (ttl != Leases.UNKNOWN) {
+            JsonObject lease = new JsonObject();
+            lease.addProperty("lease", Long.toHexString(id));
+            lease.addProperty("ttl", ttl);
+            line(CompactJson.text(lease));
+        }
+    }
+
+    /// Writes the last object, without which the file cannot be imported.
+    public void end() throws IOException {
+        line(END);
     }
 
     private void line(String text) throws IOException {

@@ -37,6 +37,8 @@ public final class ExportReader {
     private ByteString prefix = ByteString.EMPTY;
     private long revision;
     private long cluster;
+    /// Whether the last object of an export has yet to come.
+    private boolean open;
 
     /// Reads the first object.
     ///
@@ -57,8 +59,10 @@ public final class ExportReader {
 
     private void begin(JsonObject first) throws IOException {
         String version = text(first, "kvsh_export");
-        if (!version.equals(Integer.toString(Export.VERSION))) {
-            throw new IOException("this kvsh reads format " + Export.VERSION + ", not " + version);
+        open = version.equals(Integer.toString(Export.VERSION));
+        if (!open && !version.equals("1")) {
+            throw new IOException(
+                    "this kvsh reads formats up to " + Export.VERSION + ", not " + version);
         }
         prefix = bytes(first, "prefix").orElse(ByteString.EMPTY);
         revision = number(first, "revision", 10);
@@ -94,13 +98,28 @@ public final class ExportReader {
         JsonObject object = ahead == null ? object() : ahead;
         ahead = null;
         while (object != null && !object.has("key") && !object.has("key_base64")) {
+            if (object.has("end")) {
+                return end();
+            }
             if (!object.has("ttl")) {
                 throw new IOException("an object has no key" + place());
             }
             ttls.put(number(object, "lease", RADIX), number(object, "ttl", 10));
             object = object();
         }
+        if (object == null && open) {
+            throw new IOException("the export is incomplete" + place() + ": make it again, or add"
+                    + " the line " + Export.END + " to use this part");
+        }
         return object == null ? Optional.empty() : Optional.of(pair(object));
+    }
+
+    private Optional<KeyValue> end() throws IOException {
+        open = false;
+        if (object() != null) {
+            throw new IOException("move the line " + Export.END + " to the end" + place());
+        }
+        return Optional.empty();
     }
 
     /// Returns all keys in their order. Errors are [UncheckedIOException]s.
@@ -147,7 +166,9 @@ public final class ExportReader {
                 : object.has("value_json") ? Optional.of(ByteString.copyFromUtf8(
                         intact(CompactJson.text(object.get("value_json")))))
                 : bytes(object, "value");
-        if (key.isEmpty() || value.isEmpty()) {
+        // A deletion in the output of `watch` has an empty value that the key never had.
+        if (key.isEmpty() || value.isEmpty()
+                || object.has("type") && text(object, "type").equals("DELETE")) {
             throw new IOException("a key needs a name and a value" + place());
         }
         return KeyValue.newBuilder().setKey(key).setValue(value.get())

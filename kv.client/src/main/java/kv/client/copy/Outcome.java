@@ -10,6 +10,6 @@ public enum Outcome {
     SAME,
     /// The key has a value that must not be replaced. It was left as it is.
     KEPT,
-    /// The lease of the key had ended when it was exported, so the key was left out.
+    /// The lease of the key has ended, so the key was left out.
     EXPIRED
 }

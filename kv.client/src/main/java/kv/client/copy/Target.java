@@ -9,8 +9,8 @@ import kv.api.pb.mvccpb.KeyValue;
 /// @param value its new value
 /// @param lease the id of its new lease, or 0
 /// @param seen the last revision that may be replaced: a later change by another client is kept
-/// @param source the key that is copied, which must not change at the same time; the default
-///     instance if the value comes from a file
+/// @param source the key that is moved, which must not change at the same time; the default
+///     instance if nothing is moved
 record Target(ByteString key, ByteString value, long lease, long seen, KeyValue source) {
 
     /// Size in a transaction, approximately.

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.Compare;
@@ -16,6 +17,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.KeySpace;
+import kv.client.keys.WriteCheck;
 
 /// Changes keys in transactions. It reads the current values first. The transaction fails if
 /// another client has changed one of the keys since, and is then tried again with the new values.
@@ -70,6 +72,22 @@ final class TargetWriter {
     }
 
     private void writeTogether(List<Target> targets, UnaryOperator<List<Target>> reread) {
+        try {
+            writeUnchanged(targets, reread);
+        } catch (KvException refusal) {
+            if (refusal.code().filter(ErrorCode.LEASE_NOT_FOUND::equals).isEmpty()) {
+                throw refusal;
+            }
+            // A lease has ended since its key was read, and the error does not say which.
+            if (targets.size() == 1) {
+                outcomes.add(Outcome.EXPIRED, targets.getFirst().key());
+            } else {
+                targets.forEach(target -> writeTogether(List.of(target), reread));
+            }
+        }
+    }
+
+    private void writeUnchanged(List<Target> targets, UnaryOperator<List<Target>> reread) {
         List<Target> current = targets;
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             if (current.isEmpty() || tryOnce(current)) {
@@ -92,8 +110,9 @@ final class TargetWriter {
                 change(targets.get(i), now.get(i), outcome, request);
             }
         }
-        if (!options.dryRun() && request.getSuccessCount() > 0
-                && !keys.txn(request.build()).getSucceeded()) {
+        if (options.dryRun()) {
+            WriteCheck.run(request.getSuccessList(), keys::txn);
+        } else if (request.getSuccessCount() > 0 && !keys.txn(request.build()).getSucceeded()) {
             return false;
         }
         for (int i = 0; i < targets.size(); i++) {

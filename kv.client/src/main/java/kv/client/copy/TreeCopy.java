@@ -2,16 +2,23 @@ package kv.client.copy;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
+import kv.client.keys.PagedRange;
 
-/// Copies or moves keys to other names. Each transaction copies several keys, and only if they do
-/// not change at the same time. After an interruption, the same copy can be made again: it skips
-/// what is already done. The copies have the leases of their sources. Used by one thread.
+/// Copies or moves keys to other names, several in each transaction. A copy has the keys of one
+/// revision. A move takes the newest value of each key, and also the keys that appear meanwhile.
+/// After an interruption, either can be made again: it skips what is already done. The new keys
+/// have the leases of their sources. Used by one thread.
 ///
 /// @param from the beginning of the keys, or one key
 /// @param to replaces it in the new keys
@@ -21,6 +28,7 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     private static final int PAGE_KEYS = 5_000;
+    private static final int MAX_PASSES = 10;
 
     /// Returns why this copy is impossible: it would read again what it has written. Empty if it is
     /// possible.
@@ -50,40 +58,83 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
     /// @param outcomes receives the new names of the keys
     public void run(KeySpace keys, CopyOptions options, Outcomes outcomes) {
         TargetWriter writer = new TargetWriter(keys, options, move, outcomes);
+        if (move) {
+            move(keys, options, writer);
+        } else {
+            copy(keys, options, writer);
+        }
+    }
+
+    private void copy(KeySpace keys, CopyOptions options, TargetWriter writer) {
+        Iterator<KeyValue> sources = single ? keys.range(sources().build()).getKvsList().iterator()
+                : new PagedRange(keys, from, 0);
+        List<Target> targets = new ArrayList<>();
+        while (sources.hasNext()) {
+            targets.add(target(sources.next(), options, KeyValue.getDefaultInstance()));
+            if (targets.size() == options.maxOperations() || !sources.hasNext()) {
+                writer.write(targets, UnaryOperator.identity());
+                targets.clear();
+            }
+        }
+    }
+
+    /// A key may be renamed to a place that a pass has left behind. So each further pass moves the
+    /// keys that were created since the one before it began.
+    private void move(KeySpace keys, CopyOptions options, TargetWriter writer) {
+        long after = 0;
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            long until = keys.range(sources().setKeysOnly(true).setLimit(1).build())
+                    .getHeader().getRevision();
+            if (!moveCreated(keys, options, writer, after, until) || single || options.dryRun()) {
+                return;
+            }
+            after = until;
+        }
+        throw new KvException(StatusCode.ABORTED, "other clients keep creating keys that begin"
+                + " with " + from.toStringUtf8() + ": stop them, and move the rest");
+    }
+
+    /// Moves the keys that were created between two revisions.
+    ///
+    /// @return whether any key was created after the first one
+    private boolean moveCreated(
+            KeySpace keys, CopyOptions options, TargetWriter writer, long after, long until) {
         // A transaction compares the source and the target of each key.
         int together = options.maxOperations() / 2;
         RangeRequest.Builder request = sources().setKeysOnly(true).setLimit(PAGE_KEYS);
-        boolean more = true;
-        while (more) {
+        boolean any = false;
+        while (true) {
             RangeResponse page = keys.range(request.build());
-            List<ByteString> names = page.getKvsList().stream().map(KeyValue::getKey).toList();
-            for (int i = 0; i < names.size(); i += together) {
-                List<ByteString> some = names.subList(i, Math.min(i + together, names.size()));
-                writer.write(targets(keys, some, options), changed -> targets(keys,
-                        changed.stream().map(target -> target.source().getKey()).toList(),
-                        options));
+            List<KeyValue> created = page.getKvsList().stream()
+                    .filter(pair -> pair.getCreateRevision() > after).toList();
+            any |= !created.isEmpty();
+            created.stream().filter(pair -> pair.getCreateRevision() <= until)
+                    .map(KeyValue::getKey).gather(Gatherers.windowFixed(together))
+                    .forEach(some -> writer.write(targets(keys, some, options),
+                            changed -> targets(keys, sourceKeys(changed), options)));
+            if (!page.getMore()) {
+                return any;
             }
-            more = page.getMore();
-            if (more) {
-                request.setKey(names.getLast().concat(ZERO));
-            }
+            request.setKey(page.getKvsList().getLast().getKey().concat(ZERO));
         }
+    }
+
+    private static List<ByteString> sourceKeys(List<Target> targets) {
+        return targets.stream().map(target -> target.source().getKey()).toList();
     }
 
     private RangeRequest.Builder sources() {
         return (single ? KeyRange.key(from) : KeyRange.prefix(from)).request();
     }
 
-    /// Reads the sources. Those that no longer exist are left out.
+    /// Reads the sources of a move. Those that no longer exist are left out.
     private List<Target> targets(KeySpace keys, List<ByteString> names, CopyOptions options) {
-        List<Target> targets = new ArrayList<>();
-        for (KeyValue source : TargetWriter.read(keys, names)) {
-            if (source.getModRevision() > 0) {
-                targets.add(new Target(to.concat(source.getKey().substring(from.size())),
-                        source.getValue(), source.getLease(),
-                        options.overwrite() ? Long.MAX_VALUE : 0, source));
-            }
-        }
-        return targets;
+        return TargetWriter.read(keys, names).stream().filter(source -> source.getModRevision() > 0)
+                .map(source -> target(source, options, source)).toList();
+    }
+
+    private Target target(KeyValue source, CopyOptions options, KeyValue deleted) {
+        return new Target(to.concat(source.getKey().substring(from.size())), source.getValue(),
+                source.getLease(), options.overwrite() ? Long.MAX_VALUE : 0, deleted);
     }
 }

@@ -23,7 +23,7 @@ class ExportTest {
 
     private static final CopyOptions DEFAULT = new CopyOptions(false, false, 128);
     private static final String FILE = """
-            {"kvsh_export":1,"prefix":"a/","revision":3,"cluster":"7"}
+            {"kvsh_export":2,"prefix":"a/","revision":3,"cluster":"7"}
             {"lease":"1f","ttl":60}
             {"key":"a/1","lease":"1f","value":"x"}
             {"lease":"20","ttl":0}
@@ -34,6 +34,7 @@ class ExportTest {
               ""]}
             {"key":"a/5","value_json":{"a":[1.0,null],"b":"<é>"}}
             {"key":"a/6","value":"{\\"a\\": 1}"}
+            {"end":true}
             """;
 
     private final MemoryKeys keys = new MemoryKeys();
@@ -43,7 +44,7 @@ class ExportTest {
     private final Leases leases = new Leases() {
         @Override
         public long ttl(long id) {
-            return id == 0x1f ? 60 : 0;
+            return id == 0x1f ? 60 : id == 0x20 ? 0 : UNKNOWN;
         }
 
         @Override
@@ -74,6 +75,7 @@ class ExportTest {
         export.add(pair("a/4", ByteString.copyFromUtf8("port: 80\n"), 0));
         export.add(pair("a/5", ByteString.copyFromUtf8("{\"a\":[1.0,null],\"b\":\"<é>\"}"), 0));
         export.add(pair("a/6", ByteString.copyFromUtf8("{\"a\": 1}"), 0));
+        export.end();
         assertEquals(FILE, text.toString());
     }
 
@@ -95,6 +97,7 @@ class ExportTest {
             pairs.add(pair("k" + i, ByteString.copyFrom(value), 0));
             export.add(pairs.getLast());
         }
+        export.end();
         ExportReader reader = new ExportReader(new StringReader(text.toString()));
         assertEquals(-7, reader.cluster());
         for (KeyValue pair : pairs) {
@@ -210,5 +213,29 @@ class ExportTest {
 
     private static ExportReader saved(byte[] file) throws IOException {
         return new ExportReader(SavedText.of(new ByteArrayInputStream(file)));
+    }
+
+    @Test
+    void refusesAnExportThatIsCutAnywhere() {
+        for (int length = 0; length < FILE.strip().length(); length++) {
+            String cut = FILE.substring(0, length);
+            assertThrows(IOException.class, () -> load(cut, DEFAULT), cut);
+        }
+    }
+
+    @Test
+    void refusesKeysAfterTheEndAndDeletions() {
+        assertThrows(IOException.class,
+                () -> load(FILE + "{\"key\":\"a/7\",\"value\":\"1\"}", DEFAULT));
+        assertThrows(IOException.class,
+                () -> load("{\"type\":\"DELETE\",\"key\":\"a\",\"value\":\"\"}", DEFAULT));
+        assertEquals(List.of(), keys.texts());
+    }
+
+    @Test
+    void doesNotCallALeaseEndedIfItsTimeIsUnknown() throws IOException {
+        StringBuilder text = new StringBuilder();
+        new Export(text, leases).add(pair("a", ByteString.EMPTY, 0x21));
+        assertEquals("{\"key\":\"a\",\"lease\":\"21\",\"value\":\"\"}\n", text.toString());
     }
 }

@@ -8,7 +8,16 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.client.keys.KeySpace;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
 
@@ -104,5 +113,72 @@ class TreeCopyTest {
                 .obstacle(keys));
         assertEquals("", tree("c/d/", "c/", true).obstacle(keys));
         assertEquals("the new name is the old one", tree("a/", "a/", true).obstacle(keys));
+    }
+
+    private void renameDuringTheFirstTransaction() {
+        keys.put("a/m=1", "a/z=job").beforeTransaction(() -> {
+            keys.beforeTransaction(() -> { });
+            keys.txn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder()
+                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("a/z")))).build());
+            keys.put("a/a=job");
+        });
+    }
+
+    @Test
+    void copiesTheKeysOfOneRevision() {
+        renameDuringTheFirstTransaction();
+        run(tree("a/", "b/", false), new CopyOptions(false, false, 2));
+        assertEquals(List.of("a/a=job", "a/m=1", "b/m=1", "b/z=job"), keys.texts());
+    }
+
+    @Test
+    void movesAKeyThatIsRenamedMeanwhile() {
+        renameDuringTheFirstTransaction();
+        run(tree("a/", "b/", true), new CopyOptions(false, false, 2));
+        assertEquals(List.of("b/a=job", "b/m=1"), keys.texts());
+    }
+
+    @Test
+    void reportsThatAMoveCannotCatchUp() {
+        keys.put("a/1=x");
+        assertEquals(StatusCode.ABORTED, assertThrows(KvException.class,
+                () -> tree("a/", "b/", true).run(keys, DEFAULT,
+                        (_, _) -> keys.put("a/" + keys.revision() + "=x"))).status());
+    }
+
+    /// Returns the keys behind a server that refuses transactions with a put of `b/2`.
+    private KeySpace refusing(ErrorCode error) {
+        return new KeySpace() {
+            @Override
+            public RangeResponse range(RangeRequest request) {
+                return keys.range(request);
+            }
+
+            @Override
+            public TxnResponse txn(TxnRequest request) {
+                if (request.getSuccessList().stream().map(RequestOp::getRequestPut)
+                        .anyMatch(put -> put.getKey().toStringUtf8().equals("b/2"))) {
+                    throw new KvException(error);
+                }
+                return keys.txn(request);
+            }
+        };
+    }
+
+    @Test
+    void aDryRunNeedsTheRightToWrite() {
+        keys.put("a/1=x", "a/2=y");
+        assertThrows(KvException.class, () -> tree("a/", "b/", false).run(
+                refusing(ErrorCode.PERMISSION_DENIED), new CopyOptions(false, true, 128),
+                (_, _) -> { }));
+    }
+
+    @Test
+    void leavesOutOnlyTheKeyWhoseLeaseHasEnded() {
+        keys.put("a/1=x", "a/2=y", "a/3=z");
+        tree("a/", "b/", false).run(refusing(ErrorCode.LEASE_NOT_FOUND), DEFAULT,
+                (outcome, _) -> outcomes.add(outcome.name()));
+        assertEquals(List.of("CREATED", "EXPIRED", "CREATED"), outcomes);
     }
 }
