@@ -9,14 +9,21 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.text.TerminalText;
 import org.jline.reader.LineReaderBuilder;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OutputTest {
 
@@ -82,5 +89,42 @@ class OutputTest {
                 .print("\u001b[31m\tü\u00a0\r\u0000\u009b1m\u007f\n");
         assertEquals("\\x1b[31m\tü\u00a0\\x0d\\x00\\xc2\\x9b1m\\x7f\n",
                 screen.toString(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Broken pipe,141,''",
+        "No space left on device,1,Error: the output is incomplete: No space left on device"})
+    void onlyAClosedPipeEndsTheProgramInSilence(String error, int code, String text) {
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        AtomicInteger exit = new AtomicInteger();
+        new StandardOutput(new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                throw new IOException(error);
+            }
+        }, new PrintStream(screen, true, StandardCharsets.UTF_8), exit::set).write('x');
+        assertEquals(code, exit.get());
+        assertEquals(text, screen.toString(StandardCharsets.UTF_8).strip());
+    }
+
+    @Test
+    void errorsOutliveThePager() throws IOException {
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        Pager pager = new Pager(screen, () -> Size.of(80, 2), Optional.of("true"), () -> { });
+        pager.write("1\n2\n3\n".getBytes(StandardCharsets.UTF_8));
+        pager.errors().write('!');
+        pager.end();
+        assertEquals("!", screen.toString(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void argumentsKeepTheirBytesOrAreRefused(@TempDir Path directory) throws IOException {
+        Path line = Files.writeString(directory.resolve("cmdline"), "java\0put\0kÿ\0\0",
+                StandardCharsets.ISO_8859_1);
+        List<String> decoded = List.of("put", "k\ufffd", "");
+        assertEquals(Optional.of(List.of("put", "k\udcff", "")),
+                ProgramArguments.exact(decoded, line));
+        assertEquals(Optional.empty(), ProgramArguments.exact(List.of("other\ufffd"), line));
+        assertEquals(Optional.empty(), ProgramArguments.exact(decoded, directory.resolve("none")));
     }
 }

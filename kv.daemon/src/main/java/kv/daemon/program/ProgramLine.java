@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramFlag.Kind;
-import kv.server.flags.NameSuggestion;
+import kv.api.text.NameSuggestion;
 
 /// Parses the flags of a program with the rules of etcd's subcommands: two dashes, `--x=v` or `--x
 /// v`, switches without a value or with `=`. If a flag is repeated, the last value counts; the

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.Stack;
 import java.util.stream.Collectors;
+import kv.api.text.NameSuggestion;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
 import kv.server.flags.table.FlagType;

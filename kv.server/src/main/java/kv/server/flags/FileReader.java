@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kv.api.text.NameSuggestion;
 import kv.member.config.RefusedStart;
 import kv.server.flags.ConfigFile.Place;
 import kv.server.flags.table.FileKeys;

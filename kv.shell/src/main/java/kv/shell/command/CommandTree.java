@@ -29,6 +29,8 @@ import kv.shell.command.interactive.EditCommand;
 import kv.shell.command.interactive.SharedFlags;
 import kv.shell.command.tree.TreeCommands;
 import kv.shell.flags.Arguments;
+import kv.shell.flags.CommandGroups;
+import kv.shell.flags.CommandGuess;
 import kv.shell.flags.SharedHelp;
 import kv.shell.flags.TextArguments;
 import kv.shell.render.Advice;
@@ -111,6 +113,7 @@ public final class CommandTree {
         AnalysisCommands.all(kvsh).forEach(line::addSubcommand);
         Arguments.configure(line);
         SharedHelp.shorten(line);
+        CommandGroups.install(line);
         line.setExecutionStrategy(parsed -> execute(parsed, kvsh));
         line.setUsageHelpAutoWidth(true);
         // On a terminal, control characters are printed as text: the help has no colors.
@@ -178,7 +181,8 @@ public final class CommandTree {
 
     private static String unmatched(UnmatchedArgumentException failure, CommandSpec command) {
         String word = failure.getUnmatched().getFirst();
-        List<String> similar = failure.getSuggestions();
+        List<String> similar = failure.isUnknownOption() ? failure.getSuggestions()
+                : CommandGuess.of(word, command.subcommands().keySet());
         if (failure.isUnknownOption()) {
             return "unknown flag: " + word.replaceFirst("=.*", "")
                     + (similar.isEmpty() ? "" : "; did you mean " + similar.getFirst() + "?");

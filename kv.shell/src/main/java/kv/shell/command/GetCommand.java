@@ -7,6 +7,8 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.service.KvService;
+import kv.shell.flags.Consistency;
+import kv.shell.render.Format;
 import kv.shell.session.StreamedRange;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,9 +41,8 @@ final class GetCommand implements Callable<Integer> {
             paramLabel = "true|false", description = "print only values (with -w simple)")
     private boolean valuesAlone;
 
-    @Option(names = "--consistency", paramLabel = "l|s", defaultValue = "l",
-            description = "linearizable, or serializable from one member")
-    private String consistency = "l";
+    @Mixin
+    private Consistency consistency = new Consistency();
 
     @Option(names = "--stream", description = "receive a large result in parts")
     private boolean stream;
@@ -124,7 +125,8 @@ final class GetCommand implements Callable<Integer> {
         if (valuesAlone && !kvsh.formatName().equals("simple")) {
             throw Kvsh.badArguments("print-value-only is only for `--write-out=simple`");
         }
-        var format = kvsh.format(valuesAlone);
+        Format format = keysOnly ? kvsh.format(valuesAlone).withoutValues()
+                : kvsh.format(valuesAlone);
         if (stream) {
             format.ranges(StreamedRange.call(kvsh.connection(), request));
         } else {
@@ -157,7 +159,7 @@ final class GetCommand implements Callable<Integer> {
                 .setRangeEnd(range.end())
                 .setKeysOnly(keysOnly)
                 .setCountOnly(countOnly)
-                .setSerializable(Consistency.serializable(consistency));
+                .setSerializable(consistency.serializable());
         selection.into(request);
         return request.build();
     }

@@ -18,6 +18,7 @@ import kv.api.pb.etcdserverpb.MemberUpdateRequest;
 import kv.api.pb.etcdserverpb.MemberUpdateResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClusterService;
+import kv.shell.flags.Consistency;
 import kv.shell.session.CommandFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

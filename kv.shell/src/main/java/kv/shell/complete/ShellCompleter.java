@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.client.keys.Found;
 import kv.client.keys.Found.Name;
+import kv.shell.flags.CommandGroups;
 import kv.shell.render.Formats;
 import kv.shell.session.Place;
 import org.jline.reader.Candidate;
@@ -19,10 +21,14 @@ import org.jline.reader.ParsedLine;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// Completes commands, flags and their values. The name of a value in the help, such as `KEY`,
 /// `FILE` or `ASCEND|DESCEND`, determines what is offered. Runs on the shell's thread.
 public final class ShellCompleter implements Completer {
+
+    /// What follows the first sentence of a help text.
+    private static final Pattern REST = Pattern.compile("(?s)(\\.$|\\. | \\(default).*");
 
     private final CommandSpec commands;
     private final ServerNames names;
@@ -46,11 +52,31 @@ public final class ShellCompleter implements Completer {
         } else if (typed.startsWith("-")) {
             flags(position.command(), typed, candidates);
         } else if (position.namesCommand()) {
-            add(words(position.command().subcommands().keySet().stream()), "", typed, candidates);
+            commands(position.command(), typed, candidates);
         } else {
             String label = position.labels().stream().findFirst().orElse("");
             add(values(label, typed), "", typed, candidates);
         }
+    }
+
+    /// Offers commands. Descriptions appear once a letter is typed: all would not fit on a screen.
+    private void commands(CommandSpec parent, String typed, List<Candidate> candidates) {
+        boolean all = parent == commands && typed.isEmpty();
+        parent.subcommands().forEach((name, command) -> {
+            UsageMessageSpec help = command.getCommandSpec().usageMessage();
+            if (name.startsWith(typed) && !help.hidden()) {
+                candidates.add(all ? described(name, CommandGroups.of(command.getCommandName()))
+                        : described(name, null, help.description()));
+            }
+        });
+    }
+
+    /// Creates a candidate with the first sentence of its help.
+    ///
+    /// @param group the heading under which it is listed, or null
+    private static Candidate described(String word, String group, String... help) {
+        String text = help.length == 0 ? null : REST.matcher(help[0]).replaceFirst("");
+        return new Candidate(word, word, group, text, null, null, true);
     }
 
     private void flags(CommandSpec command, String typed, List<Candidate> candidates) {
@@ -63,8 +89,13 @@ public final class ShellCompleter implements Completer {
             }
             return;
         }
-        add(words(command.options().stream().filter(flag -> !flag.hidden())
-                .map(OptionSpec::longestName)), "", typed, candidates);
+        List<OptionSpec> matching = command.options().stream()
+                .filter(flag -> !flag.hidden() && flag.longestName().startsWith(typed)).toList();
+        // The many flags of all commands would hide the few of this one.
+        List<OptionSpec> own = matching.stream()
+                .filter(flag -> commands.findOption(flag.longestName()) == null).toList();
+        (typed.matches("--?") && !own.isEmpty() ? own : matching).forEach(flag ->
+                candidates.add(described(flag.longestName(), null, flag.description())));
     }
 
     private Found values(String label, String typed) {

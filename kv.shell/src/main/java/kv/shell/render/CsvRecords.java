@@ -14,10 +14,6 @@ import java.util.stream.Collectors;
 /// Prints records as comma-separated values, below one line with the names of the columns.
 final class CsvRecords {
 
-    /// Columns that the first events of a watch may not need, but later ones.
-    private static final List<String> OF_LATER_EVENTS =
-            List.of("prev_kv", "key" + Records.BASE64, "value" + Records.BASE64);
-
     private final PrintStream out;
     private final Gson gson;
     private final UnaryOperator<String> cells;
@@ -35,12 +31,10 @@ final class CsvRecords {
         print(records, List.of());
     }
 
-    /// Prints events of a watch, which may be followed by others.
-    void printEvents(List<JsonObject> records) {
-        print(records, OF_LATER_EVENTS);
-    }
-
-    private void print(List<JsonObject> records, List<String> others) {
+    /// Prints records that may be followed by others.
+    ///
+    /// @param others the columns that only later records may need
+    void print(List<JsonObject> records, List<String> others) {
         if (records.isEmpty()) {
             return;
         }

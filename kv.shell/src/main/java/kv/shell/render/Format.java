@@ -31,6 +31,11 @@ public interface Format {
     /// The format's name on the command line.
     String name();
 
+    /// Returns the format for keys that were read without their values.
+    default Format withoutValues() {
+        return this;
+    }
+
     /// Prints the result of a put.
     default void put(PutResponse answer) {
         throw unsupported();
@@ -153,6 +158,11 @@ public interface Format {
     /// Prints the result of a command that etcdctl does not have.
     default void list(Listing listing) {
         throw unsupported();
+    }
+
+    /// Prints some rows of such a result, which may be followed by others.
+    default void listPart(Listing listing) {
+        list(listing);
     }
 
     private CommandFailure unsupported() {

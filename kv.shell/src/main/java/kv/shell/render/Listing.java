@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /// The result of a command that etcdctl does not have, as a table. Every output format except
 /// protobuf can print it.
@@ -26,6 +27,13 @@ public record Listing(List<String> columns, List<List<Object>> rows) {
             Records.add(record, columns.get(column), row.get(column));
         }
         return record;
+    }
+
+    /// Returns the fields that records have in place of a column whose bytes are no text.
+    List<String> binaryFields() {
+        return IntStream.range(0, columns.size())
+                .filter(at -> rows.stream().anyMatch(row -> row.get(at) instanceof ByteString))
+                .mapToObj(at -> columns.get(at) + Records.BASE64).toList();
     }
 
     /// Returns the cells as text.

@@ -5,10 +5,13 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import java.io.PrintStream;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
@@ -25,20 +28,27 @@ import kv.api.text.GoDuration;
 final class RecordFormat extends MessageFormat {
 
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+    /// What JSON leaves as it is, but YAML forbids, or reads as a line break or a byte order mark.
+    private static final Pattern NOT_YAML =
+            Pattern.compile("[\\x7f-\\x9f\\x{feff}\\x{fffe}\\x{ffff}]");
+
+    /// Fields that the first events of a watch may not have, but later ones.
+    private static final List<String> OF_LATER_EVENTS =
+            List.of("prev_kv", "key" + Records.BASE64, "value" + Records.BASE64);
 
     private final String name;
     private final PrintStream out;
     private final Consumer<List<JsonObject>> results;
-    private final Consumer<List<JsonObject>> events;
+    private final BiConsumer<List<JsonObject>, List<String>> parts;
 
     /// @param results prints all records of a result
-    /// @param events prints events of a watch, which may be followed by others
+    /// @param parts prints records that may be followed by others, with these further fields
     private RecordFormat(String name, PrintStream out, Consumer<List<JsonObject>> results,
-            Consumer<List<JsonObject>> events) {
+            BiConsumer<List<JsonObject>, List<String>> parts) {
         this.name = name;
         this.out = out;
         this.results = results;
-        this.events = events;
+        this.parts = parts;
     }
 
     /// Creates the format with one JSON object on each line.
@@ -46,18 +56,24 @@ final class RecordFormat extends MessageFormat {
         return each("jsonl", out, GSON::toJson);
     }
 
-    /// Creates the YAML format, a list of mappings. JSON values are also YAML.
+    /// Creates the YAML format, a list of mappings. JSON values are also YAML, except for some
+    /// characters.
     static RecordFormat yaml(PrintStream out) {
         return each("yaml", out, record -> record.entrySet().stream()
-                .map(field -> field.getKey() + ": " + GSON.toJson(field.getValue()))
+                .map(field -> field.getKey() + ": " + yaml(GSON.toJson(field.getValue())))
                 .collect(Collectors.joining("\n  ", "- ", "")));
+    }
+
+    private static String yaml(String json) {
+        return NOT_YAML.matcher(json).replaceAll(found ->
+                "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
     }
 
     private static RecordFormat each(
             String name, PrintStream out, Function<JsonObject, String> text) {
         Consumer<List<JsonObject>> print =
                 records -> records.forEach(record -> out.println(text.apply(record)));
-        return new RecordFormat(name, out, print, print);
+        return new RecordFormat(name, out, print, (records, _) -> print.accept(records));
     }
 
     /// Creates the CSV format for programs, with keys and values as they are.
@@ -72,12 +88,21 @@ final class RecordFormat extends MessageFormat {
 
     private static RecordFormat csv(String name, PrintStream out, UnaryOperator<String> cells) {
         CsvRecords csv = new CsvRecords(out, GSON, cells);
-        return new RecordFormat(name, out, csv::print, csv::printEvents);
+        return new RecordFormat(name, out, csv::print, csv::print);
     }
 
     @Override
     public String name() {
         return name;
+    }
+
+    /// An empty value would be imported as such.
+    @Override
+    public Format withoutValues() {
+        return new RecordFormat(name, out, records -> {
+            records.forEach(record -> record.remove("value"));
+            results.accept(records);
+        }, parts);
     }
 
     @Override
@@ -86,8 +111,8 @@ final class RecordFormat extends MessageFormat {
     }
 
     @Override
-    public void ranges(List<RangeResponse> parts) {
-        results.accept(parts.stream().flatMap(part -> Records.of(part).stream()).toList());
+    public void ranges(List<RangeResponse> answers) {
+        results.accept(answers.stream().flatMap(part -> Records.of(part).stream()).toList());
     }
 
     @Override
@@ -96,8 +121,13 @@ final class RecordFormat extends MessageFormat {
     }
 
     @Override
+    public void listPart(Listing listing) {
+        parts.accept(listing.records(), listing.binaryFields());
+    }
+
+    @Override
     public void watch(WatchResponse answer) {
-        events.accept(Records.of(answer));
+        parts.accept(Records.of(answer), OF_LATER_EVENTS);
         out.flush();
     }
 

@@ -15,16 +15,25 @@ public final class ConnectedKeys implements KeySpace, AutoCloseable {
 
     private final Connection connection;
     private final Interrupt interrupt;
+    private final boolean serializable;
 
     /// Handles Ctrl-C until it is closed.
     public ConnectedKeys(Connection connection) {
+        this(connection, false);
+    }
+
+    /// @param serializable whether a member reads from its own state, which needs no quorum
+    public ConnectedKeys(Connection connection, boolean serializable) {
         this.connection = connection;
+        this.serializable = serializable;
         interrupt = new Interrupt(connection, connection::cancel);
     }
 
     @Override
     public RangeResponse range(RangeRequest request) {
-        return call((service, call, reply) -> service.range(call, request, reply));
+        RangeRequest read =
+                serializable ? request.toBuilder().setSerializable(true).build() : request;
+        return call((service, call, reply) -> service.range(call, read, reply));
     }
 
     @Override

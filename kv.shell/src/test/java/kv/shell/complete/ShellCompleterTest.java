@@ -33,4 +33,21 @@ class ShellCompleterTest {
         assertEquals(List.of(directory + "/plain"),
                 offered.stream().map(Candidate::value).toList());
     }
+
+    @Test
+    void describesCommandsAndOffersTheirOwnFlagsFirst() {
+        var commands = new CommandLine(CommandSpec.create().addOption(OptionSpec
+                .builder("--endpoints").scopeType(CommandLine.ScopeType.INHERIT).build()));
+        CommandSpec get = CommandSpec.create().addOption(
+                OptionSpec.builder("--prefix").description("all keys (default: no)").build());
+        get.usageMessage().description("Reads a key. More.");
+        commands.addSubcommand("get", get);
+        List<Candidate> offered = new ArrayList<>();
+        for (String line : List.of("g", "get --", "get --e")) {
+            new ShellCompleter(commands, null, new Place()).complete(null,
+                    new LineParser().parse(line, line.length(), ParseContext.COMPLETE), offered);
+        }
+        assertEquals(List.of("get: Reads a key", "--prefix: all keys", "--endpoints: null"),
+                offered.stream().map(one -> one.value() + ": " + one.descr()).toList());
+    }
 }

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import kv.shell.render.GoText;
 import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
 import org.jline.reader.Parser.ParseContext;
@@ -115,5 +116,32 @@ class WordsTest {
             assertEquals(List.of("put", value, value, "$v"),
                     Command.at("put $v \"${v}\" '$v'", 0, Map.of("v", value), true).words());
         }
+    }
+
+    @Test
+    void binaryKeysCanBeTypedAsTheyArePrinted() {
+        Random random = new Random(17);
+        for (int i = 0; i < 2_000; i++) {
+            byte[] bytes = new byte[random.nextInt(5)];
+            random.nextBytes(bytes);
+            ByteString key = ByteString.copyFrom(bytes).concat(TypedBytes.of("\1💀\u200b"));
+            String line = "get " + GoText.quoted(key);
+            assertEquals(key, TypedBytes.of(Command.at(line, 0, Map.of(), true).words().getLast()));
+            Words.of("$'\\" + text(random) + "\\U" + random.nextInt() + "\\ud800'");
+        }
+        assertEquals("\\xff", Command.at("\"\\xff\"", 0, Map.of(), false).words().getFirst());
+        assertEquals("\\n", Command.at("\"\\n\"", 0, Map.of(), true).words().getFirst());
+    }
+
+    @Test
+    void dollarQuotesHaveEscapes() {
+        assertEquals(List.of("a\udcff\0\n'\\qb", "$'x'"),
+                Words.of("a$'\\xff\\0\\n\\'\\q'b \"$'x'\"").texts());
+    }
+
+    @Test
+    void findsTheCommandsAfterARedirection() {
+        assertEquals(List.of("mv", "cd", "ls"), Command.at(
+                "get a 2>&1 | diff - '; cp' >f; mv a b&&cd || ls", 0, Map.of(), true).laterNames());
     }
 }

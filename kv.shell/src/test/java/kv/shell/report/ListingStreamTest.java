@@ -42,6 +42,17 @@ class ListingStreamTest {
     }
 
     @Test
+    void anEndlessListingHasColumnsForBinaryKeysFromTheStart() {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        var listing = new ListingStream(new Formats("csv", false, false).to(out, out), out, "key");
+        listing.add("", ByteString.copyFromUtf8("a"));
+        listing.release();
+        listing.add("", ByteString.copyFrom(new byte[] {-1}));
+        assertEquals("key,key_base64\na,\n,/w==\n", printed.toString(StandardCharsets.UTF_8));
+    }
+
+    @Test
     void drawsTheLatestNumbers() {
         Sparkline chart = new Sparkline(4);
         assertEquals("", chart.toString());

@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import kv.api.pb.mvccpb.Event.EventType;
 import kv.api.pb.mvccpb.Event;
+import kv.api.pb.mvccpb.Event.EventType;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.shell.command.access.Invocation;
 import kv.shell.render.GoText;
@@ -97,6 +97,7 @@ public final class MonitorCommand implements Callable<Integer> {
                             pair.getModRevision(), pair.getVersion(), pair.getValue().size());
                 }
             }
+            listing.release();
             out.flush();
         }
 

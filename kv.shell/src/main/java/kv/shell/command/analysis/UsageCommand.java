@@ -50,7 +50,7 @@ public final class UsageCommand implements Callable<Integer> {
         }
         ByteString prefix = Prefixes.of(kvsh, "du", arguments);
         Progress progress = kvsh.progress();
-        try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection());
+        try (ConnectedKeys keys = options.keys(kvsh);
                 ListingStream listing = new ListingStream(
                         kvsh.format(), kvsh.out(), "prefix", "keys", "bytes")) {
             LevelUsage usage = new LevelUsage(prefix, options.separator(), depth, level -> {

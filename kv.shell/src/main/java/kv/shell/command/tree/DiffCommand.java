@@ -18,6 +18,7 @@ import kv.client.diff.TreeDiff.Tree;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
+import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.bulk.MakeMirrorCommand.DestinationOptions;
 import kv.shell.line.TypedBytes;
@@ -178,6 +179,12 @@ public final class DiffCommand implements Callable<Integer> {
                 name + (revision == 0 ? "" : " @" + revision) + cluster);
     }
 
+    /// Keys are compared by what follows the prefix, so both prefixes need the `/` of a folder.
+    private static String like(ByteString exported, String typed) {
+        boolean folder = exported.endsWith(Separator.SLASH.text());
+        return folder && !typed.isEmpty() && !typed.endsWith("/") ? typed + "/" : typed;
+    }
+
     private boolean compareFile(KeySpace keys) {
         if (arguments.size() > 1) {
             throw Invocation.badArguments("diff --file needs at most one prefix");
@@ -185,7 +192,7 @@ public final class DiffCommand implements Callable<Integer> {
         try (InputStream text = Files.newInputStream(file)) {
             ExportReader export = new ExportReader(SavedText.of(text));
             String name = arguments.isEmpty() ? TypedBytes.text(export.prefix())
-                    : kvsh.place().key(arguments.getFirst());
+                    : like(export.prefix(), kvsh.place().key(arguments.getFirst()));
             Side now = new Side(keys, name, 0, name.isEmpty() ? "the cluster" : name);
             try (DifferencePrinter printer =
                     new DifferencePrinter(kvsh, namesOnly, file.toString(), now.title())) {

@@ -15,12 +15,15 @@ import java.util.concurrent.Callable;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
+import kv.client.copy.Leases;
 import kv.client.copy.SavedText;
 import kv.client.file.PrivateFile;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.shell.command.access.Invocation;
+import kv.shell.flags.Consistency;
 import kv.shell.line.TypedBytes;
+import kv.shell.render.GoText;
 import kv.shell.report.Counted;
 import kv.shell.report.ListingStream;
 import kv.shell.session.CommandFailure;
@@ -54,6 +57,9 @@ public final class FileCommands {
         @Option(names = "--rev", paramLabel = "REVISION", description = "read at this revision")
         private long revision;
 
+        @Mixin
+        private Consistency consistency = new Consistency();
+
         /// @param kvsh the shared flags, connection and streams
         public Save(Invocation kvsh) {
             this.kvsh = kvsh;
@@ -66,7 +72,8 @@ public final class FileCommands {
             }
             ByteString prefix = TypedBytes.of(
                     kvsh.place().key(arguments.isEmpty() ? "" : arguments.getFirst()));
-            try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
+            try (ConnectedKeys keys =
+                    new ConnectedKeys(kvsh.connection(), consistency.serializable())) {
                 if (arguments.size() < 2) {
                     write(keys, prefix, kvsh.out());
                     return 0;
@@ -76,6 +83,10 @@ public final class FileCommands {
                     Writer out = new BufferedWriter(
                             Channels.newWriter(channel, StandardCharsets.UTF_8));
                     long written = write(keys, prefix, out);
+                    if (written == 0 && Files.exists(file) && Files.size(file) > 0) {
+                        throw new IOException("no key begins with " + GoText.quoted(prefix)
+                                + ", so the file was kept: check the prefix, or remove the file");
+                    }
                     out.flush();
                     return written;
                 });
@@ -96,7 +107,9 @@ public final class FileCommands {
         private long write(KeySpace keys, ByteString prefix, Appendable out)
                 throws IOException {
             PagedRange range = new PagedRange(keys, prefix, revision);
-            Export export = new Export(out, new ConnectedLeases(kvsh.connection()));
+            Leases leases = new ConnectedLeases(kvsh.connection());
+            Export export = new Export(out, consistency.serializable()
+                    ? new LeaderlessLeases(leases, kvsh.err()) : leases);
             export.begin(prefix, range.revision(), range.cluster());
             long written = 0;
             try (Progress progress = kvsh.progress()) {
@@ -108,6 +121,7 @@ public final class FileCommands {
                     }
                 }
             }
+            export.end();
             return written;
         }
     }

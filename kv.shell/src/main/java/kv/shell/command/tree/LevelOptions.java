@@ -5,7 +5,10 @@ import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
 import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
+import kv.shell.flags.Consistency;
 import kv.shell.line.TypedBytes;
+import kv.shell.session.ConnectedKeys;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The flags of commands that read levels of keys.
@@ -17,6 +20,14 @@ public final class LevelOptions {
 
     @Option(names = "--rev", paramLabel = "REVISION", description = "read at this revision")
     private long revision;
+
+    @Mixin
+    private Consistency consistency = new Consistency();
+
+    /// Opens the keys with the consistency that the user has chosen.
+    public ConnectedKeys keys(Invocation kvsh) {
+        return new ConnectedKeys(kvsh.connection(), consistency.serializable());
+    }
 
     /// The separator.
     public Separator separator() {

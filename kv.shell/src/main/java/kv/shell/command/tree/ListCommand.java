@@ -51,7 +51,7 @@ public final class ListCommand implements Callable<Integer> {
         }
         String typed = arguments.isEmpty() ? "" : arguments.getFirst();
         ByteString folder = TypedBytes.of(options.prefix(kvsh, typed));
-        try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection());
+        try (ConnectedKeys keys = options.keys(kvsh);
                 ListingStream listing = new ListingStream(kvsh.format(), kvsh.out(),
                         "name", "key", "folder", "keys", "mod_revision", "version")) {
             Levels levels = options.levels(keys, folder);

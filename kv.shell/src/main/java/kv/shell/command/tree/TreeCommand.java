@@ -50,7 +50,7 @@ public final class TreeCommand implements Callable<Integer> {
                     "tree needs at most one folder, and a depth and limit above 0");
         }
         String folder = options.prefix(kvsh, arguments.isEmpty() ? "" : arguments.getFirst());
-        try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection());
+        try (ConnectedKeys keys = options.keys(kvsh);
                 ListingStream listing = new ListingStream(
                         kvsh.format(), kvsh.out(), "key", "folder", "level", "keys")) {
             if (listing.simple()) {

@@ -15,6 +15,7 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.TxnPreview;
+import kv.client.keys.WriteCheck;
 import kv.shell.render.GoText;
 
 /// Prints what a transaction would do.
@@ -27,8 +28,10 @@ public record DryRun(TxnRequest request, List<String> comparisons) {
 
     /// Prints the comparisons, and the operations that would run.
     ///
-    /// @param cluster runs a transaction, which only reads
+    /// @param cluster runs a transaction, which changes nothing
     public void print(Function<TxnRequest, TxnResponse> cluster, PrintStream out) {
+        WriteCheck.run(request.getSuccessList(), cluster);
+        WriteCheck.run(request.getFailureList(), cluster);
         TxnPreview preview = TxnPreview.of(request, DETAIL, cluster);
         for (int i = 0; i < comparisons.size(); i++) {
             out.println(comparisons.get(i) + ": "

@@ -1,4 +1,4 @@
-package kv.server.flags;
+package kv.api.text;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,0 +1,58 @@
+package kv.shell.flags;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/// The commands by their subject, for the help and for completion. Stateless.
+public final class CommandGroups {
+
+    private static final String OTHER = "Other";
+    private static final List<Group> GROUPS = List.of(
+            new Group("Keys", "get put del edit txn watch"),
+            new Group("Folders", "ls tree cd pwd cp mv export import"),
+            new Group("History", "log diff revert compaction"),
+            new Group("Leases and locks", "lease lock elect"),
+            new Group("Load and space", "top monitor stat latency slow limit du bigkeys check"),
+            new Group("Cluster", "status member endpoint alarm move-leader defrag snapshot"
+                    + " downgrade make-mirror"),
+            new Group("Access", "auth user role audit"));
+
+    /// @param names of the commands, with blanks between them
+    private record Group(String title, String names) {
+
+        List<String> commands() {
+            return List.of(names.split(" "));
+        }
+    }
+
+    private CommandGroups() {
+    }
+
+    /// Returns the title of a command's group.
+    public static String of(String command) {
+        return GROUPS.stream().filter(group -> group.commands().contains(command))
+                .map(Group::title).findFirst().orElse(OTHER);
+    }
+
+    /// Makes the help of the program list its commands in groups.
+    public static void install(CommandLine line) {
+        Map<String, CommandLine.IHelpSectionRenderer> sections =
+                line.getCommandSpec().usageMessage().sectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::list);
+    }
+
+    private static String list(Help help) {
+        return Stream.concat(GROUPS.stream().map(Group::title), Stream.of(OTHER)).map(title -> {
+            Map<String, Help> commands = new LinkedHashMap<>(help.subcommands());
+            commands.values().removeIf(command -> !of(command.commandSpec().name()).equals(title));
+            return "\n" + title + ":\n" + help.commandList(commands);
+        }).collect(Collectors.joining());
+    }
+}

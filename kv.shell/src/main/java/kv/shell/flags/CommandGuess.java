@@ -1,0 +1,33 @@
+package kv.shell.flags;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import kv.api.text.NameSuggestion;
+
+/// Guesses which command an unknown word means. Stateless.
+public final class CommandGuess {
+
+    /// What other shells and databases call our commands.
+    private static final Map<String, String> ELSEWHERE = Map.ofEntries(
+            Map.entry("rm", "del"), Map.entry("rmdir", "del"), Map.entry("delete", "del"),
+            Map.entry("remove", "del"), Map.entry("cat", "get"), Map.entry("set", "put"),
+            Map.entry("find", "tree"), Map.entry("keys", "ls"), Map.entry("list", "ls"),
+            Map.entry("dir", "ls"), Map.entry("history", "log"), Map.entry("undo", "revert"),
+            Map.entry("copy", "cp"), Map.entry("move", "mv"), Map.entry("rename", "mv"),
+            Map.entry("health", "status"), Map.entry("backup", "snapshot"));
+
+    private CommandGuess() {
+    }
+
+    /// Returns the commands that the user may mean: the one with this name elsewhere, those that
+    /// begin with the word, or the one that differs by a typing error.
+    public static List<String> of(String word, Collection<String> commands) {
+        if (commands.contains(ELSEWHERE.getOrDefault(word, ""))) {
+            return List.of(ELSEWHERE.get(word));
+        }
+        List<String> longer =
+                commands.stream().filter(name -> !word.isEmpty() && name.startsWith(word)).toList();
+        return longer.isEmpty() ? NameSuggestion.to(word, commands).stream().toList() : longer;
+    }
+}
