@@ -40,6 +40,7 @@
     <module>plugins/transport-memory</module>
     <module>plugins/proxy-tcp</module>
     <module>plugins/auth-oidc</module>
+    <module>plugins/backup-file</module>
     <module>plugins/proxy-grpc</module>
     <module>plugins/sample-echo</module>
     <module>kv.member</module>
@@ -91,6 +92,7 @@
     <gson.version>2.15.0</gson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
+    <tink.version>1.24.0</tink.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <mapdb.version>3.1.0</mapdb.version>
     <kotlin.version>2.5.0</kotlin.version>
@@ -218,6 +220,7 @@
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.transport.memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.proxy.tcp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.auth.oidc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.plugin.backup.file</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.sample.echo</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
@@ -346,6 +349,14 @@
 
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>

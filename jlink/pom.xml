@@ -20,7 +20,7 @@
     <!-- With true, the build creates no AOT caches: it is faster, but the image starts more slowly. -->
     <image.untrained>false</image.untrained>
     <!-- Programs and plugins. jlink adds the modules that they require. -->
-    <roots.kvd>kv.daemon,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.auth.oidc,kv.plugin.proxy.grpc,kv.plugin.api.v2</roots.kvd>
+    <roots.kvd>kv.daemon,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.auth.oidc,kv.plugin.proxy.grpc,kv.plugin.api.v2,kv.plugin.backup.file</roots.kvd>
     <!-- Loaded through ServiceLoader or reflection, so no module requires them. -->
     <roots.bound>org.slf4j.jul,org.jline.terminal.ffm,io.grpc.util</roots.bound>
     <!-- For operators (JMX, Flight Recorder, jcmd) and third-party plugins. -->
@@ -71,6 +71,10 @@
     <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.auth.oidc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.backup.file</artifactId>
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
@@ -293,6 +297,10 @@
                 <module>
                   <artifact><groupId>com.github.freva</groupId><artifactId>ascii-table</artifactId><version>${ascii-table.version}</version></artifact>
                   <moduleInfoFile>src/modules/ascii.table/module-info.java</moduleInfoFile>
+                </module>
+                <module>
+                  <artifact><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><version>${tink.version}</version></artifact>
+                  <moduleInfoFile>src/modules/com.google.crypto.tink/module-info.java</moduleInfoFile>
                 </module>
                 <module>
                   <artifact><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></artifact>

@@ -57,6 +57,15 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.tck</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.heap</artifactId>
       <scope>test</scope>

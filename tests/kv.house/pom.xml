@@ -109,6 +109,11 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.plugin.backup.file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.plugin.transport.memory</artifactId>
       <scope>test</scope>
     </dependency>

@@ -27,6 +27,7 @@ module kv.api {
     exports kv.api.pb.walpb;
     exports kv.api.service;
     exports kv.api.spi.authentication;
+    exports kv.api.spi.backup;
     exports kv.api.spi.client;
     exports kv.api.spi.console;
     exports kv.api.spi.http;

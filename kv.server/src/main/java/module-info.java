@@ -9,6 +9,7 @@ module kv.server {
     requires kv.net;
     requires kv.store;
     requires kv.transport;
+    requires com.google.crypto.tink;
     requires com.google.gson;
     requires com.google.protobuf;
     requires info.picocli;
@@ -28,6 +29,7 @@ module kv.server {
 
     // Each kind of plugin is loaded when it is first needed.
     uses kv.api.spi.authentication.AuthenticatorProvider; // tokens and passwords of others
+    uses kv.api.spi.backup.BackupProvider; // --backup-url
     uses kv.api.spi.client.ClientProvider; // the console's connection to the cluster
     uses kv.api.spi.console.ConsoleProvider; // --listen-admin-urls
     uses kv.api.spi.http.HttpHandlerProvider; // more paths on the client port

@@ -8,7 +8,8 @@ open module kv.tck {
     // Only for the messages of the protocol tests. A plugin may use another version of protobuf.
     requires com.google.protobuf;
 
-    // The conformance tests for storage engines and protocols.
+    // The conformance tests for storage engines, backup targets and protocols.
     exports kv.tck;
+    exports kv.tck.backup;
     exports kv.tck.protocol;
 }

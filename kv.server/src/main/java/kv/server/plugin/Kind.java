@@ -3,6 +3,7 @@ package kv.server.plugin;
 import java.util.List;
 import java.util.function.Function;
 import kv.api.spi.authentication.AuthenticatorProvider;
+import kv.api.spi.backup.BackupProvider;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.console.ConsoleProvider;
 import kv.api.spi.http.HttpHandlerProvider;
@@ -32,9 +33,10 @@ record Kind<P>(Class<P> type, String description, Function<P, String> naming) {
     static final Kind<ProgramProvider> PROGRAM = of(ProgramProvider.class, "program");
     static final Kind<AuthenticatorProvider> AUTHENTICATOR =
             of(AuthenticatorProvider.class, "authentication");
+    static final Kind<BackupProvider> BACKUP = of(BackupProvider.class, "backup target");
 
     static final List<Kind<?>> ALL = List.of(STORAGE, PROTOCOL, HANDLER, METRICS, TRANSPORT, CLIENT,
-            CONSOLE, PROGRAM, AUTHENTICATOR);
+            CONSOLE, PROGRAM, AUTHENTICATOR, BACKUP);
 
     private static <P extends PluginProvider> Kind<P> of(Class<P> type, String description) {
         return new Kind<>(type, description, PluginProvider::name);

@@ -2,6 +2,7 @@ package kv.server.plugin;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.spi.authentication.Authenticator;
+import kv.api.spi.backup.BackupProvider;
+import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.console.ConsoleProvider;
 import kv.api.spi.http.HttpHandlerProvider;
@@ -26,6 +29,8 @@ import kv.api.spi.transport.TransportProvider;
 import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
+import kv.server.plugin.backup.BackupKey;
+import kv.server.plugin.backup.Encryption;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.NettyTransport;
 import kv.transport.netty.Transports;
@@ -143,6 +148,26 @@ public final class PluginCatalog implements AutoCloseable {
                                         .map(Plugin::toString).collect(Collectors.joining(", "))))
                         .advise("choose one of those, or put the plugin's jar into --plugin-dir; "
                                 + "kvd plugins tells what became of each jar there"));
+    }
+
+    /// The target of backups at a URL. It is not contacted yet.
+    ///
+    /// @param keyFile has the keys if the objects are encrypted
+    /// @throws RefusedStart if no plugin takes the URL, or the key file is unusable
+    public BackupTarget backupTarget(URI url, Optional<Path> keyFile) {
+        List<Plugin<BackupProvider>> present = usable(Kind.BACKUP);
+        Plugin<BackupProvider> plugin = present.stream()
+                .filter(found -> found.name().equals(url.getScheme())).findFirst()
+                .orElseThrow(() -> RefusedStart.because("unknown backup target",
+                        "no plugin keeps backups at this kind of URL; present: " + present)
+                        .advise("give a URL such as file:///var/backups/kvd or s3://BUCKET/PATH; "
+                                + "kvd plugins tells which plugins are left out, and why"));
+        List<BackupKey> keys = keyFile.map(BackupKey::readAll).orElse(List.of());
+        try {
+            return new Encryption(plugin.provider().open(url), keys);
+        } catch (IllegalArgumentException e) {
+            throw RefusedStart.because("invalid backup URL", e.getMessage());
+        }
     }
 
     /// The plugin that connects to members, with the transports of this catalog.

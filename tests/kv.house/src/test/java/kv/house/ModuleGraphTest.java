@@ -42,6 +42,7 @@ class ModuleGraphTest {
                     "kv.plugin.transport.memory"),
             "simpleclient", Set.of("kv.plugin.metrics.prometheus"),
             "rocksdbjni", Set.of("kv.plugin.storage.rocksdb"),
+            "com.google.crypto.tink", Set.of("kv.server"),
             "org.dnsjava", Set.of("kv.net"),
             "mapdb", Set.of("kv.plugin.storage.mapdb"),
             "io.javalin", Set.of("kv.admin"),

@@ -1,0 +1,68 @@
+package kv.api.spi.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+
+/// A flat store of immutable objects. Formats, compression, encryption and retention are kvd's job.
+///
+/// A name consists of parts that are joined by `/`. A part has ASCII letters, digits and `._-`,
+/// and does not begin with a dot. No name continues another one with `/`.
+///
+/// Several threads and several processes use a target at once. Calls may block, but a target on
+/// the network limits their time and ends them at an interrupt. Every failure is an [IOException],
+/// and the target stays usable after it. A place that does not exist is a failure, not an empty
+/// target.
+public interface BackupTarget extends Closeable {
+
+    /// Produces the bytes of an object.
+    @FunctionalInterface
+    interface Content {
+
+        /// Writes all bytes. Closing the stream is allowed, and does not complete the object.
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /// Stores an object of any size in bounded memory. When this returns, the object is durable,
+    /// and all readers and lists see it. Nobody ever sees a part of it.
+    ///
+    /// After a failure of the target the object may exist, so a name may be written again. It then
+    /// has one of the two contents.
+    ///
+    /// @param content is called at most once, on this thread. If it throws, nothing is stored and
+    ///     its exception is passed on
+    void write(String name, Content content) throws IOException;
+
+    /// Stores a small object.
+    default void write(String name, byte[] content) throws IOException {
+        write(name, out -> out.write(content));
+    }
+
+    /// Opens an object. The stream fails if it cannot deliver all bytes; it never just ends early.
+    ///
+    /// @throws java.nio.file.NoSuchFileException if there is no such object
+    InputStream read(String name) throws IOException;
+
+    /// Lists objects in the order of their names.
+    ///
+    /// @param prefix the beginning of their names, which need not be a whole part
+    /// @param after only greater names are listed; empty for all
+    /// @param limit positive. Fewer objects are returned only if there are no more
+    List<StoredObject> list(String prefix, String after, int limit) throws IOException;
+
+    /// Lists all objects whose names begin with a prefix.
+    default List<StoredObject> list(String prefix) throws IOException {
+        return list(prefix, "", Integer.MAX_VALUE);
+    }
+
+    /// Deletes an object, if it exists.
+    void delete(String name) throws IOException;
+
+    /// Releases connections and threads.
+    @Override
+    default void close() throws IOException {
+        // a target without any has nothing to do
+    }
+}

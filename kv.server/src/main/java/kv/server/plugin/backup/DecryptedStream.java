@@ -1,0 +1,64 @@
+package kv.server.plugin.backup;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import kv.api.spi.backup.UnreadableObject;
+
+/// The content of an encrypted object. It tells damage from a failure of the target, for both of
+/// which Tink throws a plain [IOException]. One thread.
+final class DecryptedStream extends InputStream {
+
+    private final String name;
+    private final InputStream clear;
+    private boolean targetFailed;
+
+    /// @param stored positioned at Tink's header
+    DecryptedStream(String name, BackupKey key, InputStream stored) throws IOException {
+        this.name = name;
+        try {
+            clear = key.cipher().newDecryptingStream(new Watched(stored),
+                    name.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot decrypt " + name, e);
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        try {
+            return clear.read(into, offset, length);
+        } catch (IOException e) {
+            throw targetFailed ? e
+                    : new UnreadableObject(name + " is damaged, or was written with another name");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        clear.close();
+    }
+
+    private final class Watched extends FilterInputStream {
+
+        Watched(InputStream stored) {
+            super(stored);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            targetFailed = true;
+            int count = in.read(into, offset, length);
+            targetFailed = false;
+            return count;
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package kv.plugin.backup.file;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+
+/// Objects as files below a directory. Each is written to a hidden folder, synced and then renamed.
+/// Only its owner can read it.
+///
+/// The directory itself is never created: if its volume is not mounted, the backups would fill the
+/// disk below the mount point. Any thread.
+record DirectoryTarget(Path root) implements BackupTarget {
+
+    private static final Pattern PART = Pattern.compile("[\\w-][\\w.-]*");
+    private static final String UNFINISHED = ".unfinished";
+
+    /// An unfinished file that has not grown for this long was left by a crash.
+    private static final Duration ABANDONED = Duration.ofHours(1);
+
+    /// How often a file is moved into a folder that a deletion removes at the same moment.
+    private static final int MOVES = 10;
+
+    @Override
+    public void write(String name, Content content) throws IOException {
+        Path file = file(name);
+        Path unfinished = createUnfinished();
+        try {
+            deleteAbandoned(unfinished);
+            fill(unfinished, content);
+            publish(unfinished, file);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    private Path createUnfinished() throws IOException {
+        try {
+            createFolder(root.resolve(UNFINISHED));
+            return Files.createTempFile(root.resolve(UNFINISHED), "", "");
+        } catch (AccessDeniedException e) {
+            throw new IOException("this user may not write to the backup directory " + root, e);
+        }
+    }
+
+    /// Takes the time from a new file, because the clock of a file server may differ from ours.
+    private static void deleteAbandoned(Path created) throws IOException {
+        Instant limit = Files.getLastModifiedTime(created).toInstant().minus(ABANDONED);
+        for (Path file : entries(created.getParent())) {
+            try {
+                if (Files.getLastModifiedTime(file).toInstant().isBefore(limit)) {
+                    Files.delete(file);
+                }
+            } catch (NoSuchFileException _) {
+                // its writer has finished
+            }
+        }
+    }
+
+    private static void fill(Path file, Content content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            var out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16) {
+                @Override
+                public void close() {
+                    // the channel is still needed
+                }
+            };
+            content.writeTo(out);
+            out.flush();
+            channel.force(true);
+        }
+    }
+
+    private void publish(Path unfinished, Path file) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                createFolder(file.getParent());
+                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+                break;
+            } catch (NoSuchFileException e) {
+                if (attempt == MOVES) {
+                    throw e;
+                }
+            }
+        }
+        // Also folders that existed: whoever created them may not have synced them yet.
+        for (Path path = file; !path.equals(root); path = path.getParent()) {
+            try (FileChannel folder = FileChannel.open(path.getParent())) {
+                folder.force(true);
+            }
+        }
+    }
+
+    private void createFolder(Path folder) throws IOException {
+        if (!folder.equals(root) && !Files.isDirectory(folder)) {
+            createFolder(folder.getParent());
+            try {
+                Files.createDirectory(folder);
+            } catch (FileAlreadyExistsException _) {
+                // another writer was faster
+            }
+        }
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        Path file = file(name);
+        try {
+            return Files.newInputStream(file);
+        } catch (AccessDeniedException e) {
+            throw new IOException("this user may not read " + file, e);
+        }
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        requireRoot();
+        List<StoredObject> found = new ArrayList<>();
+        collect("", prefix, after, limit, found);
+        return found;
+    }
+
+    /// @param folder empty, or ends with a slash
+    private void collect(String folder, String prefix, String after, int limit,
+            List<StoredObject> found) throws IOException {
+        // With its slash, a folder sorts as the names in it do.
+        List<String> names = entries(root.resolve(folder)).stream()
+                .filter(path -> isPart(path.getFileName().toString()))
+                .map(path -> folder + path.getFileName())
+                .filter(name -> name.startsWith(prefix) || prefix.startsWith(name + "/"))
+                .filter(name -> (name + "0").compareTo(after) > 0)
+                .map(name -> Files.isDirectory(root.resolve(name)) ? name + "/" : name)
+                .sorted().toList();
+        for (int i = 0; i < names.size() && found.size() < limit; i++) {
+            String name = names.get(i);
+            if (name.endsWith("/")) {
+                collect(name, prefix, after, limit, found);
+            } else if (name.startsWith(prefix) && name.compareTo(after) > 0) {
+                add(name, found);
+            }
+        }
+    }
+
+    private void add(String name, List<StoredObject> found) throws IOException {
+        try {
+            found.add(new StoredObject(name, Files.size(root.resolve(name))));
+        } catch (NoSuchFileException _) {
+            // deleted since its folder was read
+        }
+    }
+
+    /// The entries of a folder; none if it has just been deleted.
+    private static List<Path> entries(Path folder) throws IOException {
+        List<Path> entries = new ArrayList<>();
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
+            stream.forEach(entries::add);
+        } catch (NoSuchFileException _) {
+            return List.of();
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+        return entries;
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Path file = file(name);
+        Files.deleteIfExists(file);
+        try {
+            for (Path folder = file.getParent(); !folder.equals(root);
+                    folder = folder.getParent()) {
+                Files.deleteIfExists(folder);
+            }
+        } catch (DirectoryNotEmptyException _) {
+            // only empty folders go
+        }
+    }
+
+    private Path file(String name) throws IOException {
+        if (!Stream.of(name.split("/", -1)).allMatch(DirectoryTarget::isPart)) {
+            throw new IOException("not the name of an object: " + name);
+        }
+        requireRoot();
+        return root.resolve(name);
+    }
+
+    /// Excludes what file systems keep in a directory, such as `lost+found` and `.snapshot`.
+    private static boolean isPart(String part) {
+        return PART.matcher(part).matches();
+    }
+
+    private void requireRoot() throws IOException {
+        if (!Files.isDirectory(root)) {
+            throw new IOException("the backup directory " + root
+                    + " does not exist; create it, or mount its volume");
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/// The conformance tests for backup targets, and a target for tests of their users.
+package kv.tck.backup;
