@@ -3,11 +3,13 @@ package kv.member;
 import java.util.ArrayList;
 import java.util.List;
 import kv.api.service.MaintenanceService;
+import kv.member.local.LocalCall;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.peer.TickAdvance;
 import kv.member.service.Publication;
 import kv.member.service.ServiceContext;
+import kv.member.timeline.RevisionSampler;
 import kv.member.upkeep.AutoCompactor;
 import kv.member.upkeep.CompactionProposals;
 import kv.member.upkeep.CompactionSchedule;
@@ -19,6 +21,7 @@ public final class BackgroundTasks {
 
     private final Publication publication;
     private final MemberChecks checks;
+    private final RevisionSampler sampler;
     private final List<Loop> loops = new ArrayList<>();
 
     /// @param thread wakes the thread that runs the tasks
@@ -29,6 +32,9 @@ public final class BackgroundTasks {
                 member.config().cluster().advertiseClient().stream()
                         .map(Object::toString).toList());
         checks = new MemberChecks(member);
+        sampler = new ObservedMember(member, context.reads()).sampler();
+        services.tracking().localCalls()
+                .add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
         loops.add(services.gate());
         loops.add(context.pool().stalls());
         loops.add(services.versions());
@@ -63,6 +69,12 @@ public final class BackgroundTasks {
     /// The loops of these tasks. One thread may run all of them.
     public List<Loop> loops() {
         return List.copyOf(loops);
+    }
+
+    /// The task that notes the times of revisions. It is not one of the loops, because a member
+    /// works without it.
+    RevisionSampler sampler() {
+        return sampler;
     }
 
     /// The comparison of this member's data with that of the other members.

@@ -124,6 +124,7 @@ public final class KvServer implements RunningMember {
         List<Loop> behind = new ArrayList<>(List.of(
                 loops.engine(), services.snapshots(), loops.retired()));
         behind.addAll(member.tasks().loops());
+        behind.add(member.tasks().sampler());
         engine.start(behind);
         separateThreads(membership()); // before the first round, which may apply a large entry
         raftThread.start(

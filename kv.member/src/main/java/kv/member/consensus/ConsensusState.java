@@ -6,6 +6,7 @@ import kv.raft.model.SoftState;
 /// The state of consensus for other threads. Written on kvd-raft; any thread may read it.
 public final class ConsensusState {
 
+    private final LeaderContact contact = new LeaderContact();
     private volatile RaftView view = RaftView.UNKNOWN;
     private volatile long commitIndex;
     private volatile long leaderChanges;
@@ -28,6 +29,11 @@ public final class ConsensusState {
     /// Index of the newest entry known to be committed.
     public long commitIndex() {
         return commitIndex;
+    }
+
+    /// How recently the member has heard what is committed.
+    public LeaderContact contact() {
+        return contact;
     }
 
     /// How often the leader has changed.

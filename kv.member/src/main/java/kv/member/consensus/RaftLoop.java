@@ -196,6 +196,8 @@ public final class RaftLoop implements Loop {
             lateHeartbeat(nowNs - nextTickNs - timing.tickNs());
         }
         node.tick();
+        state.contact().tick(nowNs, timing.electionTicks() * timing.tickNs(), state.view(),
+                state.commitIndex());
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
         writes.handOnHeldCommit();
         stepDownIfDiskStalled(writes.tick());
@@ -263,10 +265,12 @@ public final class RaftLoop implements Loop {
             case RaftEvent.ProposeConfChange change -> confChanges.add(change);
             case RaftEvent.Synced(SnapshotMeta at) -> cutLog(at);
             case RaftEvent.Received(Message.Append append, Runnable taken) -> {
+                state.contact().received(append);
                 node.step(append);
                 writes.received(taken);
             }
             case RaftEvent.Received(Message message, Runnable taken) -> {
+                state.contact().received(message);
                 node.step(message);
                 taken.run();
                 if (message instanceof Message.InstallSnapshot snapshot) {

@@ -20,6 +20,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/<engine>/         the storage engine's own files, from the beginning
 ///   <data-dir>/member/<engine>.<at>/    the same, created from a snapshot of another member
 ///   <data-dir>/member/keys.index        the key index, while a member with much data is stopped
+///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
 ///   <data-dir>/member/snap/db           keeps etcd from starting, see EtcdGuard
@@ -165,6 +166,12 @@ public final class DataDirectory implements AutoCloseable {
     /// The file in which a member saves its key index when it stops.
     public static Path savedIndex(Path directory) {
         return directory.resolve("member").resolve("keys.index");
+    }
+
+    /// The file with the times of revisions, and the one in which it is prepared.
+    public static List<Path> revisionTimes(Path directory) {
+        Path member = directory.resolve("member");
+        return List.of(member.resolve("revision.times"), member.resolve("revision.times.tmp"));
     }
 
     /// The directory `member`, which contains the log, the engine and the received snapshots.

@@ -144,6 +144,9 @@ public final class ReturnInPlace {
                     Pattern.quote(engine.get()) + "(\\." + POSITION + ")?");
             deleteAll(directory.snapDirectory(), POSITION + "\\.snap\\.db(\\.tmp)?");
             files.delete(DataDirectory.savedIndex(directory.root()));
+            for (Path times : DataDirectory.revisionTimes(directory.root())) {
+                files.delete(times);
+            }
             files.syncDirectory(directory.memberDirectory());
             directory.forgetEngine();
         }

@@ -43,6 +43,7 @@ class ReturnInPlaceTest {
         write(machine.resolve("data"), "member/storage-engine", "heap\nheap." + AT,
                 "member/heap/a", "old engine", "member/heap." + AT + "/a", "engine",
                 "member/keys.index", "index", "member/snap/" + AT + ".snap.db", "snapshot",
+                "member/revision.times", "times",
                 "member/snap/backup.db", "operator's", "member/heap.copy/a", "operator's",
                 "etcd-original/member/snap/db", "original", "etcd-original.1/a", "earlier");
         write(machine.resolve(log), FIRST, "kvd's log", SECOND, "kvd's log");

@@ -1,0 +1,50 @@
+package kv.member.consensus;
+
+import kv.raft.model.Message;
+
+/// How recently this member has heard what the cluster has committed: a follower from its leader,
+/// a leader from its followers. Written on kvd-raft; any thread may read [#latest()].
+public final class LeaderContact {
+
+    private volatile Heard latest = new Heard(0, 0, 0);
+    private boolean heard;
+    private long leaderCommit;
+    private long term;
+
+    /// What the member knew at a tick.
+    ///
+    /// @param atNs the time of the tick
+    /// @param commit the newest entry known to be committed, even if the member does not have it
+    /// @param period changes with each leader and after each silence; 0 before the first leader.
+    ///     The first messages of a period may be old, because they have waited in buffers
+    public record Heard(long atNs, long commit, long period) {
+    }
+
+    LeaderContact() {
+        // nothing was heard yet
+    }
+
+    /// The last tick with a leader and with messages before it.
+    public Heard latest() {
+        return latest;
+    }
+
+    void received(Message message) {
+        heard = true;
+        if (message instanceof Message.Append append) {
+            leaderCommit = Math.max(leaderCommit, append.commit());
+        }
+    }
+
+    /// @param silenceNs the time without messages that ends a period
+    void tick(long nowNs, long silenceNs, RaftView view, long commit) {
+        // Only a sole voter continues to lead without messages.
+        if (view.leads() || heard && view.hasLeader()) {
+            boolean unbroken = view.term() == term && nowNs - latest.atNs() <= silenceNs;
+            latest = new Heard(nowNs, Math.max(commit, leaderCommit),
+                    latest.period() + (unbroken ? 0 : 1));
+            term = view.term();
+        }
+        heard = false;
+    }
+}

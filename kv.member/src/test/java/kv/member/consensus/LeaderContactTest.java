@@ -1,0 +1,34 @@
+package kv.member.consensus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import kv.member.consensus.LeaderContact.Heard;
+import kv.raft.model.EntryId;
+import kv.raft.model.Message;
+import kv.raft.model.SoftState.RoleKind;
+import org.junit.jupiter.api.Test;
+
+class LeaderContactTest {
+
+    private static final long SILENCE = 10;
+
+    private final LeaderContact contact = new LeaderContact();
+
+    private Heard hear(long now, long term, long leaderCommit) {
+        contact.received(
+                new Message.Append(1, 2, term, new EntryId(0, 0), List.of(), leaderCommit));
+        contact.tick(now, SILENCE, new RaftView(term, 2, RoleKind.FOLLOWER), 3);
+        return contact.latest();
+    }
+
+    @Test
+    void aSilenceOrANewTermBeginsANewPeriod() {
+        assertEquals(new Heard(1, 3, 1), hear(1, 1, 0));
+        assertEquals(new Heard(2, 9, 1), hear(2, 1, 9));
+        contact.tick(15, SILENCE, new RaftView(1, 2, RoleKind.FOLLOWER), 3);
+        assertEquals(new Heard(2, 9, 1), contact.latest());
+        assertEquals(new Heard(16, 9, 2), hear(16, 1, 9));
+        assertEquals(new Heard(17, 9, 3), hear(17, 2, 9));
+    }
+}
