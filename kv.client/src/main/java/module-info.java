@@ -35,7 +35,7 @@ module kv.client {
     // The pages of the console: members, leases, access and advice.
     exports kv.client.metrics to kv.admin;
     exports kv.client.members to kv.admin;
-    exports kv.client.leases to kv.admin;
-    exports kv.client.access to kv.admin;
+    exports kv.client.leases to kv.shell, kv.admin;
+    exports kv.client.access to kv.shell, kv.admin;
     exports kv.client.advice to kv.admin;
 }

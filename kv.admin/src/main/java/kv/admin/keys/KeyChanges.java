@@ -18,8 +18,11 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.history.Restoration;
+import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
+import kv.client.leases.LeaseReader;
 
 /// Changes keys. Each change happens only if nobody else has changed the keys since the user saw
 /// them.
@@ -41,7 +44,8 @@ record KeyChanges(Masks masks) {
     }
 
     /// @param deleted the number of deleted keys
-    record Deleted(long deleted) {
+    /// @param revision the revision of the deletion, which history/revert undoes
+    record Deleted(long deleted, long revision) {
     }
 
     Result save(Visit visit) {
@@ -63,16 +67,18 @@ record KeyChanges(Masks masks) {
         }
     }
 
-    /// Writes an earlier value again. A key that still exists keeps its lease.
+    /// Writes an earlier value again, with the lease that [Restoration] chooses.
     Result restore(Visit visit) {
         ByteString key = visit.values().bytes("key");
         KeyValue earlier = at(visit, key, visit.values().number("revision", 0)).orElseThrow(
                 () -> new Refusal(409, "The key did not exist at this revision, or a compaction"
                         + " has removed that value."));
-        boolean exists = visit.values().number("modified", 0) > 0;
-        return change(visit, RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
-                .setKey(key).setValue(earlier.getValue()).setIgnoreLease(exists)
-                .setLease(exists ? 0 : earlier.getLease())).build(), earlier.getValue());
+        PutRequest put = new Restoration(
+                new LeaseReader(visit.cluster())::exists, visit.values().flag("permanent"))
+                .put(earlier, at(visit, key, 0).orElse(KeyValue.getDefaultInstance()))
+                .orElseThrow(() -> new Refusal(410, "The lease of this key has ended. It can be"
+                        + " restored without one; then it does not expire."));
+        return change(visit, RequestOp.newBuilder().setRequestPut(put).build(), put.getValue());
     }
 
     Result delete(Visit visit) {
@@ -155,6 +161,7 @@ record KeyChanges(Masks masks) {
             throw new Refusal(409, "Somebody has written such a key in the meantime, so nothing was"
                     + " deleted. Look at the keys again.");
         }
-        return new Deleted(answer.getResponses(0).getResponseDeleteRange().getDeleted());
+        return new Deleted(answer.getResponses(0).getResponseDeleteRange().getDeleted(),
+                answer.getHeader().getRevision());
     }
 }

@@ -11,6 +11,7 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.client.history.Change;
 import kv.client.history.KeyHistory;
 import kv.client.history.KeyVersions;
+import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeySpace;
 
 /// Reads values of a key, today's and earlier ones.

@@ -106,6 +106,8 @@ public final class KeysArea {
                 .needs("key", Type.KEY, "The key.")
                 .needs("revision", Type.INTEGER, "The revision of the earlier value.")
                 .needs("modified", Type.INTEGER, MODIFIED)
+                .takes("permanent", Type.BOOLEAN, "Whether a deleted key whose lease has ended"
+                        + " returns without one. Otherwise the response has the status 410.")
                 .returns(KeyChanges.Result.class, changes::restore);
     }
 

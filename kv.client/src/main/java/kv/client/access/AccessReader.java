@@ -1,5 +1,6 @@
 package kv.client.access;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +80,17 @@ public record AccessReader(Caller caller) {
         // A user can have the role root although nobody has created it.
         names.forEach(name -> roles.putIfAbsent(name, List.of()));
         return Rights.of(roles, keys);
+    }
+
+    /// The keys that a user may read. Users may ask that about themselves.
+    ///
+    /// @throws KvException if there is no such user, or the caller may not read it
+    public List<KeyRange> readable(String user) {
+        KeyRange all = KeyRange.prefix(ByteString.EMPTY);
+        Rights rights = rights(user, all);
+        return rights.read() ? List.of(all) : all.within(rights.grants().stream()
+                .filter(grant -> grant.type() != Permission.Type.WRITE)
+                .map(Rights.Grant::keys).toList());
     }
 
     private Map<String, List<Permission>> roles(List<String> names, int limit) {

@@ -104,8 +104,9 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     public static Verdict noSpace() {
         return new Verdict(Level.DEGRADED,
                 "The space quota is used up (alarm NOSPACE): writes fail, reads work.",
-                "Delete keys that are not needed. Then remove the history, release the space and"
-                        + " clear the alarm:",
+                "du --history shows whether history or current values take the space; delete"
+                        + " values that are not needed. Then remove the history, release the space"
+                        + " and clear the alarm:",
                 List.of("compact now", "defrag --cluster", "alarm disarm"));
     }
 

@@ -3,6 +3,7 @@ package kv.client.diff;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import kv.api.pb.mvccpb.KeyValue;
 
@@ -35,6 +36,14 @@ public final class TreeDiff {
     ///
     /// @param differences receives them in the order of the keys
     public static void compare(Tree from, Tree to, Consumer<Difference> differences) {
+        compare(from, to, (one, other) -> one.getValue().equals(other.getValue()), differences);
+    }
+
+    /// Finds the keys that are missing in one of the trees or are not the same.
+    ///
+    /// @param same compares a key that both trees have
+    public static void compare(Tree from, Tree to, BiPredicate<KeyValue, KeyValue> same,
+            Consumer<Difference> differences) {
         KeyValue first = from.next();
         KeyValue second = to.next();
         while (!first.getKey().isEmpty() || !second.getKey().isEmpty()) {
@@ -46,7 +55,7 @@ public final class TreeDiff {
             } else if (order > 0) {
                 differences.accept(new Difference(
                         to.name(second), KeyValue.getDefaultInstance(), second));
-            } else if (!first.getValue().equals(second.getValue())) {
+            } else if (!same.test(first, second)) {
                 differences.accept(new Difference(from.name(first), first, second));
             }
             first = order <= 0 ? from.next() : first;

@@ -1,5 +1,6 @@
-/// The earlier values of a key that the server still has.
+/// The earlier states of keys that the server still has, and the way back to them.
 ///
-/// [KeyHistory] reads the changes of one key and returns them as [Change]s. It works with every
-/// etcd-compatible server.
+/// [PastEvents] reads the changes since the last compaction. [KeyHistory] and [FolderHistory] list
+/// them, and [Revert] undoes them. These work with every etcd-compatible server. A [Moment] is a
+/// revision or a time; [RevisionTimes] converts between the two with the help of kvd members.
 package kv.client.history;

@@ -1,7 +1,9 @@
 package kv.client.keys;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -69,6 +71,26 @@ public record KeyRange(ByteString start, ByteString end) {
     /// Whether the two ranges have a key in common.
     public boolean meets(KeyRange other) {
         return isBelowEndOf(other) && other.isBelowEndOf(this);
+    }
+
+    /// Returns the keys of this range that are in at least one of the others, as ranges in
+    /// ascending order that do not overlap.
+    public List<KeyRange> within(Collection<KeyRange> others) {
+        List<KeyRange> parts = new ArrayList<>();
+        KeyRange rest = this;
+        for (KeyRange other : others.stream()
+                .sorted(Comparator.comparing(KeyRange::start, ORDER)).toList()) {
+            if (rest.meets(other)) {
+                ByteString first = Collections.max(List.of(rest.lowest(), other.lowest()), ORDER);
+                if (other.isEndless() || !isEndless() && ORDER.compare(next(), other.next()) <= 0) {
+                    parts.add(new KeyRange(first, end));
+                    break;
+                }
+                parts.add(new KeyRange(first, other.end.isEmpty() ? other.end : other.next()));
+                rest = new KeyRange(other.next(), end);
+            }
+        }
+        return parts;
     }
 
     private boolean isBelowEndOf(KeyRange other) {

@@ -29,8 +29,13 @@ public final class PagedRange implements Iterator<KeyValue> {
     /// @param prefix the beginning of the keys; empty for all keys
     /// @param revision the revision to read; 0 for the current one
     public PagedRange(KeySpace keys, ByteString prefix, long revision) {
+        this(keys, KeyRange.prefix(prefix), revision);
+    }
+
+    /// Reads the first page of any range.
+    public PagedRange(KeySpace keys, KeyRange range, long revision) {
         this.keys = keys;
-        request = KeyRange.prefix(prefix).request().setRevision(revision).setLimit(FIRST_KEYS);
+        request = range.request().setRevision(revision).setLimit(FIRST_KEYS);
         RangeResponse first = read();
         total = first.getCount();
         cluster = first.getHeader().getClusterId();

@@ -33,6 +33,14 @@ public record Separator(ByteString text) {
         return key;
     }
 
+    /// Returns the length of the folder that a key is in at the depth of a prefix. For the key
+    /// `/a/b`, that is `/a/` with both `/a` and `/a/`.
+    public int folderLength(ByteString key, ByteString prefix) {
+        boolean open = !prefix.isEmpty() && !prefix.endsWith(text);
+        return prefix.size() + (open && key.substring(prefix.size()).startsWith(text)
+                ? text.size() : 0);
+    }
+
     /// Whether other keys can begin with a name that [#level] has returned.
     ///
     /// @param prefix length of the prefix in bytes

@@ -47,6 +47,13 @@ public record LeaseReader(Caller caller) {
         return view(ask(id, true));
     }
 
+    /// Whether a lease exists.
+    ///
+    /// @throws KvException if that cannot be read
+    public boolean exists(long id) {
+        return ask(id, false).reply().await().getTTL() >= 0;
+    }
+
     private Asked ask(long id, boolean keys) {
         return new Asked(id, caller.start(LeaseService.class, LeaseService::leaseTimeToLive,
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build()));

@@ -26,12 +26,17 @@ public final class ChangeCounts {
     }
 
     /// Counts a change.
-    public synchronized void add(ByteString name) {
-        total++;
+    public void add(ByteString name) {
+        add(name, 1);
+    }
+
+    /// Counts a change with a weight, such as its size.
+    public synchronized void add(ByteString name, long weight) {
+        total += weight;
         if (counts.size() >= counters && !counts.containsKey(name)) {
             dropHalf();
         }
-        counts.merge(name, 1L, Long::sum);
+        counts.merge(name, weight, Long::sum);
     }
 
     private void dropHalf() {

@@ -46,8 +46,9 @@ public final class LevelUsage {
             close();
         }
         while (open.size() <= depth) {
-            ByteString level = separator.level(key, open.peek().name().size());
-            if (!separator.continues(level, open.peek().name().size())) {
+            int above = separator.folderLength(key, open.peek().name());
+            ByteString level = separator.level(key, above);
+            if (!separator.continues(level, above)) {
                 break;
             }
             open.push(new Usage(level, 0, 0));

@@ -8,6 +8,7 @@ import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
+import kv.shell.command.history.Moments;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Confirmation;
 import kv.shell.session.ExitCode;
@@ -25,7 +26,7 @@ final class CompactionCommand implements Callable<Integer> {
 
     private final Kvsh kvsh;
 
-    @Parameters(arity = "0..*", paramLabel = "REVISION|now")
+    @Parameters(arity = "0..*", paramLabel = "REVISION|now|@TIME")
     private List<String> arguments = List.of();
 
     @Option(names = "--physical", description = "wait until it is removed from storage")
@@ -65,6 +66,10 @@ final class CompactionCommand implements Callable<Integer> {
                     MaintenanceService.class, (service, call, reply) -> service.status(
                             call, StatusRequest.getDefaultInstance(), reply))
                     .getHeader().getRevision();
+        }
+        Moments typed = Moments.of(List.of(text), 0);
+        if (typed.names().isEmpty()) {
+            return typed.revision(kvsh, 0);
         }
         try {
             return Long.parseLong(text);

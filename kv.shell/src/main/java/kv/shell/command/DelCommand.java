@@ -6,10 +6,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
+import kv.client.history.Period;
+import kv.shell.command.history.RevertLine;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Confirmation;
@@ -58,8 +61,14 @@ final class DelCommand implements Callable<Integer> {
                 warn();
             }
         }
-        kvsh.format().delete(kvsh.connection().call(KvService.class,
-                (service, call, reply) -> service.deleteRange(call, request, reply)));
+        DeleteRangeResponse deleted = kvsh.connection().call(KvService.class,
+                (service, call, reply) -> service.deleteRange(call, request, reply));
+        kvsh.format().delete(deleted);
+        if (kvsh.interactive() && !request.getRangeEnd().isEmpty() && deleted.getDeleted() > 0) {
+            long revision = deleted.getHeader().getRevision();
+            kvsh.err().println("To undo: " + RevertLine.of(
+                    kvsh.place(), arguments, scope.flag(), new Period(revision - 1, revision)));
+        }
         return 0;
     }
 

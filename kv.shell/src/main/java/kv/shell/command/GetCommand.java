@@ -7,6 +7,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.service.KvService;
+import kv.shell.command.history.Moments;
 import kv.shell.flags.Consistency;
 import kv.shell.render.Format;
 import kv.shell.session.StreamedRange;
@@ -139,10 +140,10 @@ final class GetCommand implements Callable<Integer> {
     /// Handles `get KEY @REVISION`, which is short for `--rev` in the shell. In etcdctl, the second
     /// argument is always the end of a range.
     private void takeRevision() {
-        if (arguments.size() > 1 && arguments.getLast().matches("@[1-9][0-9]{0,17}")
-                && kvsh.streams().source() != Kvsh.Source.COMMAND_LINE) {
-            selection.revision = Long.parseLong(arguments.getLast().substring(1));
-            arguments = arguments.subList(0, arguments.size() - 1);
+        if (kvsh.streams().source() != Kvsh.Source.COMMAND_LINE) {
+            Moments typed = Moments.of(arguments, 1);
+            selection.revision = typed.revision(kvsh, selection.revision);
+            arguments = typed.names();
         }
     }
 

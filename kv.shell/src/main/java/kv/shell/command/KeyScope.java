@@ -31,6 +31,11 @@ public final class KeyScope {
         return prefix.isEmpty() ? new Range(ZERO, ZERO) : new Range(prefix, KeyPrefix.end(prefix));
     }
 
+    /// Returns the flag that is set, after a blank; empty if there is none.
+    String flag() {
+        return prefix ? " --prefix" : fromKey ? " --from-key" : "";
+    }
+
     /// Returns the range that the arguments and flags select.
     Range range(List<String> arguments) {
         if (prefix && fromKey) {

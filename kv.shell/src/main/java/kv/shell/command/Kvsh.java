@@ -202,6 +202,16 @@ public final class Kvsh implements Invocation {
     }
 
     @Override
+    public boolean interactive() {
+        return streams.source() == Source.TERMINAL;
+    }
+
+    @Override
+    public UserInput input() {
+        return streams.input();
+    }
+
+    @Override
     public Optional<String> secret(String prompt) {
         return streams.input().secret(prompt);
     }

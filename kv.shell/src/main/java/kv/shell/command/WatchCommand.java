@@ -11,6 +11,7 @@ import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
+import kv.shell.command.history.Moments;
 import kv.shell.command.txn.TxnText;
 import kv.shell.flags.Arguments;
 import kv.shell.render.Format;
@@ -130,11 +131,14 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private WatchCreateRequest request(List<String> keys) {
-        KeyScope.Range range = scope.range(kvsh.place().keys(keys));
+        // In etcdctl, the second argument is always the end of a range.
+        Moments typed = Moments.of(
+                keys, kvsh.streams().source() == Kvsh.Source.COMMAND_LINE ? keys.size() : 1);
+        KeyScope.Range range = scope.range(kvsh.place().keys(typed.names()));
         return WatchCreateRequest.newBuilder()
                 .setKey(range.key())
                 .setRangeEnd(range.end())
-                .setStartRevision(revision)
+                .setStartRevision(typed.revision(kvsh, revision))
                 .setPrevKv(prevKv)
                 .setProgressNotify(progressNotify)
                 .build();

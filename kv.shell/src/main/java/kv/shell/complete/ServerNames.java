@@ -16,14 +16,18 @@ import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.AuthService;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
+import kv.client.access.ReadableKeys;
 import kv.client.keys.Found;
 import kv.client.keys.Found.Name;
 import kv.client.keys.KeyLevels;
+import kv.client.keys.KeySpace;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.Connection;
 
@@ -49,16 +53,18 @@ public final class ServerNames implements AutoCloseable {
 
     /// Finds keys that begin with a text, up to the next `/`.
     Found keys(String typed) {
-        return lookup.ask("key " + typed, progress ->
-                new KeyLevels(TypedBytes.of(typed), this::read).search(progress));
+        return lookup.ask("key " + typed, progress -> {
+            KeySpace keys = new ReadableKeys(new KeysAside(), connection::readable);
+            new KeyLevels(TypedBytes.of(typed),
+                    (from, end, limit) -> read(keys, from, end, limit)).search(progress);
+        });
     }
 
-    private List<ByteString> read(ByteString from, ByteString end, int limit) {
+    private static List<ByteString> read(
+            KeySpace keys, ByteString from, ByteString end, int limit) {
         RangeRequest request = RangeRequest.newBuilder().setKey(from).setRangeEnd(end)
                 .setLimit(limit).setKeysOnly(true).setSerializable(true).build();
-        RangeResponse answer = call(KvService.class,
-                (service, call, reply) -> service.range(call, request, reply));
-        return answer.getKvsList().stream().map(KeyValue::getKey).toList();
+        return keys.range(request).getKvsList().stream().map(KeyValue::getKey).toList();
     }
 
     /// Finds the ids of all leases.
@@ -121,5 +127,20 @@ public final class ServerNames implements AutoCloseable {
     @Override
     public void close() {
         lookup.close();
+    }
+
+    private final class KeysAside implements KeySpace {
+
+        @Override
+        public RangeResponse range(RangeRequest request) {
+            return call(KvService.class,
+                    (service, call, reply) -> service.range(call, request, reply));
+        }
+
+        @Override
+        public TxnResponse txn(TxnRequest request) {
+            return call(KvService.class,
+                    (service, call, reply) -> service.txn(call, request, reply));
+        }
     }
 }

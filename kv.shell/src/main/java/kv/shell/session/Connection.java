@@ -1,6 +1,5 @@
 package kv.shell.session;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.time.Duration;
 import java.util.List;
@@ -27,11 +26,13 @@ import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
+import kv.client.access.AccessReader;
+import kv.client.call.Caller;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Diagnosis;
 import kv.client.cluster.Verdict;
-import kv.client.history.KeyHistory;
+import kv.client.keys.KeyRange;
 import kv.client.local.MemberCalls;
 
 /// The connection to the endpoints of the command line. It opens with the first call and is shared
@@ -211,16 +212,27 @@ public final class Connection implements AutoCloseable {
         return login.isPresent() && token.isEmpty();
     }
 
-    /// Reads the latest changes of a key.
+    /// Runs reads of `kv.client`. They begin again if the token has expired.
     ///
-    /// @param most the maximum number of changes
+    /// @param limited whether each call has the time limit of commands
     /// @throws KvException if the server refuses
-    public KeyHistory history(ByteString key, int most) {
-        return withValidToken(() -> KeyHistory.read(session().services(), () -> {
-            ClientCall call = signed(ClientCall.within(commandTimeout));
+    public <T> T read(boolean limited, Function<Caller, T> reads) {
+        return withValidToken(() -> reads.apply(new Caller(session().services(), () -> {
+            if (interrupted) {
+                throw new CommandFailure(ExitCode.INTERRUPTED, "canceled");
+            }
+            ClientCall call =
+                    signed(limited ? ClientCall.within(commandTimeout) : ClientCall.unlimited());
             running.set(call);
             return call;
-        }, key, most));
+        })));
+    }
+
+    /// The keys that the user may read; empty if that is unknown. From any thread.
+    public List<KeyRange> readable() {
+        return login().map(user -> new AccessReader(new Caller(session().services(),
+                () -> signed(ClientCall.within(commandTimeout)))).readable(user.user()))
+                .orElse(List.of());
     }
 
     /// Makes kvd's own calls at the members. If there is no quorum for a login, each member checks

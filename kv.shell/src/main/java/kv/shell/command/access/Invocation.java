@@ -8,6 +8,7 @@ import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Place;
 import kv.shell.session.Progress;
+import kv.shell.session.UserInput;
 
 /// What a command needs from the root command: the connection, the output format and the streams.
 /// Used by the thread that runs the command.
@@ -31,6 +32,12 @@ public interface Invocation {
     /// Creates a display for the progress of a long command. The command must close it before it
     /// prints anything else.
     Progress progress();
+
+    /// Whether a user types the commands into the shell.
+    boolean interactive();
+
+    /// Reads the answers to questions.
+    UserInput input();
 
     /// Prompts for a password without showing the input; empty at the end of the input.
     Optional<String> secret(String prompt);

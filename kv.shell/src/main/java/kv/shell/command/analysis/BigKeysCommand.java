@@ -7,6 +7,7 @@ import kv.api.text.SizeText;
 import kv.client.keys.PagedRange;
 import kv.client.usage.LargestKeys;
 import kv.shell.command.access.Invocation;
+import kv.shell.command.history.Moments;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.ConnectedKeys;
@@ -22,7 +23,7 @@ public final class BigKeysCommand implements Callable<Integer> {
 
     private final Invocation kvsh;
 
-    @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX]")
+    @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX] [@WHEN]")
     private List<String> arguments = List.of();
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "20",
@@ -39,11 +40,13 @@ public final class BigKeysCommand implements Callable<Integer> {
         if (limit < 1) {
             throw Invocation.badArguments("--limit must be at least 1");
         }
-        ByteString prefix = Prefixes.of(kvsh, "bigkeys", arguments);
+        Moments typed = Moments.of(arguments, 0);
+        ByteString prefix = Prefixes.of(kvsh, "bigkeys", typed.names());
+        long revision = typed.revision(kvsh, 0);
         LargestKeys largest = new LargestKeys(limit);
         try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection());
                 Progress progress = kvsh.progress()) {
-            PagedRange range = new PagedRange(keys, prefix, 0);
+            PagedRange range = new PagedRange(keys, prefix, revision);
             for (long done = 0; range.hasNext(); done++) {
                 largest.add(range.next());
                 progress.show("bigkeys", done, range.total());

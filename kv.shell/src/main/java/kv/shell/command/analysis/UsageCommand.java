@@ -7,6 +7,7 @@ import kv.api.text.SizeText;
 import kv.client.keys.PagedRange;
 import kv.client.usage.LevelUsage;
 import kv.client.usage.LevelUsage.Usage;
+import kv.client.usage.Space;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.tree.LevelOptions;
 import kv.shell.report.Counted;
@@ -23,17 +24,21 @@ import picocli.CommandLine.Parameters;
 @Command(name = "du", description = {
     "Prints the number of keys and the bytes of each folder below PREFIX, and their sum.",
     "Bytes are those of keys and current values. Reads all of them."},
-        footer = "Example: du /registry/ --depth 2")
+        footer = {"Examples:", "  du /registry/ --depth 2", "  du --history"})
 public final class UsageCommand implements Callable<Integer> {
 
     private final Invocation kvsh;
 
-    @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX]")
+    @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX] [@WHEN]")
     private List<String> arguments = List.of();
 
     @Option(names = {"-L", "--depth"}, paramLabel = "N", defaultValue = "1",
             description = "levels of folders to print (default: ${DEFAULT-VALUE})")
     private int depth = 1;
+
+    @Option(names = "--history", description = "also the bytes of replaced and deleted values,"
+            + " which a compaction removes; reads all of those too")
+    private boolean history;
 
     @Mixin
     private LevelOptions options = new LevelOptions();
@@ -48,7 +53,26 @@ public final class UsageCommand implements Callable<Integer> {
         if (depth < 0) {
             throw Invocation.badArguments("--depth must be at least 0");
         }
-        ByteString prefix = Prefixes.of(kvsh, "du", arguments);
+        ByteString prefix = Prefixes.of(kvsh, "du", options.names(kvsh, arguments));
+        if (!history) {
+            printValues(prefix);
+        } else if (options.revision() == 0) {
+            new SpacePrinter(kvsh).print(readSpace(prefix));
+        } else {
+            throw Invocation.badArguments("du --history takes no revision or time");
+        }
+        return 0;
+    }
+
+    private Space readSpace(ByteString prefix) {
+        try (Progress progress = kvsh.progress()) {
+            return kvsh.connection().read(false, caller -> Space.read(caller,
+                    new Space.Scope(prefix, options.separator(), depth),
+                    bytes -> progress.show(() -> "du: " + SizeText.of(bytes))));
+        }
+    }
+
+    private void printValues(ByteString prefix) {
         Progress progress = kvsh.progress();
         try (ConnectedKeys keys = options.keys(kvsh);
                 ListingStream listing = new ListingStream(
@@ -63,10 +87,12 @@ public final class UsageCommand implements Callable<Integer> {
                 progress.show("du", done, range.total());
             }
             usage.end();
+            if (kvsh.interactive() && listing.simple() && prefix.isEmpty()) {
+                kvsh.err().println("These are the current values: --history adds earlier ones.");
+            }
         } finally {
             progress.close();
         }
-        return 0;
     }
 
     private static String line(Usage usage) {

@@ -3,31 +3,41 @@ package kv.shell.command.history;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
-import kv.client.history.Change;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.client.history.FolderHistory;
 import kv.client.history.KeyHistory;
+import kv.client.history.Period;
+import kv.client.keys.KeyRange;
 import kv.shell.command.access.Invocation;
-import kv.shell.render.GoText;
-import kv.shell.render.Listing;
+import kv.shell.session.Progress;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `log KEY`, which lists the changes of a key, the newest first.
-@Command(name = "log", description = "Lists the changes of a key since the last compaction, the"
-        + " newest first.")
+/// The command `log KEY`, which lists the changes of a key or folder, the newest first.
+@Command(name = "log", description = {
+    "Lists the changes of a key or folder since the last compaction, the newest first.",
+    "With @FROM and @TO, which are revisions or times, only those between them."},
+        footer = {"Examples:", "  log /app/replicas", "  log /app/ @10m",
+            "  log /app/ --deletions"})
 public final class LogCommand implements Callable<Integer> {
-
-    /// Maximum length of a value, so that it fits on a line of 80 columns after the revision.
-    private static final int VALUE_WIDTH = 60;
 
     private final Invocation kvsh;
 
-    @Parameters(arity = "0..*", paramLabel = "KEY")
+    @Parameters(arity = "0..*", paramLabel = "KEY [@FROM [@TO]]")
     private List<String> arguments = List.of();
+
+    @Mixin
+    private Selection selection = new Selection();
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "20",
             description = "maximum number of changes (default: ${DEFAULT-VALUE})")
     private int limit;
+
+    @Option(names = "--deletions", description = "only revisions that have deleted keys")
+    private boolean deletions;
 
     /// @param kvsh the shared flags, connection and streams
     public LogCommand(Invocation kvsh) {
@@ -36,38 +46,49 @@ public final class LogCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (arguments.size() != 1 || limit < 1) {
-            throw Invocation.badArguments("log needs one key, and a limit above 0");
+        Moments typed = Moments.of(arguments, 1);
+        if (typed.names().isEmpty() || typed.names().size() > 2 || limit < 1) {
+            throw Invocation.badArguments("log needs one key or folder, and a limit above 0");
         }
-        KeyHistory history = kvsh.connection().history(
-                ByteString.copyFromUtf8(kvsh.place().key(arguments.getFirst())), limit);
-        if (!kvsh.format().name().equals("simple")) {
-            kvsh.format().list(listing(history));
+        Period period = typed.period(kvsh);
+        KeyRange range = selection.range(kvsh, typed.names(), period);
+        if (!range.end().isEmpty() || deletions) {
+            new LogPrinter(kvsh).print(folder(range, period));
             return 0;
         }
-        for (Change change : history.changes().reversed()) {
-            kvsh.out().println(String.format("%-10d", change.revision())
-                    + (change.deleted() ? "(deleted)" : shortened(change.value())));
-        }
-        if (history.omitted()) {
-            kvsh.out().println("... and older ones: --limit shows more");
-        } else if (history.compacted() > 0) {
-            kvsh.out().println("Changes before revision " + history.compacted()
-                    + " were removed by a compaction.");
+        KeyHistory history = kvsh.connection().read(true,
+                caller -> KeyHistory.read(caller, range.start(), period, limit));
+        if (!history.changes().isEmpty() || !printFolder(range.start(), period)) {
+            new LogPrinter(kvsh).print(history);
         }
         return 0;
     }
 
-    private static Listing listing(KeyHistory history) {
-        return new Listing(List.of("revision", "type", "value", "lease"),
-                history.changes().reversed().stream().map(change -> List.<Object>of(
-                        change.revision(), change.deleted() ? "DELETE" : "PUT", change.value(),
-                        change.lease() == 0 ? "" : Long.toHexString(change.lease()))).toList());
+    /// For people, a name without a history of its own may mean a folder, as it does for `ls`.
+    private boolean printFolder(ByteString name, Period period) {
+        if (!kvsh.format().name().equals("simple")) {
+            return false;
+        }
+        try {
+            FolderHistory history =
+                    folder(KeyRange.prefix(name.concat(ByteString.copyFromUtf8("/"))), period);
+            if (!history.steps().isEmpty()) {
+                new LogPrinter(kvsh).print(history);
+            }
+            return !history.steps().isEmpty();
+        } catch (KvException refusal) {
+            if (refusal.status() != StatusCode.PERMISSION_DENIED) {
+                throw refusal;
+            }
+            return false;
+        }
     }
 
-    private static String shortened(ByteString value) {
-        String text = GoText.quoted(value);
-        return text.length() <= VALUE_WIDTH ? text
-                : text.substring(0, VALUE_WIDTH) + "... (" + value.size() + " bytes)";
+    private FolderHistory folder(KeyRange range, Period period) {
+        try (Progress progress = kvsh.progress()) {
+            return kvsh.connection().read(false, caller -> FolderHistory.read(caller, range,
+                    new FolderHistory.Selection(period, limit, deletions),
+                    revision -> progress.show(() -> "log: at revision " + revision)));
+        }
     }
 }

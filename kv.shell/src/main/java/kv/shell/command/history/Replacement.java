@@ -33,12 +33,17 @@ public record Replacement(Connection connection, ByteString key) {
     /// @param now the key as it was read
     /// @return the response; it has not succeeded if the key has changed
     public TxnResponse put(ByteString value, RangeResponse now) {
+        return put(PutRequest.newBuilder().setKey(key).setValue(value)
+                .setIgnoreLease(now.getKvsCount() > 0).build(), now);
+    }
+
+    /// Makes a put if the key has not changed since it was read.
+    TxnResponse put(PutRequest put, RangeResponse now) {
         boolean exists = now.getKvsCount() > 0;
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder().setKey(key).setTarget(CompareTarget.MOD)
                         .setModRevision(exists ? now.getKvs(0).getModRevision() : 0))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
-                        .setKey(key).setValue(value).setIgnoreLease(exists)))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                 .build();
         return connection.call(KvService.class,
                 (service, call, reply) -> service.txn(call, request, reply));

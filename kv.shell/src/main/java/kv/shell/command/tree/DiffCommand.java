@@ -15,12 +15,13 @@ import kv.client.copy.SavedText;
 import kv.client.diff.Difference;
 import kv.client.diff.TreeDiff;
 import kv.client.diff.TreeDiff.Tree;
-import kv.client.keys.KeyRange;
+import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.bulk.MakeMirrorCommand.DestinationOptions;
+import kv.shell.command.history.Moments;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
@@ -37,11 +38,9 @@ import picocli.CommandLine.Parameters;
     "Compares two keys or two folders, or one at two revisions, in a file or in another cluster.",
     "Prints the lines that differ. The exit code is 1 if there are any."},
         footer = {"Examples:", "  diff /app/a /app/b", "  diff /app/a @12 @15",
-            "  diff /staging/ /production/", "  diff --file app.jsonl",
+            "  diff /app/ @10m", "  diff /staging/ /production/", "  diff --file app.jsonl",
             "  diff /app/ --dest http://10.0.0.2:2379"})
 public final class DiffCommand implements Callable<Integer> {
-
-    private static final String REVISION = "@[0-9]{1,18}";
 
     private final Invocation kvsh;
 
@@ -87,9 +86,8 @@ public final class DiffCommand implements Callable<Integer> {
 
         /// Reads the key; the default instance if it is missing.
         KeyValue read() {
-            List<KeyValue> found = keys.range(KeyRange.key(TypedBytes.of(name)).request()
-                    .setRevision(revision).build()).getKvsList();
-            return found.isEmpty() ? KeyValue.getDefaultInstance() : found.getFirst();
+            return ValueAtRevision.read(keys, TypedBytes.of(name), revision)
+                    .orElse(KeyValue.getDefaultInstance());
         }
     }
 
@@ -155,14 +153,13 @@ public final class DiffCommand implements Callable<Integer> {
     ///
     /// @param there the keys of the second cluster; the same as `here` if there is none
     private List<Side> sides(KeySpace here, KeySpace there) {
-        List<String> names = arguments.stream().filter(word -> !word.matches(REVISION)).toList();
-        List<Long> revisions = arguments.stream().skip(names.size())
-                .filter(word -> word.matches(REVISION))
-                .map(word -> Long.parseLong(word.substring(1))).toList();
-        boolean valid = names.size() + revisions.size() == arguments.size() && (here == there
+        Moments typed = Moments.of(arguments, 1);
+        List<String> names = typed.names();
+        List<Long> revisions = typed.revisions(kvsh);
+        boolean valid = here == there
                 ? names.size() == 1 && (revisions.size() == 1 || revisions.size() == 2)
                         || names.size() == 2 && revisions.size() <= 1
-                : (names.size() == 1 || names.size() == 2) && revisions.isEmpty());
+                : (names.size() == 1 || names.size() == 2) && revisions.isEmpty();
         if (!valid) {
             throw Invocation.badArguments("diff needs two keys, a key and one or two revisions such"
                     + " as @12, or --dest and a key");

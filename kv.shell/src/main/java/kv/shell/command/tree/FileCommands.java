@@ -21,6 +21,7 @@ import kv.client.file.PrivateFile;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.shell.command.access.Invocation;
+import kv.shell.command.history.Moments;
 import kv.shell.flags.Consistency;
 import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
@@ -51,7 +52,7 @@ public final class FileCommands {
 
         private final Invocation kvsh;
 
-        @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX] [FILE]")
+        @Parameters(arity = "0..*", paramLabel = "[KEY_PREFIX] [FILE] [@WHEN]")
         private List<String> arguments = List.of();
 
         @Option(names = "--rev", paramLabel = "REVISION", description = "read at this revision")
@@ -67,6 +68,9 @@ public final class FileCommands {
 
         @Override
         public Integer call() {
+            Moments typed = Moments.of(arguments, 0);
+            revision = typed.revision(kvsh, revision);
+            arguments = typed.names();
             if (arguments.size() > 2) {
                 throw Invocation.badArguments("export needs a prefix and a file");
             }

@@ -1,10 +1,13 @@
 package kv.shell.command.tree;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
+import kv.client.access.ReadableKeys;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
 import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
+import kv.shell.command.history.Moments;
 import kv.shell.flags.Consistency;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.ConnectedKeys;
@@ -37,6 +40,13 @@ public final class LevelOptions {
         return new Separator(TypedBytes.of(separator));
     }
 
+    /// Takes a revision or time from the end of the arguments, and returns the others.
+    public List<String> names(Invocation kvsh, List<String> arguments) {
+        Moments typed = Moments.of(arguments, 0);
+        revision = typed.revision(kvsh, revision);
+        return typed.names();
+    }
+
     /// The revision to read; 0 for the current one.
     public long revision() {
         return revision;
@@ -48,6 +58,13 @@ public final class LevelOptions {
     ///     beginning of the keys
     String prefix(Invocation kvsh, String typed) {
         return separator.equals("/") ? kvsh.place().folder(typed) : kvsh.place().key(typed);
+    }
+
+    /// Tells the user if a list lacks keys.
+    static void noteNarrowing(Invocation kvsh, ReadableKeys keys) {
+        if (keys.narrowed()) {
+            kvsh.err().println("Only the keys that your roles may read are listed.");
+        }
     }
 
     /// Lists the level below a prefix.

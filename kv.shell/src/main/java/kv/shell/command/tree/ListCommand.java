@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.access.ReadableKeys;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Level;
 import kv.client.keys.Levels;
@@ -29,7 +30,7 @@ public final class ListCommand implements Callable<Integer> {
 
     private final Invocation kvsh;
 
-    @Parameters(arity = "0..*", paramLabel = "[FOLDER]")
+    @Parameters(arity = "0..*", paramLabel = "[FOLDER] [@WHEN]")
     private List<String> arguments = List.of();
 
     @Option(names = {"-l", "--long"},
@@ -46,6 +47,7 @@ public final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        arguments = options.names(kvsh, arguments);
         if (arguments.size() > 1) {
             throw Invocation.badArguments("ls needs at most one folder");
         }
@@ -54,7 +56,8 @@ public final class ListCommand implements Callable<Integer> {
         try (ConnectedKeys keys = options.keys(kvsh);
                 ListingStream listing = new ListingStream(kvsh.format(), kvsh.out(),
                         "name", "key", "folder", "keys", "mod_revision", "version")) {
-            Levels levels = options.levels(keys, folder);
+            ReadableKeys readable = new ReadableKeys(keys, kvsh.connection()::readable);
+            Levels levels = options.levels(readable, folder);
             if (!levels.hasNext() && !folder.isEmpty()) {
                 Level key = key(keys, TypedBytes.of(kvsh.place().key(typed)));
                 print(listing, key.name(), key, 1);
@@ -67,6 +70,7 @@ public final class ListCommand implements Callable<Integer> {
                 print(listing, name.isEmpty() ? level.name() : name, level,
                         counts && level.folder() ? levels.count(level) : 1);
             }
+            LevelOptions.noteNarrowing(kvsh, readable);
         }
         return 0;
     }

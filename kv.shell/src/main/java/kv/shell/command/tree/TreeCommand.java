@@ -3,6 +3,7 @@ package kv.shell.command.tree;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kv.client.access.ReadableKeys;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Level;
 import kv.client.keys.Levels;
@@ -24,7 +25,7 @@ public final class TreeCommand implements Callable<Integer> {
 
     private final Invocation kvsh;
 
-    @Parameters(arity = "0..*", paramLabel = "[FOLDER]")
+    @Parameters(arity = "0..*", paramLabel = "[FOLDER] [@WHEN]")
     private List<String> arguments = List.of();
 
     @Option(names = {"-L", "--depth"}, paramLabel = "N", defaultValue = "3",
@@ -45,6 +46,7 @@ public final class TreeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        arguments = options.names(kvsh, arguments);
         if (arguments.size() > 1 || depth < 1 || limit < 1) {
             throw Invocation.badArguments(
                     "tree needs at most one folder, and a depth and limit above 0");
@@ -56,7 +58,9 @@ public final class TreeCommand implements Callable<Integer> {
             if (listing.simple()) {
                 kvsh.out().println(folder.isEmpty() ? "(top)" : folder);
             }
-            print(TypedBytes.of(folder), "", 1, keys, listing);
+            ReadableKeys readable = new ReadableKeys(keys, kvsh.connection()::readable);
+            print(TypedBytes.of(folder), "", 1, readable, listing);
+            LevelOptions.noteNarrowing(kvsh, readable);
         }
         return 0;
     }

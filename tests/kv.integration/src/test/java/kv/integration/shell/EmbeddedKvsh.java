@@ -25,11 +25,19 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final Connection connection = new Connection(new GrpcClientProvider()::connect);
     private final Map<String, String> defaults = new HashMap<>();
-    private final CommandLine commands = CommandTree.over(connection, new Kvsh.Streams(
-            Kvsh.Source.COMMAND_LINE, this, new PrintStream(out, true, StandardCharsets.UTF_8),
-            new PrintStream(err, true, StandardCharsets.UTF_8)), defaults);
+    private final CommandLine commands;
     private String input = "";
     private Iterator<String> lines;
+
+    EmbeddedKvsh() {
+        this(Kvsh.Source.COMMAND_LINE);
+    }
+
+    EmbeddedKvsh(Kvsh.Source source) {
+        commands = CommandTree.over(connection, new Kvsh.Streams(source, this,
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8)), defaults);
+    }
 
     /// Runs a command. Each character of the result's `out` is one byte.
     Ended run(List<String> arguments, Map<String, String> environment, String standardInput) {

@@ -1,4 +1,4 @@
-package kv.admin.keys;
+package kv.client.history;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
@@ -6,15 +6,14 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.client.history.KeyVersions;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 
 /// Reads the value that a key had at a revision. Stateless.
 ///
-/// Pages name a value by the revision that wrote it. A compaction makes that revision unreadable,
+/// Users name a value by the revision that wrote it. A compaction makes that revision unreadable,
 /// but keeps the value if the key still had it at the revision of the compaction.
-final class ValueAtRevision {
+public final class ValueAtRevision {
 
     private ValueAtRevision() {
     }
@@ -23,7 +22,7 @@ final class ValueAtRevision {
     ///
     /// @param revision 0 for the current one
     /// @throws KvException if a compaction has removed the value
-    static Optional<KeyValue> read(KeySpace keys, ByteString key, long revision) {
+    public static Optional<KeyValue> read(KeySpace keys, ByteString key, long revision) {
         Optional<RangeResponse> found = KeyVersions.at(keys, key, revision);
         if (found.isPresent()) {
             return found.get().getKvsList().stream().findFirst();

@@ -1,0 +1,75 @@
+package kv.client.access;
+
+import java.util.List;
+import java.util.function.Supplier;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+
+/// The keys that a user may read, as if there were no others. A server refuses a range unless the
+/// user may read all of it; this reads the permitted parts, so that ordinary users can list the
+/// folders that lead to their keys. Ranges must be in the order of their keys. Used by one thread.
+public final class ReadableKeys implements KeySpace {
+
+    private final KeySpace keys;
+    private final Supplier<List<KeyRange>> rights;
+    private List<KeyRange> readable = List.of();
+
+    /// @param rights returns what the user may read; asked only after a refusal
+    public ReadableKeys(KeySpace keys, Supplier<List<KeyRange>> rights) {
+        this.keys = keys;
+        this.rights = rights;
+    }
+
+    /// Whether keys may have been left out.
+    public boolean narrowed() {
+        return !readable.isEmpty();
+    }
+
+    /// The first range is refused if the user may read none of its keys.
+    @Override
+    public RangeResponse range(RangeRequest request) {
+        KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());
+        if (!narrowed()) {
+            try {
+                return keys.range(request);
+            } catch (KvException refusal) {
+                if (refusal.status() != StatusCode.PERMISSION_DENIED) {
+                    throw refusal;
+                }
+                List<KeyRange> permitted = rights.get();
+                if (range.within(permitted).isEmpty()) {
+                    throw refusal;
+                }
+                readable = permitted;
+            }
+        }
+        RangeResponse.Builder all = RangeResponse.newBuilder();
+        range.within(readable).forEach(part -> add(request, part, all));
+        return all.build();
+    }
+
+    private void add(RangeRequest whole, KeyRange part, RangeResponse.Builder all) {
+        boolean full = whole.getLimit() > 0 && all.getKvsCount() == whole.getLimit();
+        RangeResponse found = keys.range(whole.toBuilder().setKey(part.start())
+                .setRangeEnd(part.end()).setCountOnly(whole.getCountOnly() || full)
+                .setLimit(Math.max(0, whole.getLimit() - all.getKvsCount()))
+                .setRevision(whole.getRevision() == 0
+                        ? all.getHeader().getRevision() : whole.getRevision()).build());
+        if (!all.hasHeader()) {
+            all.setHeader(found.getHeader());
+        }
+        all.addAllKvs(found.getKvsList()).setCount(all.getCount() + found.getCount())
+                .setMore(all.getMore() || found.getMore() || full && found.getCount() > 0);
+    }
+
+    @Override
+    public TxnResponse txn(TxnRequest request) {
+        return keys.txn(request);
+    }
+}

@@ -1,0 +1,60 @@
+package kv.client.history;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// What one member knows about the times of revisions. Immutable.
+///
+/// @param now the member's time
+/// @param complete no revision after the spans was made before this time
+/// @param spans by the last revision of each
+record MemberTimeline(Instant now, Instant complete, NavigableMap<Long, TimeSpan> spans) {
+
+    /// The last revision that was certainly made by a time.
+    ///
+    /// @param revision 0 if none is known
+    /// @param doubt for how long before that time later revisions may have been made
+    /// @param next the time of the next revisions; empty if the member has seen none
+    record Found(long revision, Duration doubt, Optional<Map.Entry<Long, TimeSpan>> next) {
+    }
+
+    static MemberTimeline of(JsonObject report) {
+        NavigableMap<Long, TimeSpan> spans = new TreeMap<>();
+        for (JsonElement element : report.getAsJsonArray("spans")) {
+            JsonArray span = element.getAsJsonArray();
+            spans.put(span.get(0).getAsLong(), new TimeSpan(
+                    Optional.of(time(span.get(1))).filter(Instant.EPOCH::isBefore),
+                    time(span.get(2))));
+        }
+        return new MemberTimeline(time(report.get("now")), time(report.get("complete")),
+                Collections.unmodifiableNavigableMap(spans));
+    }
+
+    private static Instant time(JsonElement milliseconds) {
+        return Instant.ofEpochMilli(milliseconds.getAsLong());
+    }
+
+    Optional<TimeSpan> timeOf(long revision) {
+        return Optional.ofNullable(spans.ceilingEntry(revision)).map(Map.Entry::getValue);
+    }
+
+    Found at(Instant time) {
+        long revision = 0;
+        for (Map.Entry<Long, TimeSpan> span : spans.entrySet()) {
+            if (span.getValue().latest().isAfter(time)) {
+                return new Found(revision, Duration.between(
+                        span.getValue().earliest().orElse(Instant.EPOCH), time), Optional.of(span));
+            }
+            revision = span.getKey();
+        }
+        return new Found(revision, Duration.between(complete, time), Optional.empty());
+    }
+}

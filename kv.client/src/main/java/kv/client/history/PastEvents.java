@@ -1,0 +1,132 @@
+package kv.client.history;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchProgressRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.pb.mvccpb.Event;
+import kv.api.pb.mvccpb.KeyValue;
+import kv.api.service.ClientCall;
+import kv.api.service.RequestSink;
+import kv.api.service.WatchService;
+import kv.client.call.Caller;
+import kv.client.call.PulledStream;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+
+/// Reads the changes of keys that have happened, with little memory however many there are.
+///
+/// Only a watcher gets deletions and the changes before them. The server reports its progress as
+/// soon as the watcher has received them all. Used by one thread, which blocks.
+public final class PastEvents {
+
+    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
+    private static final int SAMPLE = 100;
+    /// etcd 3.4 reports its progress even before it has sent the events, which it does every
+    /// 100 ms. So for a range, whose last change is unknown, several reports in a row are needed.
+    private static final int REPORTS_FOR_RANGE = 5;
+
+    private final Caller caller;
+    private final KeyRange range;
+    private final long last;
+    /// The revision of a change that is known to come; 0 if there is none.
+    private final long expected;
+    private long received;
+    private int reports;
+
+    /// Fixes the end of the changes.
+    ///
+    /// @param caller its time limit applies to all changes together
+    /// @param to the last revision; 0 for the current one
+    /// @throws KvException if the server refuses
+    public PastEvents(Caller caller, KeyRange range, long to) {
+        this.caller = caller;
+        this.range = range;
+        RangeResponse end = KeySpace.of(caller).range(
+                range.request().setRevision(to).setKeysOnly(true).setLimit(SAMPLE).build());
+        last = to == 0 ? end.getHeader().getRevision() : to;
+        expected = end.getKvsList().stream().mapToLong(KeyValue::getModRevision).max().orElse(0);
+    }
+
+    /// The last revision.
+    public long last() {
+        return last;
+    }
+
+    /// Reads the changes, the oldest first.
+    ///
+    /// @param first the first revision
+    /// @param previous whether events have the value that they have replaced
+    /// @return the revision of a compaction that has removed some of the changes; otherwise 0
+    /// @throws KvException if the server refuses or the time limit has passed
+    public long read(long first, boolean previous, Consumer<Event> events) {
+        long compacted = 0;
+        while (Math.max(first, compacted) <= last) {
+            long later = watch(WatchCreateRequest.newBuilder().setKey(range.start())
+                    .setRangeEnd(range.end()).setStartRevision(Math.max(first, compacted))
+                    .setPrevKv(previous).setFragment(true).build(), events);
+            if (later <= compacted) {
+                break;
+            }
+            compacted = later;
+        }
+        return compacted;
+    }
+
+    private long watch(WatchCreateRequest watcher, Consumer<Event> events) {
+        ClientCall call = caller.context().get();
+        PulledStream<WatchResponse> answers = new PulledStream<>();
+        try {
+            RequestSink<WatchRequest> requests = caller.services().find(WatchService.class)
+                    .orElseThrow(() -> new KvException(StatusCode.UNIMPLEMENTED, "no watches"))
+                    .watch(call, answers);
+            requests.next(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+            WatchResponse answer;
+            do {
+                answer = next(answers, requests);
+            } while (answer.getCompactRevision() == 0
+                    && !isLast(answer, watcher.getStartRevision(), events));
+            return answer.getCompactRevision();
+        } catch (InterruptedException e) {
+            throw new KvException(StatusCode.CANCELED, "canceled");
+        } finally {
+            call.cancel();
+        }
+    }
+
+    /// etcd ignores a request for progress while the watcher is behind, so it must be repeated.
+    private static WatchResponse next(PulledStream<WatchResponse> answers,
+            RequestSink<WatchRequest> requests) throws InterruptedException {
+        while (!answers.await(ASK_AGAIN)) {
+            requests.next(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+        }
+        return answers.take().orElseThrow(() -> new KvException(
+                StatusCode.UNAVAILABLE, "the server has ended the watch: try again"));
+    }
+
+    private boolean isLast(WatchResponse answer, long start, Consumer<Event> events) {
+        if (answer.getCanceled()) {
+            throw new KvException(StatusCode.UNKNOWN, answer.getCancelReason());
+        }
+        for (Event event : answer.getEventsList()) {
+            received = event.getKv().getModRevision();
+            if (received > last) {
+                return true;
+            }
+            events.accept(event);
+        }
+        if (answer.getCreated() || answer.getEventsCount() > 0) {
+            reports = 0;
+            return received == last && !answer.getFragment();
+        }
+        return answer.getHeader().getRevision() >= last
+                && (expected <= start || received >= expected)
+                && ++reports >= (range.end().isEmpty() ? 1 : REPORTS_FOR_RANGE);
+    }
+}

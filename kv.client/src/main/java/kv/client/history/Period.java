@@ -1,0 +1,11 @@
+package kv.client.history;
+
+/// The changes that lead from one revision to a later one. Immutable.
+///
+/// @param from the revision before the first change; 0 for the beginning of the history
+/// @param to the revision of the last change; 0 for the current one
+public record Period(long from, long to) {
+
+    /// The whole history.
+    public static final Period ALL = new Period(0, 0);
+}

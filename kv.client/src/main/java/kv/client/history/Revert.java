@@ -1,0 +1,206 @@
+package kv.client.history;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.mvccpb.KeyValue;
+import kv.client.diff.Difference;
+import kv.client.diff.TreeDiff;
+import kv.client.diff.TreeDiff.Tree;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+import kv.client.keys.PagedRange;
+
+/// Undoes what a period has done to a range of keys. A key that was changed after the period is
+/// left as it is: each write compares the key's revision.
+///
+/// The keys at both ends of the period are read in pages and written in many transactions, so
+/// other clients can see a part of the result, and a second run completes an interrupted one. Used
+/// by one thread, which blocks.
+public final class Revert {
+
+    /// Maximum size of a transaction. Servers accept requests of up to 1.5 MiB.
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_ATTEMPTS = 50;
+
+    private final KeySpace keys;
+    private final KeyRange range;
+    private final Period period;
+    private final Restoration restoration;
+    private final int maxOperations;
+    private final List<Difference> batch = new ArrayList<>();
+    private long batchBytes;
+
+    /// What happens to a key.
+    public enum Effect {
+        /// It was deleted, and returns.
+        RESTORED,
+        /// It gets its earlier value or lease.
+        REVERTED,
+        /// It was created, and is deleted.
+        DELETED,
+        /// It already is as it was before the period.
+        SAME,
+        /// It was changed again after the period, and stays as it is.
+        CONFLICT,
+        /// It stays deleted, because its lease has ended.
+        EXPIRED;
+
+        /// Whether the key is written.
+        public boolean writes() {
+            return this == RESTORED || this == REVERTED || this == DELETED;
+        }
+    }
+
+    /// A key that the period has changed. A missing key is the default instance.
+    ///
+    /// @param earlier the key before the period
+    /// @param now the key before it is reverted
+    public record Outcome(Effect effect, ByteString key, KeyValue earlier, KeyValue now) {
+    }
+
+    /// Fixes the end of the period.
+    ///
+    /// @param maxOperations maximum number of operations in a transaction
+    /// @throws KvException if the server refuses, or the period ends before it begins
+    public Revert(KeySpace keys, KeyRange range, Period period, Restoration restoration,
+            int maxOperations) {
+        this.keys = keys;
+        this.range = range;
+        this.restoration = restoration;
+        this.maxOperations = maxOperations;
+        this.period = period.to() != 0 ? period : new Period(period.from(), keys.range(
+                range.request().setCountOnly(true).build()).getHeader().getRevision());
+        if (period.from() < 1 || period.to() != 0 && period.from() > period.to()) {
+            throw new KvException(StatusCode.INVALID_ARGUMENT,
+                    "name the revision to return to first, and a later one second");
+        }
+    }
+
+    /// The period, with the revision of its end.
+    public Period period() {
+        return period;
+    }
+
+    /// Finds what would happen, and changes nothing.
+    ///
+    /// @param outcomes receives them in the order of the keys
+    public void preview(Consumer<Outcome> outcomes) {
+        each(false, outcomes);
+    }
+
+    /// Reverts the keys.
+    ///
+    /// @param outcomes receives them after their transaction
+    public void run(Consumer<Outcome> outcomes) {
+        each(true, outcomes);
+    }
+
+    private void each(boolean write, Consumer<Outcome> outcomes) {
+        TreeDiff.compare(tree(period.from()), tree(period.to()), Revert::same, difference -> {
+            long bytes = difference.name().size() + difference.from().getSerializedSize()
+                    + difference.to().getSerializedSize();
+            if (batch.size() == maxOperations || batchBytes + bytes > MAX_BYTES) {
+                endBatch(write, outcomes);
+            }
+            batch.add(difference);
+            batchBytes += bytes;
+        });
+        endBatch(write, outcomes);
+    }
+
+    private Tree tree(long revision) {
+        return new Tree(new PagedRange(keys, range, revision), ByteString.EMPTY);
+    }
+
+    private static boolean same(KeyValue one, KeyValue other) {
+        return one.getValue().equals(other.getValue()) && one.getLease() == other.getLease();
+    }
+
+    private void endBatch(boolean write, Consumer<Outcome> outcomes) {
+        for (int attempt = 0; !batch.isEmpty(); attempt++) {
+            if (attempt == MAX_ATTEMPTS) {
+                throw new KvException(StatusCode.ABORTED, "other clients change these keys too"
+                        + " often: " + batch.getFirst().name().toStringUtf8() + " and the next");
+            }
+            TxnRequest.Builder request = TxnRequest.newBuilder();
+            List<Outcome> planned = plan(request);
+            if (!write || request.getSuccessCount() == 0 || commit(request.build())) {
+                batch.clear();
+                batchBytes = 0;
+                planned.forEach(outcomes);
+            }
+        }
+    }
+
+    private List<Outcome> plan(TxnRequest.Builder request) {
+        TxnRequest.Builder read = TxnRequest.newBuilder();
+        batch.forEach(difference -> read.addSuccess(RequestOp.newBuilder()
+                .setRequestRange(KeyRange.key(difference.name()).request())));
+        var found = keys.txn(read.build()).getResponsesList().iterator();
+        Map<Long, Boolean> known = new HashMap<>();
+        Restoration leases = new Restoration(
+                id -> known.computeIfAbsent(id, restoration.leaseExists()::test),
+                restoration.permanent());
+        List<Outcome> planned = new ArrayList<>();
+        for (Difference difference : batch) {
+            KeyValue now = found.next().getResponseRange().getKvsList().stream().findFirst()
+                    .orElse(KeyValue.getDefaultInstance());
+            planned.add(new Outcome(plan(difference, now, leases, request), difference.name(),
+                    difference.from(), now));
+        }
+        return planned;
+    }
+
+    private static Effect plan(
+            Difference difference, KeyValue now, Restoration leases, TxnRequest.Builder request) {
+        boolean exists = now.getModRevision() != 0;
+        boolean untouched = now.getModRevision() == difference.to().getModRevision();
+        if (!untouched) {
+            boolean back = difference.added()
+                    ? !exists : exists && now.getValue().equals(difference.from().getValue());
+            return back ? Effect.SAME : Effect.CONFLICT;
+        }
+        RequestOp.Builder undo = RequestOp.newBuilder();
+        if (difference.added()) {
+            undo.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(difference.name()));
+        } else {
+            Optional<PutRequest> put = leases.put(difference.from(), now);
+            if (put.isEmpty()) {
+                return Effect.EXPIRED;
+            }
+            if (exists && put.get().getValue().equals(now.getValue())
+                    && put.get().getLease() == now.getLease()) {
+                return Effect.SAME;
+            }
+            undo.setRequestPut(put.get());
+        }
+        request.addSuccess(undo).addCompare(Compare.newBuilder().setKey(difference.name())
+                .setTarget(Compare.CompareTarget.MOD).setModRevision(now.getModRevision()));
+        return difference.added() ? Effect.DELETED : exists ? Effect.REVERTED : Effect.RESTORED;
+    }
+
+    /// Returns false if a key has changed or a lease has ended since the plan.
+    private boolean commit(TxnRequest request) {
+        try {
+            return keys.txn(request).getSucceeded();
+        } catch (KvException refusal) {
+            if (refusal.code().equals(Optional.of(ErrorCode.LEASE_NOT_FOUND))) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package kv.client.history;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.client.local.MemberCalls;
+
+/// When revisions were made, approximately. Each kvd member has its own notes, which are vague for
+/// the times in which it was away; the most exact answer of any member counts. Immutable.
+public final class RevisionTimes {
+
+    /// Members keep old times only to about this part of their age.
+    private static final int PARTS_OF_AGE = 25;
+
+    private final List<MemberTimeline> members;
+    private final String reasons;
+
+    RevisionTimes(List<MemberTimeline> members, String reasons) {
+        this.members = members;
+        this.reasons = reasons;
+    }
+
+    /// Asks all members. The caller blocks for a short time.
+    ///
+    /// @throws KvException if the login is refused
+    public static RevisionTimes read(MemberCalls calls) {
+        var answers = calls.askAll("revision-times", new JsonObject(), MemberTimeline::of);
+        return new RevisionTimes(answers.values(), answers.unknown().stream()
+                .map(unknown -> unknown.member() + ": " + unknown.reason())
+                .collect(Collectors.joining("; ")));
+    }
+
+    /// Creates the times that could not be read.
+    public static RevisionTimes unknown(String reason) {
+        return new RevisionTimes(List.of(), reason);
+    }
+
+    /// Why no times are known; empty if a member has told its times.
+    public Optional<String> unknown() {
+        return members.isEmpty() ? Optional.of(reasons) : Optional.empty();
+    }
+
+    /// When a revision was made; empty if no member knows it.
+    public Optional<TimeSpan> timeOf(long revision) {
+        return members.stream().flatMap(member -> member.timeOf(revision).stream())
+                .min(Comparator.comparing(TimeSpan::length));
+    }
+
+    /// Finds the last revision that was certainly made by a time. So a change that was made after
+    /// that time is never part of it.
+    ///
+    /// @param time finds the time, given the current one of a member
+    /// @param zone for the times in an error
+    /// @throws KvException if no member can tell it closely enough
+    long revisionAt(UnaryOperator<Instant> time, ZoneId zone) {
+        MemberTimeline best = members.stream()
+                .min(Comparator.comparing(member -> member.at(time.apply(member.now())).doubt()))
+                .orElseThrow(() -> refusal("no member knows the times of revisions (" + reasons
+                        + ")"));
+        Instant wanted = time.apply(best.now());
+        if (wanted.isAfter(best.now())) {
+            throw refusal(TimeSpan.text(wanted, zone) + " is in the future");
+        }
+        MemberTimeline.Found found = best.at(wanted);
+        Duration allowed = TimeSpan.SHORT.plus(
+                Duration.between(wanted, best.now()).dividedBy(PARTS_OF_AGE));
+        if (found.revision() > 0 && found.doubt().compareTo(allowed) <= 0) {
+            return found.revision();
+        }
+        throw refusal("no member knows the revision of " + TimeSpan.text(wanted, zone) + " ("
+                + found.next().map(next -> "revisions " + (found.revision() + 1) + " to "
+                        + next.getKey() + " were made " + next.getValue().inWords(zone))
+                        .orElse("they may lack revisions after " + found.revision()) + ")");
+    }
+
+    private static KvException refusal(String reason) {
+        return new KvException(
+                StatusCode.FAILED_PRECONDITION, reason + ": name a revision instead");
+    }
+}

@@ -1,0 +1,42 @@
+package kv.client.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+
+/// The times between which a revision was made. Immutable.
+///
+/// @param earliest empty if no member knows one
+public record TimeSpan(Optional<Instant> earliest, Instant latest) {
+
+    /// A span up to this length is written as one time.
+    static final Duration SHORT = Duration.ofSeconds(3);
+    private static final DateTimeFormatter FORM =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+    private static final int DAY = "2026-03-01 ".length();
+
+    /// The length; longer than any other without an earliest time.
+    Duration length() {
+        return Duration.between(earliest.orElse(Instant.EPOCH), latest);
+    }
+
+    /// Describes the span, such as `2026-03-01 14:05:09`, `2026-03-01 14:05:09 to 14:20:00` or
+    /// `before 2026-03-01 14:20:00`.
+    public String inWords(ZoneId zone) {
+        String end = text(latest, zone);
+        if (earliest.isEmpty()) {
+            return "before " + end;
+        }
+        if (length().compareTo(SHORT) <= 0) {
+            return end;
+        }
+        String start = text(earliest.get(), zone);
+        return start + " to " + (start.regionMatches(0, end, 0, DAY) ? end.substring(DAY) : end);
+    }
+
+    static String text(Instant time, ZoneId zone) {
+        return FORM.format(time.atZone(zone));
+    }
+}

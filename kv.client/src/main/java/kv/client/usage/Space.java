@@ -1,0 +1,117 @@
+package kv.client.usage;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import kv.api.KvException;
+import kv.api.pb.mvccpb.Event;
+import kv.api.pb.mvccpb.KeyValue;
+import kv.client.call.Caller;
+import kv.client.history.PastEvents;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+import kv.client.keys.PagedRange;
+import kv.client.keys.Separator;
+
+/// How many bytes of each folder are current values, and how many are history: the replaced and
+/// deleted values that a compaction would remove. Both are the bytes of keys and values, without
+/// what a storage engine adds or saves. Immutable.
+///
+/// @param total all keys that were read
+/// @param folders the folders below, in the order of their names, also those that were deleted
+/// @param omitted whether there are more folders; they are part of those above them
+/// @param longest the keys with the most history, with its bytes; these can be too low
+public record Space(
+        Folder total, List<Folder> folders, boolean omitted, List<ChangeCounts.Count> longest) {
+
+    private static final int MAX_FOLDERS = 10_000;
+    private static final int COUNTERS = 10_000;
+    private static final int LONGEST = 5;
+
+    /// The space of a folder, with the folders in it.
+    ///
+    /// @param keys the number of current keys
+    public record Folder(ByteString name, long keys, long valueBytes, long historyBytes) {
+
+        private Folder plus(Folder more) {
+            return new Folder(name, keys + more.keys, valueBytes + more.valueBytes,
+                    historyBytes + more.historyBytes);
+        }
+    }
+
+    /// Which folders to add up.
+    ///
+    /// @param prefix the beginning of all keys
+    /// @param depth the number of levels below it
+    public record Scope(ByteString prefix, Separator separator, int depth) {
+    }
+
+    /// Reads all values and all changes of the keys. The caller blocks.
+    ///
+    /// @param progress receives the bytes that were added up so far
+    /// @throws KvException if the server refuses
+    public static Space read(Caller caller, Scope scope, LongConsumer progress) {
+        Sums sums = new Sums(scope, progress);
+        ChangeCounts histories = new ChangeCounts(COUNTERS);
+        PastEvents events = new PastEvents(caller, KeyRange.prefix(scope.prefix()), 0);
+        events.read(1, true, event -> {
+            ByteString key = event.getKv().getKey();
+            long bytes = bytes(event.getPrevKv())
+                    + (event.getType() == Event.EventType.DELETE ? key.size() : 0);
+            if (bytes > 0) {
+                histories.add(key, bytes);
+                sums.add(new Folder(key, 0, 0, bytes));
+            }
+        });
+        new PagedRange(KeySpace.of(caller), scope.prefix(), events.last())
+                .forEachRemaining(pair -> sums.add(new Folder(pair.getKey(), 1, bytes(pair), 0)));
+        return new Space(sums.total, List.copyOf(sums.folders.values()), sums.omitted,
+                histories.top(LONGEST));
+    }
+
+    private static long bytes(KeyValue pair) {
+        return (long) pair.getKey().size() + pair.getValue().size();
+    }
+
+    /// Whether a compaction would release more than all current values take.
+    public boolean mostlyHistory() {
+        return total.historyBytes() > total.valueBytes();
+    }
+
+    private static final class Sums {
+
+        private final Scope scope;
+        private final LongConsumer progress;
+        private final Map<ByteString, Folder> folders =
+                new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+        private Folder total;
+        private boolean omitted;
+
+        Sums(Scope scope, LongConsumer progress) {
+            this.scope = scope;
+            this.progress = progress;
+            total = new Folder(scope.prefix(), 0, 0, 0);
+        }
+
+        /// Adds the bytes of a key to each folder above it.
+        void add(Folder key) {
+            total = total.plus(key);
+            progress.accept(total.valueBytes() + total.historyBytes());
+            int above = scope.separator().folderLength(key.name(), scope.prefix());
+            for (int level = 0; level < scope.depth(); level++) {
+                ByteString name = scope.separator().level(key.name(), above);
+                if (!scope.separator().continues(name, above)) {
+                    return;
+                }
+                if (folders.size() == MAX_FOLDERS && !folders.containsKey(name)) {
+                    omitted = true;
+                    return;
+                }
+                folders.put(name, folders.getOrDefault(name, new Folder(name, 0, 0, 0)).plus(key));
+                above = name.size();
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package kv.shell.command.analysis;
+
+import kv.api.text.SizeText;
+import kv.client.usage.Space;
+import kv.client.usage.Space.Folder;
+import kv.shell.command.access.Invocation;
+import kv.shell.report.KeyText;
+import kv.shell.report.ListingStream;
+
+/// Prints the bytes of current values and of history for each folder, and what releases them.
+record SpacePrinter(Invocation kvsh) {
+
+    private static final String LINE = "%8s %8s %10s  %s";
+
+    void print(Space space) {
+        try (ListingStream listing = new ListingStream(
+                kvsh.format(), kvsh.out(), "prefix", "keys", "bytes", "history_bytes")) {
+            if (listing.simple()) {
+                kvsh.out().println(String.format(LINE, "values", "history", "keys", "folder"));
+            }
+            space.folders().forEach(folder -> print(folder, listing));
+            print(space.total(), listing);
+            if (listing.simple()) {
+                explain(space);
+            }
+        }
+        if (space.omitted()) {
+            kvsh.err().println("There are too many folders: some are only part of the sums. Name a"
+                    + " longer prefix.");
+        }
+    }
+
+    private static void print(Folder folder, ListingStream listing) {
+        listing.add(String.format(LINE, SizeText.of(folder.valueBytes()),
+                SizeText.of(folder.historyBytes()), folder.keys(),
+                folder.name().isEmpty() ? "(all)" : KeyText.of(folder.name())),
+                folder.name(), folder.keys(), folder.valueBytes(), folder.historyBytes());
+    }
+
+    private void explain(Space space) {
+        if (!space.longest().isEmpty()) {
+            kvsh.out().println("\nKeys with the most history:");
+        }
+        space.longest().forEach(key -> kvsh.out().println(
+                String.format(LINE, "", SizeText.of(key.changes()), "", KeyText.of(key.name()))));
+        kvsh.out().println(space.mostlyHistory()
+                ? "\nMost of it is history. compact now removes it, and with it every undo;"
+                        + " compact @1h keeps the last hour."
+                : "\nMost of it is current values. bigkeys finds the largest; their space is free"
+                        + " after del and compact now.");
+    }
+}

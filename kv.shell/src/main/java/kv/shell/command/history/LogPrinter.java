@@ -1,0 +1,117 @@
+package kv.shell.command.history;
+
+import com.google.protobuf.ByteString;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kv.client.history.Change;
+import kv.client.history.FolderHistory;
+import kv.client.history.FolderHistory.Step;
+import kv.client.history.KeyHistory;
+import kv.client.history.RevisionTimes;
+import kv.client.history.TimeSpan;
+import kv.shell.command.access.Invocation;
+import kv.shell.render.GoText;
+import kv.shell.render.Listing;
+import kv.shell.report.Counted;
+import kv.shell.report.KeyText;
+
+/// Prints a history, the newest change first, with the time of each change where it is known.
+final class LogPrinter {
+
+    /// Maximum length of a value, so that it fits on a line of 80 columns after the revision.
+    private static final int VALUE_WIDTH = 60;
+
+    private final Invocation kvsh;
+
+    /// A revision.
+    ///
+    /// @param text its changes for people
+    /// @param cells the same for programs
+    private record Row(long revision, String text, List<Object> cells) {
+    }
+
+    LogPrinter(Invocation kvsh) {
+        this.kvsh = kvsh;
+    }
+
+    void print(KeyHistory history) {
+        print(List.of("type", "value", "lease"),
+                history.changes().reversed().stream().map(LogPrinter::row).toList());
+        printEnd(history.omitted(), history.compacted());
+    }
+
+    void print(FolderHistory history) {
+        print(List.of("created", "changed", "deleted", "first_key"),
+                history.steps().reversed().stream().map(LogPrinter::row).toList());
+        printEnd(history.omitted(), history.compacted());
+    }
+
+    private static Row row(Change change) {
+        return new Row(change.revision(),
+                change.deleted() ? "(deleted)" : shortened(change.value()),
+                List.of(change.deleted() ? "DELETE" : "PUT", change.value(),
+                        change.lease() == 0 ? "" : Long.toHexString(change.lease())));
+    }
+
+    private static String shortened(ByteString value) {
+        String text = GoText.quoted(value);
+        return text.length() <= VALUE_WIDTH ? text
+                : text.substring(0, VALUE_WIDTH) + "... (" + value.size() + " bytes)";
+    }
+
+    private static Row row(Step step) {
+        String verb = step.keys() == step.created() ? "created"
+                : step.keys() == step.deleted() ? "deleted" : "changed";
+        String keys = step.keys() == 1 ? "" : Counted.keys(step.keys())
+                + (step.deleted() > 0 && step.deleted() < step.keys()
+                        ? " (" + step.deleted() + " deleted)" : "") + ", first ";
+        return new Row(step.revision(), verb + " " + keys + KeyText.of(step.key()),
+                List.of(step.created(), step.changed(), step.deleted(), step.key()));
+    }
+
+    private void print(List<String> columns, List<Row> rows) {
+        RevisionTimes times = rows.isEmpty() ? RevisionTimes.unknown("") : Moments.times(kvsh);
+        if (!isSimple()) {
+            kvsh.format().list(new Listing(
+                    Stream.of(List.of("revision"), columns, List.of("time", "earliest_time"))
+                            .flatMap(List::stream).toList(),
+                    rows.stream().map(row -> cells(row, times.timeOf(row.revision()))).toList()));
+            return;
+        }
+        int width = rows.stream().mapToInt(row -> row.text().length())
+                .filter(length -> length <= VALUE_WIDTH).max().orElse(1);
+        for (Row row : rows) {
+            kvsh.out().println(String.format("%-10d%-" + width + "s  %s", row.revision(),
+                    row.text(), times.timeOf(row.revision())
+                            .map(time -> time.inWords(ZoneId.systemDefault())).orElse(""))
+                    .stripTrailing());
+        }
+        times.unknown().filter(_ -> !rows.isEmpty()).ifPresent(
+                reason -> kvsh.err().println("The times are unknown: " + reason + "."));
+    }
+
+    private static List<Object> cells(Row row, Optional<TimeSpan> time) {
+        List<Object> cells = new ArrayList<>(List.of(row.revision()));
+        cells.addAll(row.cells());
+        cells.add(time.map(TimeSpan::latest).map(Instant::toString).orElse(""));
+        cells.add(time.flatMap(TimeSpan::earliest).map(Instant::toString).orElse(""));
+        return cells;
+    }
+
+    private void printEnd(boolean omitted, long compacted) {
+        if (isSimple() && omitted) {
+            kvsh.out().println("... and older ones: --limit shows more");
+        } else if (isSimple() && compacted > 0) {
+            kvsh.out().println(
+                    "Changes before revision " + compacted + " were removed by a compaction.");
+        }
+    }
+
+    private boolean isSimple() {
+        return kvsh.format().name().equals("simple");
+    }
+}

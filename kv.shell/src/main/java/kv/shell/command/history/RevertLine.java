@@ -1,0 +1,37 @@
+package kv.shell.command.history;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import kv.client.history.Period;
+import kv.shell.line.TypedBytes;
+import kv.shell.session.Place;
+
+/// Writes the command that undoes a period, so that the user can copy it.
+public final class RevertLine {
+
+    private RevertLine() {
+    }
+
+    /// Returns the command.
+    ///
+    /// @param typed the key, and the end of a range if there is one
+    /// @param flags each after a blank
+    public static String of(Place place, List<String> typed, String flags, Period period) {
+        List<String> keys = place.keys(typed);
+        // Only a key that begins with a slash means the same in every folder.
+        List<String> names = keys.stream().allMatch(key -> key.startsWith("/")) ? keys : typed;
+        String words = names.stream().map(RevertLine::quoted).collect(Collectors.joining(" "));
+        return "revert" + (names.stream().anyMatch(name -> name.startsWith("-"))
+                ? flags + " -- " + words : " " + words + flags)
+                + " @" + period.from() + " @" + period.to();
+    }
+
+    private static String quoted(String word) {
+        if (TypedBytes.isBinary(word) || word.chars().anyMatch(Character::isISOControl)) {
+            return "$'" + HexFormat.of().withPrefix("\\x")
+                    .formatHex(TypedBytes.of(word).toByteArray()) + "'";
+        }
+        return word.matches("[\\w/.:,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

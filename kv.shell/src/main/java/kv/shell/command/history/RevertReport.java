@@ -1,0 +1,102 @@
+package kv.shell.command.history;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import kv.client.history.Revert.Effect;
+import kv.client.history.Revert.Outcome;
+import kv.shell.command.access.Invocation;
+import kv.shell.report.KeyText;
+import kv.shell.report.ListingStream;
+import kv.shell.session.Progress;
+
+/// Counts what a revert does or would do, and prints it.
+final class RevertReport implements Consumer<Outcome>, AutoCloseable {
+
+    /// The words for people. The constants of [Effect] are the words for programs.
+    private static final Map<Effect, String> WORDS = Map.of(Effect.RESTORED, "restored",
+            Effect.REVERTED, "set back", Effect.DELETED, "deleted", Effect.SAME, "already back",
+            Effect.CONFLICT, "changed later", Effect.EXPIRED, "lease ended");
+    private static final int SAMPLE = 5;
+
+    private final Runnable printed;
+    private final Detail detail;
+    private final ListingStream listing;
+    private final Progress progress;
+    private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
+    private final List<String> sample = new ArrayList<>();
+    private long done;
+
+    /// Which keys are printed.
+    enum Detail {
+        /// None; the first of each effect are kept for [RevertReport#sample()].
+        SAMPLE,
+        /// Those that are not reverted. Programs get all.
+        LEFT_OUT,
+        ALL
+    }
+
+    /// @param dryRun whether nothing is changed
+    RevertReport(Invocation kvsh, Detail detail, boolean dryRun) {
+        // Output that is flushed gets no pager, which would hold a revert halfway.
+        printed = dryRun ? () -> { } : kvsh.out()::flush;
+        this.detail = detail;
+        listing = new ListingStream(kvsh.format(), kvsh.out(), "key", "outcome", "mod_revision");
+        progress = kvsh.progress();
+    }
+
+    @Override
+    public void accept(Outcome outcome) {
+        Effect effect = outcome.effect();
+        long number = counts.merge(effect, 1L, Long::sum);
+        done++;
+        if (detail == Detail.SAMPLE) {
+            if (number <= SAMPLE && effect != Effect.SAME) {
+                sample.add(line(outcome));
+            }
+        } else if (detail == Detail.ALL || !listing.simple()
+                || !effect.writes() && effect != Effect.SAME) {
+            progress.close();
+            listing.add(line(outcome), outcome.key(), effect.name().toLowerCase(Locale.ROOT),
+                    outcome.now().getModRevision());
+            printed.run();
+        }
+        progress.show(() -> "revert: " + done + " keys");
+    }
+
+    private static String line(Outcome outcome) {
+        return String.format("%-14s %s", WORDS.get(outcome.effect()), KeyText.of(outcome.key()));
+    }
+
+    long count(Effect effect) {
+        return counts.getOrDefault(effect, 0L);
+    }
+
+    /// The number of keys that are written.
+    long writes() {
+        return counts.keySet().stream().filter(Effect::writes).mapToLong(this::count).sum();
+    }
+
+    /// A line for each of the first keys.
+    List<String> sample() {
+        return sample;
+    }
+
+    String sums() {
+        return counts.isEmpty() ? "No key differs" : counts.entrySet().stream()
+                .map(count -> count.getValue() + " " + WORDS.get(count.getKey()))
+                .collect(Collectors.joining(", ", "Keys: ", ""));
+    }
+
+    @Override
+    public void close() {
+        progress.close();
+        if (detail != Detail.SAMPLE) {
+            listing.close();
+        }
+    }
+}
