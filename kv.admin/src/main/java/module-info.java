@@ -24,12 +24,14 @@ module kv.admin {
     opens kv.admin.advice to com.google.gson;
     opens kv.admin.audit to com.google.gson;
     opens kv.admin.frame to com.google.gson;
+    opens kv.admin.history to com.google.gson;
     opens kv.admin.keys to com.google.gson;
     opens kv.admin.leases to com.google.gson;
     opens kv.admin.maintenance to com.google.gson;
     opens kv.admin.members to com.google.gson;
     opens kv.admin.overview to com.google.gson;
     opens kv.admin.plugins to com.google.gson;
+    opens kv.admin.space to com.google.gson;
     opens kv.admin.transactions to com.google.gson;
     opens kv.admin.watch to com.google.gson;
     opens kv.admin.web to com.google.gson;

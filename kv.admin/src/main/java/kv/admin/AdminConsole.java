@@ -12,12 +12,14 @@ import kv.admin.audit.AuditArea;
 import kv.admin.cluster.Readings;
 import kv.admin.frame.Area;
 import kv.admin.frame.Masks;
+import kv.admin.history.HistoryArea;
 import kv.admin.keys.KeysArea;
 import kv.admin.leases.LeasesArea;
 import kv.admin.maintenance.MaintenanceArea;
 import kv.admin.members.MembersArea;
 import kv.admin.overview.OverviewArea;
 import kv.admin.plugins.PluginsArea;
+import kv.admin.space.SpaceArea;
 import kv.admin.transactions.TransactionsArea;
 import kv.admin.watch.WatchArea;
 import kv.admin.web.Port;
@@ -63,7 +65,7 @@ final class AdminConsole implements ConsoleProvider.Console {
         var overview = new OverviewArea(options.metrics());
         var readings = new Readings();
         List<Area> areas = List.of(overview.area(), new MembersArea(readings).area(),
-                new KeysArea(masks).area(),
+                new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
                 new TransactionsArea(masks).area(), new WatchArea(masks).area(),
                 new LeasesArea().area(), new AccessArea().area(),
                 new MaintenanceArea(options.own()).area(), new AdviceArea(readings).area(),

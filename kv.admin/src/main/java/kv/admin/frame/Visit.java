@@ -17,6 +17,7 @@ import kv.client.call.Caller;
 public record Visit(Values values, ClientSession session, Map<String, String> credentials) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
+    private static final Duration HISTORY_TIME_LIMIT = Duration.ofMinutes(5);
     private static final Duration MEMBER_TIME_LIMIT = Duration.ofMinutes(30);
 
     /// Creates the context of a call with the usual time limit and the user's token.
@@ -32,6 +33,11 @@ public record Visit(Values values, ClientSession session, Map<String, String> cr
     /// The cluster's services with the user's rights. Any member responds.
     public Caller cluster() {
         return new Caller(session.services(), this::call);
+    }
+
+    /// Like [#cluster()], with enough time to read a long history.
+    public Caller patientCluster() {
+        return new Caller(session.services(), () -> signed(ClientCall.within(HISTORY_TIME_LIMIT)));
     }
 
     /// The services of one member with the user's rights. Its calls may take long, as a

@@ -1,0 +1,109 @@
+package kv.admin.history;
+
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import kv.admin.frame.Blob;
+import kv.admin.frame.Confirmation;
+import kv.admin.frame.Refusal;
+import kv.admin.frame.Visit;
+import kv.client.history.Moment;
+import kv.client.history.Period;
+import kv.client.history.Restoration;
+import kv.client.history.Revert;
+import kv.client.history.Revert.Effect;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+import kv.client.leases.LeaseReader;
+
+/// Returns a folder to an earlier state. Stateless.
+final class FolderRevert {
+
+    /// How many keys of each effect are named.
+    private static final int NAMED = 50;
+    /// What servers accept unless they are configured otherwise.
+    private static final int MAX_OPERATIONS = 128;
+
+    /// The keys with the same effect.
+    ///
+    /// @param effect `restored`, `reverted`, `deleted`, `same`, `conflict` or `expired`
+    /// @param first the first of them
+    record Group(String effect, long keys, List<Blob> first) {
+    }
+
+    /// What a revert does or would do.
+    ///
+    /// @param from the revision to which it returns
+    /// @param to the last revision that it undoes
+    /// @param writes the number of keys that it writes or deletes
+    record Result(long from, long to, long writes, List<Group> groups) {
+    }
+
+    private FolderRevert() {
+    }
+
+    static Result preview(Visit visit) {
+        String typed = visit.values().text("from").strip().replaceFirst("^@", "");
+        long from = Moment.parse(typed, zone(visit))
+                .orElseThrow(() -> Refusal.invalid("Type " + Moment.FORMS + "."))
+                .revision(() -> FolderPast.times(visit));
+        return result(visit, from, Revert::preview);
+    }
+
+    private static ZoneId zone(Visit visit) {
+        try {
+            return visit.values().has("zone")
+                    ? ZoneId.of(visit.values().text("zone")) : ZoneOffset.UTC;
+        } catch (DateTimeException e) {
+            throw Refusal.invalid("There is no time zone " + visit.values().text("zone") + ".");
+        }
+    }
+
+    /// The number of keys must be typed if some are deleted.
+    static Confirmation confirmation(Visit visit) {
+        Result plan = result(visit, visit.values().number("from", 0), Revert::preview);
+        long deleted = plan.groups().stream()
+                .filter(group -> group.effect().equals(name(Effect.DELETED)))
+                .mapToLong(Group::keys).sum();
+        return new Confirmation("Return " + plan.writes() + (plan.writes() == 1 ? " key" : " keys")
+                + " to revision " + plan.from() + "?"
+                + (deleted == 0 ? "" : " That deletes " + deleted + "."),
+                deleted == 0 ? "" : Long.toString(deleted), List.of());
+    }
+
+    static Result run(Visit visit) {
+        return result(visit, visit.values().number("from", 0), Revert::run);
+    }
+
+    private static Result result(
+            Visit visit, long from, BiConsumer<Revert, Consumer<Revert.Outcome>> pass) {
+        Revert revert = new Revert(KeySpace.of(visit.cluster()),
+                KeyRange.prefix(visit.values().bytes("prefix")),
+                new Period(from, visit.values().number("to", 0)),
+                new Restoration(new LeaseReader(visit.cluster())::exists,
+                        visit.values().flag("permanent")), MAX_OPERATIONS);
+        Map<Effect, Long> counts = new EnumMap<>(Effect.class);
+        Map<Effect, List<Blob>> named = new EnumMap<>(Effect.class);
+        pass.accept(revert, outcome -> {
+            if (counts.merge(outcome.effect(), 1L, Long::sum) <= NAMED) {
+                named.computeIfAbsent(outcome.effect(), _ -> new ArrayList<>())
+                        .add(Blob.of(outcome.key()));
+            }
+        });
+        return new Result(from, revert.period().to(),
+                counts.keySet().stream().filter(Effect::writes).mapToLong(counts::get).sum(),
+                counts.keySet().stream().map(effect ->
+                        new Group(name(effect), counts.get(effect), named.get(effect))).toList());
+    }
+
+    private static String name(Effect effect) {
+        return effect.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,59 @@
+package kv.admin.space;
+
+import java.util.Comparator;
+import java.util.List;
+import kv.admin.frame.Area;
+import kv.admin.frame.Blob;
+import kv.admin.frame.Call;
+import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Visit;
+import kv.client.keys.Separator;
+import kv.client.usage.Space;
+
+/// The page `/space` and its call. Stateless.
+public final class SpaceArea {
+
+    private static final int MAX_FOLDERS = 200;
+
+    /// The bytes of keys and values in a folder.
+    ///
+    /// @param keys the number of current keys
+    /// @param history the bytes of replaced and deleted values
+    record Folder(Blob name, long keys, long values, long history) {
+    }
+
+    /// @param history the bytes of the key's earlier values, at least
+    record Key(Blob name, long history) {
+    }
+
+    /// @param folders the largest first
+    /// @param omitted whether there are more folders
+    /// @param longest the keys with the most history
+    record Usage(Folder total, List<Folder> folders, boolean omitted, List<Key> longest,
+            boolean mostlyHistory) {
+    }
+
+    /// The page and its call.
+    public Area area() {
+        return Area.of("space", "Space", Call.read("space", "Adds up the current values and the"
+                + " history of each folder. Reads all of them.")
+                .takes("prefix", Type.KEY, "The beginning of the keys.")
+                .returns(Usage.class, SpaceArea::usage));
+    }
+
+    private static Usage usage(Visit visit) {
+        Space space = Space.read(visit.patientCluster(),
+                new Space.Scope(visit.values().bytes("prefix"), Separator.SLASH, 1), _ -> { });
+        return new Usage(folder(space.total()), space.folders().stream().map(SpaceArea::folder)
+                .sorted(Comparator.comparingLong(folder -> -folder.values() - folder.history()))
+                .limit(MAX_FOLDERS).toList(),
+                space.omitted() || space.folders().size() > MAX_FOLDERS,
+                space.longest().stream().map(key -> new Key(Blob.of(key.name()), key.changes()))
+                        .toList(), space.mostlyHistory());
+    }
+
+    private static Folder folder(Space.Folder folder) {
+        return new Folder(
+                Blob.of(folder.name()), folder.keys(), folder.valueBytes(), folder.historyBytes());
+    }
+}

@@ -1,0 +1,2 @@
+/// The page `/space`: how much of each folder is current values, and how much is history.
+package kv.admin.space;
