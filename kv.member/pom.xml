@@ -48,6 +48,10 @@
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
     <dependency>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+    </dependency>
+    <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.heap</artifactId>
       <scope>test</scope>

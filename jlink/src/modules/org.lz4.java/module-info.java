@@ -1,4 +1,4 @@
-/// Module descriptor for LZ4, whose hash functions MapDB uses.
+/// Module descriptor for LZ4, which compresses backups and whose hash functions MapDB uses.
 module org.lz4.java {
     requires jdk.unsupported;
 

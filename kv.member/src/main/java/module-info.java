@@ -13,10 +13,13 @@ module kv.member {
     requires com.google.protobuf;
     requires com.nimbusds.jose.jwt;
     requires java.logging;
+    // Compresses the continuous backup.
+    requires org.lz4.java;
 
     // None of this is public API. The server starts a member, and the program's tools work on the
     // files of a stopped one.
     exports kv.member to kv.server, kv.daemon;
+    exports kv.member.archive to kv.daemon;
     exports kv.member.auth.token to kv.server;
     exports kv.member.cluster to kv.server, kv.daemon;
     exports kv.member.cluster.bootstrap to kv.server;
