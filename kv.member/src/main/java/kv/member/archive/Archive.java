@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
+import kv.api.spi.backup.UnreadableObject;
 import kv.store.bolt.BoltStream;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.wal.EncodedEntry;
@@ -78,9 +79,7 @@ public final class Archive {
 
     /// Reads the header of a piece.
     public Header header(Piece piece) throws IOException {
-        try (InputStream in = open(piece)) {
-            return PieceCodec.header(piece, in);
-        }
+        return read(piece, in -> PieceCodec.header(piece, in));
     }
 
     /// Finds the newest moment that is not after a time.
@@ -113,10 +112,7 @@ public final class Archive {
 
     /// Reads and checks a piece of the log.
     public LogPiece readLog(Piece piece) throws IOException {
-        InputStream bytes;
-        try (InputStream in = open(piece)) {
-            bytes = new ByteArrayInputStream(in.readAllBytes());
-        }
+        InputStream bytes = new ByteArrayInputStream(read(piece, InputStream::readAllBytes));
         Header header = PieceCodec.header(piece, bytes);
         List<EncodedEntry> entries;
         try {
@@ -133,16 +129,23 @@ public final class Archive {
 
     /// Copies a snapshot file with its SHA-256, which is checked at the end. Leaves `out` open.
     public void readSnapshot(Piece piece, OutputStream out) throws IOException {
-        try (InputStream in = open(piece)) {
+        read(piece, in -> {
             SnapshotContent.read(piece, PieceCodec.header(piece, in).sizeBytes(), in, out);
-        }
+            return null;
+        });
     }
 
-    private InputStream open(Piece piece) throws IOException {
-        try {
-            return target.read(piece.name());
+    private interface Reading<T> {
+        T from(InputStream in) throws IOException;
+    }
+
+    private <T> T read(Piece piece, Reading<T> reading) throws IOException {
+        try (InputStream in = target.read(piece.name())) {
+            return reading.from(in);
         } catch (NoSuchFileException e) {
             throw new DamagedPiece(piece, "is missing");
+        } catch (UnreadableObject e) {
+            throw new DamagedPiece(e.getMessage());
         }
     }
 
