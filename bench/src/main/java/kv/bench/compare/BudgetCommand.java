@@ -27,13 +27,13 @@ public final class BudgetCommand implements Callable<Integer> {
     @Option(
             names = "--warmup",
             description = "Requests of each kind before the measured ones.",
-            defaultValue = "300000")
+            defaultValue = "800000")
     private int warmup;
 
     @Option(
             names = "--requests",
             description = "Measured requests of each kind.",
-            defaultValue = "100000")
+            defaultValue = "400000")
     private int requests;
 
     @Option(
