@@ -68,6 +68,8 @@
     <!-- Used by tests to find the linked image and test data. -->
     <kvd.root>${maven.multiModuleProjectDirectory}</kvd.root>
     <kvd.image>${kvd.root}/jlink/target/kvd</kvd.image>
+    <!-- The folder of jar and jlink, with a final slash. If empty, the toolchain has them. -->
+    <kvd.jdk.bin></kvd.jdk.bin>
     <!-- With true, a test that needs a missing external program fails instead of being skipped. -->
     <kvd.ci>false</kvd.ci>
     <!-- JVM options for the tests of a module, such as add-exports. -->
@@ -417,7 +419,7 @@
               <arg>-Werror</arg>
               <arg>${kvd.doclint}</arg>
               <arg>-Xdoclint/package:-kv.api.pb.*</arg>
-              <!-- javac runs for seconds, so the C2 compiler would not pay off. -->
+              <!-- A javac of its own runs for seconds, so the C2 compiler would not pay off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
@@ -491,9 +493,7 @@
     </pluginManagement>
     <plugins>
       <!--
-        Selects an installed JDK 25. With useJdk=Never, this also applies if Maven itself runs on
-        Java 25, so that the exec plugin takes jar and jlink from the same JDK as the compiler and
-        not from PATH.
+        Selects an installed JDK 25, unless Maven itself runs on one; see the profile jdk25.
 
         The plugin is not marked as thread-safe. It searches for JDKs in this project, before any
         two modules run in parallel, so .mvn/jvm.config turns Maven's warning about it off.
@@ -509,7 +509,7 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <useJdk>Never</useJdk>
+              <useJdk>IfMatch</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -518,6 +518,19 @@
   </build>
 
   <profiles>
+    <!--
+      Without a toolchain, javac stays warm in Maven's process, and is not started twice for each
+      module. jar and jlink must then come from the same JDK, and not from PATH.
+    -->
+    <profile>
+      <id>jdk25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <kvd.jdk.bin>${java.home}/bin/</kvd.jdk.bin>
+      </properties>
+    </profile>
     <!-- Adds jars with sources and Javadoc: mvn -Partifacts install. -->
     <profile>
       <id>artifacts</id>
@@ -663,7 +676,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jar</executable>
+                  <executable>${kvd.jdk.bin}jar</executable>
                   <arguments>
                     <argument>--update</argument>
                     <argument>--file=${project.build.directory}/${project.build.finalName}.jar</argument>

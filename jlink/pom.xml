@@ -195,7 +195,7 @@
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>jar</executable>
+              <executable>${kvd.jdk.bin}jar</executable>
               <arguments>
                 <argument>--create</argument>
                 <argument>--file=${project.build.directory}/native/rocksdbjni-${rocksdb.version}.jar</argument>
@@ -211,7 +211,7 @@
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>jar</executable>
+              <executable>${kvd.jdk.bin}jar</executable>
               <arguments>
                 <argument>--create</argument>
                 <argument>--no-compress</argument>
@@ -227,7 +227,7 @@
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>jlink</executable>
+              <executable>${kvd.jdk.bin}jlink</executable>
               <arguments>
                 <argument>--output=${image}</argument>
                 <argument>--module-path=${mods}</argument>
