@@ -26,6 +26,7 @@ module kv.api {
     exports kv.api.pb.v3lockpb;
     exports kv.api.pb.walpb;
     exports kv.api.service;
+    exports kv.api.spi.audit;
     exports kv.api.spi.authentication;
     exports kv.api.spi.backup;
     exports kv.api.spi.client;

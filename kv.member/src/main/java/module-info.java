@@ -20,6 +20,7 @@ module kv.member {
     // files of a stopped one.
     exports kv.member to kv.server, kv.daemon;
     exports kv.member.archive to kv.daemon;
+    exports kv.member.audit to kv.server;
     exports kv.member.auth.token to kv.server;
     exports kv.member.cluster to kv.server, kv.daemon;
     exports kv.member.cluster.bootstrap to kv.server;

@@ -28,6 +28,7 @@ module kv.server {
     exports kv.server.port to kv.daemon;
 
     // Each kind of plugin is loaded when it is first needed.
+    uses kv.api.spi.audit.AuditProvider; // more receivers of audit records
     uses kv.api.spi.authentication.AuthenticatorProvider; // tokens and passwords of others
     uses kv.api.spi.backup.BackupProvider; // --backup-url
     uses kv.api.spi.client.ClientProvider; // the console's connection to the cluster

@@ -2,7 +2,9 @@ package kv.member;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import kv.api.service.MaintenanceService;
+import kv.member.audit.Audit;
 import kv.member.local.LocalCall;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
@@ -43,7 +45,7 @@ public final class BackgroundTasks {
         loops.add(checks.monitor(services.unchecked().find(MaintenanceService.class).orElseThrow(),
                 context.reads(), context.proposer()));
         if (member.config().compaction().enabled()) {
-            loops.add(compactor(member, context, thread));
+            loops.add(compactor(member, context, services.tracking().audit(), thread));
         }
         if (member.config().timing().initialTickAdvance()
                 && !member.loops().raft().campaignsAtStart()) {
@@ -53,11 +55,16 @@ public final class BackgroundTasks {
     }
 
     private static AutoCompactor compactor(
-            OpenedMember member, ServiceContext context, Wakeup thread) {
+            OpenedMember member, ServiceContext context, Audit audit, Wakeup thread) {
+        var proposals = new CompactionProposals(context.proposer(), member::leadingTerm);
         return new AutoCompactor(CompactionSchedule.of(member.config().compaction()),
                 new AutoCompactor.Member(() -> member.leadingTerm() != 0,
                         () -> context.view().get().revision(),
-                        new CompactionProposals(context.proposer(), member::leadingTerm)),
+                        revision -> {
+                            CompletableFuture<Void> outcome = proposals.apply(revision);
+                            outcome.thenRun(() -> audit.compacted(revision));
+                            return outcome;
+                        }),
                 member.world().clock(), thread);
     }
 

@@ -17,6 +17,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
 import kv.member.apply.Alarms;
+import kv.member.audit.Audit;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
@@ -164,6 +165,11 @@ public final class KvServer implements RunningMember {
     @Override
     public LocalCalls localCalls() {
         return services.tracking().localCalls();
+    }
+
+    /// The audit, which has no sinks until the caller adds them.
+    public Audit audit() {
+        return services.tracking().audit();
     }
 
     /// Drops the numbers about clients so far, so that a warm-up does not appear as one.

@@ -24,6 +24,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.member.apply.OldestMemberCheck;
+import kv.member.audit.Audit;
 import kv.member.auth.AccessGate;
 import kv.member.auth.Logins;
 import kv.member.auth.Passwords;
@@ -87,13 +88,14 @@ public final class MemberServices {
 
     /// Proposes the changes of leases, such as the revocation of an expired one, for the lease
     /// loop.
-    private record LeaseGate(Proposer proposer, Supplier<MemberPrograms> members)
+    private record LeaseGate(Proposer proposer, Supplier<MemberPrograms> members, Audit audit)
             implements LeaderGate {
 
         @Override
         public void propose(long term, Executor loop, InternalRaftRequest.Builder command,
                 PendingProposal.Waiter waiter) {
-            proposer.proposeAsLeader(term, loop, command, waiter);
+            proposer.proposeAsLeader(term, loop, command, command.hasLeaseRevoke()
+                    ? audit.expiry(command.getLeaseRevoke(), waiter) : waiter);
         }
 
         @Override
@@ -131,7 +133,10 @@ public final class MemberServices {
         gate = newGate();
         Quota quota = newQuota();
         versions = newVersions(survey, kept);
-        leases = newLeases(leaseThread);
+        Audit audit = new Audit(member.config().member().name(),
+                member.config().process().audit().writes(), member.world().clock(),
+                member.world().metrics());
+        leases = newLeases(leaseThread, audit);
         LeaseTimes times = new LeaseTimes(context, leases);
         leaseRouting = new LeaseRouting(context, times, member.loops().raft(),
                 member.world().network(), member.world().clock(), member.requestTimeoutNs());
@@ -147,7 +152,7 @@ public final class MemberServices {
                 new SecureRandom(), member.config().auth().bcryptCost());
         Logins logins = new Logins(context, passwords, member.state().tokens());
         MemberWatch watch = watch();
-        tracking = new MemberTracking(member, context, logins, watch);
+        tracking = new MemberTracking(member, context, logins, watch, audit);
         Services basic = Services.none()
                 .with(KvService.class, kv(quota))
                 .with(WatchService.class, watch)
@@ -236,9 +241,9 @@ public final class MemberServices {
         }).collect(Collectors.toSet());
     }
 
-    private LeaseLoop newLeases(Wakeup thread) {
+    private LeaseLoop newLeases(Wakeup thread, Audit audit) {
         LeaseLoop loop = new LeaseLoop(member.state().store().lessor(), member::leadingTerm,
-                new LeaseGate(context.proposer(), versions.survey()::kinds),
+                new LeaseGate(context.proposer(), versions.survey()::kinds, audit),
                 LeaseLoop.Timing.from(member.world().clock(),
                         TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs())),
                 MemberMetrics.grantedSeconds(member.world().metrics())::observe, thread);

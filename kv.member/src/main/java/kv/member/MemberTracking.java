@@ -2,7 +2,11 @@ package kv.member;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import java.nio.charset.StandardCharsets;
+import kv.api.KvException;
 import kv.api.service.CallGate;
+import kv.api.spi.http.HttpExchange;
+import kv.member.audit.Audit;
 import kv.member.auth.Logins;
 import kv.member.call.Admission;
 import kv.member.call.TrackingGate;
@@ -19,18 +23,30 @@ final class MemberTracking {
     private final TrackingGate.Parts parts;
     private final LocalCalls localCalls;
 
-    MemberTracking(OpenedMember member, ServiceContext context, Logins logins, MemberWatch watch) {
+    MemberTracking(OpenedMember member, ServiceContext context, Logins logins, MemberWatch watch,
+            Audit audit) {
         this.context = context;
         MemberEnvironment world = member.world();
         var traffic = new Traffic(world.clock(), world.memory().plan().threads(),
                 member.config().process().slowRequestNs());
-        localCalls = new LocalCalls(member.id(), new LocalLogin(context, logins), (_, _, _) -> { },
+        localCalls = new LocalCalls(member.id(), new LocalLogin(context, logins), this::audit,
                 task -> Thread.ofVirtual().name("kvd-local-call").start(task));
         localCalls.add(LocalCall.forUsers("members", (_, _) -> members()));
         localCalls.add(LocalCall.forRoot("clients", (_, _) -> traffic.clients(watch.count())));
         localCalls.add(LocalCall.forRoot("slow", (_, _) -> traffic.slow()));
         parts = new TrackingGate.Parts(world.clock(), context.callers(),
-                () -> context.view().get().users(), Admission.OPEN, traffic);
+                () -> context.view().get().users(), Admission.OPEN, traffic, audit);
+    }
+
+    private void audit(HttpExchange change, String user, KvException refusal) {
+        audit().changed(new Audit.Caller(
+                user, change.peer(), change.header("x-forwarded-for").orElse("")),
+                change.path().substring(1), new String(change.body(), StandardCharsets.UTF_8),
+                refusal);
+    }
+
+    Audit audit() {
+        return parts.audit();
     }
 
     /// etcd's list of members needs a token, which nobody gets without a quorum.

@@ -11,6 +11,7 @@ import kv.member.auth.token.Tokens;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ConfChanges;
 import kv.member.command.CommandPayload;
+import kv.member.command.LeaseKeys;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.V2Request;
@@ -216,6 +217,8 @@ public final class ApplyLoop implements Loop {
             txn.responseNotNeeded();
         } else if (proposal.responseBudget() != null) {
             txn.respondWithin(proposal.responseBudget());
+        } else if (command.hasLeaseRevoke()) {
+            proposal.revoking(LeaseKeys.of(store.lessor(), command.getLeaseRevoke().getID()));
         }
         try {
             Object response = applier.apply(command, txn);

@@ -7,8 +7,11 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
+import kv.member.audit.Audit;
 import kv.member.command.FollowedCall;
+import kv.member.command.LeaseKeys;
 import kv.member.command.StageTimes;
+import kv.member.log.RequestText;
 import kv.member.traffic.Source;
 import kv.member.traffic.Traffic;
 import kv.store.auth.AuthState;
@@ -57,6 +60,31 @@ public abstract sealed class TrackedCall implements FollowedCall
             gate.parts().admission().admit(this);
             admission = gate.parts().admission();
         }
+    }
+
+    /// Records a call that has succeeded, if the audit covers it.
+    final void audit(MessageLite request, MessageLite response, LeaseKeys leaseKeys) {
+        if (audited(request)) {
+            gate.parts().audit().served(
+                    Audit.Caller.of(call, user()), shortName(), request, response, leaseKeys);
+        }
+    }
+
+    /// Records a call that has failed, if the audit covers it.
+    final void audit(MessageLite request, KvException refusal) {
+        if (audited(request)) {
+            gate.parts().audit().refused(
+                    Audit.Caller.of(call, user()), shortName(), request, refusal);
+        }
+    }
+
+    private boolean audited(MessageLite request) {
+        return gate.parts().audit().covers(request);
+    }
+
+    private String shortName() {
+        return gate.within().isEmpty() ? RequestText.method(method)
+                : gate.within() + method.substring(method.indexOf('/'));
     }
 
     static KvException asRefusal(RuntimeException thrown) {

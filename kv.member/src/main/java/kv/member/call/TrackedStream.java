@@ -3,11 +3,14 @@ package kv.member.call;
 import com.google.protobuf.MessageLite;
 import java.util.function.Consumer;
 import kv.api.KvException;
+import kv.api.method.MaintenanceMethods;
+import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
 import kv.api.spi.authentication.Identity;
+import kv.member.command.LeaseKeys;
 import kv.member.traffic.Source;
 import kv.store.auth.AuthState;
 
@@ -39,6 +42,9 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
             askAdmission();
         } catch (KvException refusal) {
             ended.run();
+            if (method().equals(MaintenanceMethods.SNAPSHOT.fullName())) {
+                audit(SnapshotRequest.getDefaultInstance(), refusal);
+            }
             count(1, 0, 0, true);
             throw refusal;
         }
@@ -69,6 +75,9 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
             throw refusal;
         }
         count(1, request.getSerializedSize(), 0, false);
+        if (request instanceof SnapshotRequest) { // no other stream is audited
+            audit(request, null, LeaseKeys.NONE);
+        }
     }
 
     private void sent(int sizeBytes) {

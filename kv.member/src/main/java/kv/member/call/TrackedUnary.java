@@ -8,6 +8,7 @@ import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
+import kv.member.command.LeaseKeys;
 import kv.member.command.Stage;
 import kv.member.log.Log;
 import kv.member.traffic.Source;
@@ -25,6 +26,8 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     private boolean admitting;
     private RuntimeException thrown;
     private boolean ended;
+    private boolean recorded;
+    private LeaseKeys leaseKeys = LeaseKeys.NONE;
 
     TrackedUnary(TrackingGate gate, CallContext call, String method, MessageLite request,
             Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
@@ -52,6 +55,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         }
         admitting = false;
         if (thrown != null) {
+            record(asRefusal(thrown));
             end(0, true);
             throw thrown;
         }
@@ -76,7 +80,29 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     }
 
     @Override
+    public void revoking(LeaseKeys keys) {
+        leaseKeys = keys;
+    }
+
+    @Override
+    public void done(MessageLite response) {
+        if (!recorded) {
+            recorded = true;
+            audit(request, response, leaseKeys);
+        }
+    }
+
+    private void record(KvException refusal) {
+        if (!recorded) {
+            recorded = true;
+            audit(request, refusal);
+        }
+    }
+
+    /// The record comes first, so that a client who has the response finds it.
+    @Override
     public void complete(R message) {
+        done(message);
         int sizeBytes = message.getSerializedSize();
         beginSending(sizeBytes);
         reply.complete(message);
@@ -100,6 +126,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
 
     @Override
     public void fail(KvException refusal) {
+        record(refusal);
         reply.fail(refusal);
         end(0, true);
     }

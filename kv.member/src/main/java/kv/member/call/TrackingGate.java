@@ -10,6 +10,7 @@ import kv.api.service.CallContext;
 import kv.api.service.CallGate;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
+import kv.member.audit.Audit;
 import kv.member.command.Callers;
 import kv.member.loop.Clock;
 import kv.member.traffic.Traffic;
@@ -28,7 +29,7 @@ public record TrackingGate(CallGate checks, Parts parts, String within) implemen
     ///
     /// @param users returns the latest users
     public record Parts(Clock clock, Callers callers, Supplier<AuthState> users,
-            Admission admission, Traffic traffic) {
+            Admission admission, Traffic traffic, Audit audit) {
     }
 
     @Override

@@ -1,5 +1,6 @@
 package kv.member.command;
 
+import com.google.protobuf.MessageLite;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.store.auth.AuthState;
@@ -12,4 +13,16 @@ public interface FollowedCall extends CallContext {
 
     /// The caller, if the gate has identified it among these very users; otherwise null.
     Identity callerAmong(AuthState users);
+
+    /// Notes that a change was made whose response is encoded or sent in parts, which may fail.
+    ///
+    /// @param response the response without its rows
+    default void done(MessageLite response) {
+        // only unary calls change something
+    }
+
+    /// Notes the keys that the call is about to delete with their lease. Called on kvd-apply.
+    default void revoking(LeaseKeys keys) {
+        // only unary calls revoke leases
+    }
 }

@@ -112,6 +112,11 @@ public final class PendingProposal implements Runnable {
         turn = current;
     }
 
+    /// See [Waiter#revoking].
+    public void revoking(LeaseKeys keys) {
+        waiter.revoking(keys);
+    }
+
     /// Sets the result of an applied command.
     public void succeed(Object outcome) {
         result = outcome;
@@ -165,6 +170,11 @@ public final class PendingProposal implements Runnable {
         /// The memory that was reserved for the rows of the response; null if it has none.
         default ReadBudget responseBudget() {
             return null;
+        }
+
+        /// Called on kvd-apply just before a command revokes a lease.
+        default void revoking(LeaseKeys keys) {
+            // only the audit needs them
         }
 
         /// Called when the command has been applied.

@@ -1,6 +1,7 @@
 package kv.member.config;
 
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// Settings of the process: its metrics and diagnostics, and the system features that it uses.
@@ -14,9 +15,19 @@ import java.util.Optional;
 /// @param proxy the HTTP proxy that can run in place of the member
 /// @param tracing where traces are sent; empty for nowhere
 /// @param localAddress the address from which connections to peers are opened; empty for any
+/// @param audit what is recorded, and where
 public record ProcessConfig(boolean extensive, boolean debugging, long slowRequestNs,
         boolean locksMemory, boolean sharesPorts, Proxy proxy, Optional<Tracing> tracing,
-        Optional<InetAddress> localAddress) {
+        Optional<InetAddress> localAddress, Audit audit) {
+
+    /// Settings of the audit.
+    ///
+    /// @param toFile whether records go to a file, beside the plugins
+    /// @param file its path; empty for the one in the data directory
+    /// @param maxBytes the size of the file and its predecessors together
+    /// @param writes whether all writes are recorded
+    public record Audit(boolean toFile, Optional<Path> file, long maxBytes, boolean writes) {
+    }
 
     /// Settings of distributed tracing.
     ///

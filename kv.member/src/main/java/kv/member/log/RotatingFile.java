@@ -24,7 +24,7 @@ import kv.member.config.LogRotation;
 /// between two files. Writes need external synchronization.
 ///
 /// Full files are compressed and deleted on a separate thread, so logging does not wait for it.
-final class RotatingFile extends OutputStream {
+public final class RotatingFile extends OutputStream {
 
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
@@ -35,20 +35,24 @@ final class RotatingFile extends OutputStream {
     private final Path file;
     private final LogRotation rotation;
     private final InstantSource clock;
-    private final String stem;
-    private final String ending;
     private OutputStream out;
     private long sizeBytes;
 
-    RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
+    /// Opens the file to append to it, or creates it.
+    public RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
         this.file = file.toAbsolutePath();
         this.rotation = rotation;
         this.clock = clock;
-        String name = file.getFileName().toString();
-        int dot = name.lastIndexOf('.');
-        stem = dot < 0 ? name : name.substring(0, dot);
-        ending = dot < 0 ? "" : name.substring(dot);
         open();
+    }
+
+    private static String stem(Path file) {
+        String name = file.getFileName().toString();
+        return name.contains(".") ? name.substring(0, name.lastIndexOf('.')) : name;
+    }
+
+    private static String ending(Path file) {
+        return file.getFileName().toString().substring(stem(file).length());
     }
 
     private void open() throws IOException {
@@ -75,7 +79,7 @@ final class RotatingFile extends OutputStream {
     private void rotate() throws IOException {
         ZoneId zone = rotation.localTime() ? ZoneId.systemDefault() : ZoneOffset.UTC;
         Path full = file.resolveSibling(
-                stem + "-" + STAMP.format(clock.instant().atZone(zone)) + ending);
+                stem(file) + "-" + STAMP.format(clock.instant().atZone(zone)) + ending(file));
         out.close();
         boolean renamed = rename(full);
         open();
@@ -99,7 +103,7 @@ final class RotatingFile extends OutputStream {
     /// threads would compress the same file.
     synchronized void tidy() {
         try {
-            List<Path> full = full();
+            List<Path> full = full(file);
             for (int i = 0; i < full.size(); i++) {
                 if (rotation.maxBackups() > 0 && i >= rotation.maxBackups() || old(full.get(i))) {
                     Files.deleteIfExists(full.get(i));
@@ -113,11 +117,11 @@ final class RotatingFile extends OutputStream {
         }
     }
 
-    /// The renamed files of this log, newest first.
-    private List<Path> full() throws IOException {
-        Pattern name = Pattern.compile(Pattern.quote(stem) + STAMP_PATTERN + Pattern.quote(ending)
-                + "(" + Pattern.quote(COMPRESSED) + ")?");
-        try (Stream<Path> files = Files.list(file.getParent())) {
+    /// The renamed files of a log, newest first.
+    public static List<Path> full(Path file) throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote(stem(file)) + STAMP_PATTERN
+                + Pattern.quote(ending(file)) + "(" + Pattern.quote(COMPRESSED) + ")?");
+        try (Stream<Path> files = Files.list(file.toAbsolutePath().getParent())) {
             return files.filter(path -> name.matcher(path.getFileName().toString()).matches())
                     .sorted(Comparator.reverseOrder()).toList();
         }

@@ -28,6 +28,7 @@ final class Assembly implements AutoCloseable {
             Part.MEMBER,
             Part.PEER_PROTOCOLS,
             Part.PEER_LISTENERS,
+            Part.AUDIT,
             Part.ENGINE,
             Part.DATA_DIRECTORY,
             Part.AUTHENTICATORS,

@@ -25,6 +25,8 @@ enum Part {
     ENGINE,
     /// The member: its log, Raft, and the applied state.
     MEMBER,
+    /// The audit file and the audit plugins.
+    AUDIT,
     /// The protocols on connections from other members.
     PEER_PROTOCOLS,
     /// The protocols on connections from clients.

@@ -161,6 +161,7 @@ final class ServerAssembler {
     RunningMember openMember(Runnable working) {
         Plugin<StorageProvider> engine = engine(config, plugins);
         plan.engine(engine.toString());
+        AuditStart.check(config.process().audit());
         var authenticators =
                 plugins.createAuthenticators(one -> assembly.add(Part.AUTHENTICATORS, one));
         ClusterBootstrap founding = new ClusterStart(files, ports.network()).check(config);
@@ -194,6 +195,7 @@ final class ServerAssembler {
         member = server;
         plugins.facilities().offer(() -> server.measuredServices(this::measure), server::services,
                 ports.memory().clients());
+        new AuditStart(config, plugins, assembly).start(server);
         ServerMetrics.bind(registry(), config, member);
         new MemoryReport(ports.memory(), config.storage().options())
                 .bind(registry(), engines::current);

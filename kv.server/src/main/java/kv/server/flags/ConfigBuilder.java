@@ -52,6 +52,7 @@ final class ConfigBuilder {
     private static final long DEFAULT_SNAPSHOT_COUNT = 10_000;
     private static final long DEFAULT_COMMIT_NS = Duration.ofMillis(100).toNanos();
     private static final long DEFAULT_PROGRESS_NS = Duration.ofMinutes(10).toNanos();
+    private static final long MAX_AUDIT_MEGABYTES = 1 << 20;
     private static final long DEFAULT_SLOW_REQUEST_NS = Duration.ofMillis(300).toNanos();
     private static final long MIN_PROGRESS_NS = Duration.ofMillis(100).toNanos();
     private static final int DEFAULT_COMMIT_OPERATIONS = 10_000;
@@ -354,7 +355,19 @@ final class ConfigBuilder {
         return new ProcessConfig(values.text("metrics").equals("extensive"),
                 values.flag("enable-pprof"), slowNs == 0 ? DEFAULT_SLOW_REQUEST_NS : slowNs,
                 values.flag("memory-mlock"), values.flag("socket-reuse-port"), proxy(), tracing(),
-                localAddress(advertisePeer));
+                localAddress(advertisePeer), audit());
+    }
+
+    private ProcessConfig.Audit audit() {
+        String file = values.text("audit-file");
+        long megabytes = values.number("audit-max-megabytes");
+        if (megabytes < 1 || megabytes > MAX_AUDIT_MEGABYTES) {
+            throw RefusedStart.because("invalid --audit-max-megabytes",
+                    megabytes + " is not between 1 and " + MAX_AUDIT_MEGABYTES);
+        }
+        return new ProcessConfig.Audit(!file.equals("off"),
+                Optional.of(file).filter(name -> !name.isEmpty()).map(Path::of),
+                megabytes << 20, values.flag("audit-writes"));
     }
 
     /// The first advertised IP address that other machines can reach, if the gate asks for it.

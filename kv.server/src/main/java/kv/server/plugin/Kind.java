@@ -2,6 +2,7 @@ package kv.server.plugin;
 
 import java.util.List;
 import java.util.function.Function;
+import kv.api.spi.audit.AuditProvider;
 import kv.api.spi.authentication.AuthenticatorProvider;
 import kv.api.spi.backup.BackupProvider;
 import kv.api.spi.client.ClientProvider;
@@ -34,9 +35,10 @@ record Kind<P>(Class<P> type, String description, Function<P, String> naming) {
     static final Kind<AuthenticatorProvider> AUTHENTICATOR =
             of(AuthenticatorProvider.class, "authentication");
     static final Kind<BackupProvider> BACKUP = of(BackupProvider.class, "backup target");
+    static final Kind<AuditProvider> AUDIT = of(AuditProvider.class, "audit");
 
     static final List<Kind<?>> ALL = List.of(STORAGE, PROTOCOL, HANDLER, METRICS, TRANSPORT, CLIENT,
-            CONSOLE, PROGRAM, AUTHENTICATOR, BACKUP);
+            CONSOLE, PROGRAM, AUTHENTICATOR, BACKUP, AUDIT);
 
     private static <P extends PluginProvider> Kind<P> of(Class<P> type, String description) {
         return new Kind<>(type, description, PluginProvider::name);

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.api.spi.audit.AuditProvider;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.backup.BackupProvider;
 import kv.api.spi.backup.BackupTarget;
@@ -207,6 +208,10 @@ public final class PluginCatalog implements AutoCloseable {
             LOG.info("a plugin checks credentials", "plugin", plugin);
         }
         return created;
+    }
+
+    public List<Plugin<AuditProvider>> audits() {
+        return usable(Kind.AUDIT);
     }
 
     public List<Plugin<ProtocolProvider>> protocols() {

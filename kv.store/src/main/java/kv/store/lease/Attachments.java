@@ -77,7 +77,7 @@ final class Attachments {
     }
 
     /// @return the last key if there were `limit` of them, otherwise null
-    private byte[] forEachKey(long lease, byte[] from, long limit, Consumer<byte[]> action) {
+    byte[] forEachKey(long lease, byte[] from, long limit, Consumer<byte[]> action) {
         State state = state();
         IndexCursor cursor = state.root.cursor(entry(lease, from), end(lease));
         long passed = 0;

@@ -109,6 +109,18 @@ public final class Lessor {
         return keys;
     }
 
+    /// Returns the first ones of [#keys].
+    public List<byte[]> firstKeys(long id, int limit) {
+        List<byte[]> keys = new ArrayList<>();
+        attachments.forEachKey(id, new byte[0], limit, keys::add);
+        return keys;
+    }
+
+    /// The number of keys that are attached to a lease.
+    public int keyCount(long id) {
+        return attachments.count(id);
+    }
+
     /// Passes the keys of [#keys] to `action`, without a list of them.
     public void forEachKey(long id, Consumer<byte[]> action) {
         attachments.forEachKey(id, action);

@@ -18,6 +18,9 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.member.apply.GrowthCost;
+import kv.member.command.FollowedCall;
+import kv.member.command.LeaseKeys;
+import kv.member.command.PendingProposal;
 import kv.member.service.CommandReply;
 import kv.member.service.Quota;
 import kv.member.service.ReadLane;
@@ -61,7 +64,27 @@ public final class ReplicatedLease implements LeaseService {
     public void leaseRevoke(
             CallContext call, LeaseRevokeRequest request, Reply<LeaseRevokeResponse> reply) {
         context.proposer().propose(call, InternalRaftRequest.newBuilder().setLeaseRevoke(request),
-                new CommandReply<>(reply, LeaseRevokeResponse.class::cast));
+                new Revocation(call, reply));
+    }
+
+    private record Revocation(CallContext call, Reply<LeaseRevokeResponse> reply)
+            implements PendingProposal.Waiter {
+        @Override
+        public void revoking(LeaseKeys keys) {
+            if (call instanceof FollowedCall followed) {
+                followed.revoking(keys);
+            }
+        }
+
+        @Override
+        public void applied(Object result) {
+            reply.complete((LeaseRevokeResponse) result);
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            reply.fail(refusal);
+        }
     }
 
     @Override

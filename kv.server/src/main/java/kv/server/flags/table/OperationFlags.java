@@ -45,6 +45,13 @@ final class OperationFlags {
                     "Writes and reads that take longer are logged."),
             served("warning-unary-request-duration", DURATION, "300ms",
                     "Client requests that take longer are logged."),
+            served("audit-file", TEXT, "",
+                    "File for audit records, or off; if not set, DATA-DIR/member/audit.log."),
+            served("audit-max-megabytes", INT, "50",
+                    "Size of the audit file and its four predecessors together."),
+            served("audit-writes", BOOL, "false",
+                    "Record every write in the audit, not only range deletions and"
+                            + " administration."),
             served("enable-distributed-tracing", BOOL, "false",
                     "Send traces of requests to an OpenTelemetry collector (OTLP over gRPC)."),
             served("distributed-tracing-address", TEXT, "localhost:4317",

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
@@ -36,12 +35,10 @@ record ClientCheck(CallGate gate, AuthService users) {
     }
 
     /// Runs `allowed` or the other action, possibly later and on another thread.
-    ///
-    /// @param allowed receives a way to repeat the check
-    void check(HttpExchange exchange, Consumer<BooleanSupplier> allowed, Runnable refused) {
+    void check(HttpExchange exchange, Consumer<Client> allowed, Runnable refused) {
         var anonymous = new Call(exchange, Optional.empty());
         if (admits(anonymous)) {
-            allowed.accept(() -> admits(anonymous));
+            allowed.accept(client(anonymous));
             return;
         }
         Optional<AuthenticateRequest> login =
@@ -54,7 +51,7 @@ record ClientCheck(CallGate gate, AuthService users) {
             @Override
             public void complete(AuthenticateResponse message) {
                 var call = new Call(exchange, Optional.of(message.getToken()));
-                Runnable serve = () -> allowed.accept(() -> admits(call));
+                Runnable serve = () -> call.loop().execute(() -> allowed.accept(client(call)));
                 gate.begin(call, () -> (admits(call) ? serve : refused).run(),
                         refusal -> refused.run());
             }
@@ -64,6 +61,10 @@ record ClientCheck(CallGate gate, AuthService users) {
                 refused.run();
             }
         });
+    }
+
+    private Client client(CallContext call) {
+        return new Client(gate, call, () -> admits(call));
     }
 
     private boolean admits(CallContext call) {
@@ -108,7 +109,8 @@ record ClientCheck(CallGate gate, AuthService users) {
 
         @Override
         public Optional<String> metadata(String key) {
-            return key.equals("token") ? token : Optional.empty();
+            return key.equals("token") ? token
+                    : key.equals("x-forwarded-for") ? exchange.header(key) : Optional.empty();
         }
 
         @Override

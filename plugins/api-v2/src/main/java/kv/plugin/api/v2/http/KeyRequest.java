@@ -38,6 +38,11 @@ sealed interface KeyRequest {
     record Wait(Interest interest, long since, boolean stream) implements KeyRequest {
     }
 
+    /// The key of a request, as its command has it.
+    static String key(HttpExchange exchange, String prefix) {
+        return Keys.clean(exchange.path().substring(prefix.length()));
+    }
+
     /// Parses a request. The checks are in the same order as in etcd.
     ///
     /// @param prefix the part of the path before the key
@@ -45,7 +50,7 @@ sealed interface KeyRequest {
     /// @throws V2Failure if a parameter is invalid
     static KeyRequest read(HttpExchange exchange, String prefix, long nowNs) {
         Form form = Form.of(exchange);
-        String key = Keys.clean(exchange.path().substring(prefix.length()));
+        String key = key(exchange, prefix);
         long previousIndex = form.number("prevIndex", V2Error.INDEX_NOT_A_NUMBER);
         long since = form.number("waitIndex", V2Error.INDEX_NOT_A_NUMBER);
         boolean recursive = form.flag("recursive");

@@ -3,7 +3,10 @@ package kv.plugin.api.v2.http;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.store.Caller;
 import kv.plugin.api.v2.store.KeySpace;
@@ -19,9 +22,7 @@ record KeysHandler(KeySpace keys) {
     static final String PREFIX = "/v2/keys";
 
     /// Handles a request whose client is allowed to use the API.
-    ///
-    /// @param allowed returns whether it still is
-    void handle(HttpExchange exchange, BooleanSupplier allowed) {
+    void handle(HttpExchange exchange, Client client) {
         KeyRequest request;
         try {
             request = KeyRequest.read(exchange, PREFIX, keys.nowNs());
@@ -29,12 +30,24 @@ record KeysHandler(KeySpace keys) {
             refuse(exchange, failure);
             return;
         }
+        client.pass(exchange, KeyRequest.key(exchange, PREFIX),
+                request instanceof KeyRequest.Run run && run.command().alone(),
+                gate -> serve(exchange, request, client.allowed(), gate),
+                refusal -> refuse(
+                        exchange, new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())));
+    }
+
+    private void serve(HttpExchange exchange, KeyRequest request, BooleanSupplier allowed,
+            Reply<RangeResponse> gate) {
         switch (request) {
-            case KeyRequest.Wait wait -> watch(exchange, wait);
+            case KeyRequest.Wait wait -> {
+                gate.complete(RangeResponse.getDefaultInstance());
+                watch(exchange, wait);
+            }
             case KeyRequest.Run run when run.local() ->
-                    keys.read(run.command(), new Response(exchange, allowed, false));
-            case KeyRequest.Run run -> keys.run(
-                    run.command(), run.action(), new Response(exchange, allowed, run.quiet()));
+                    keys.read(run.command(), new Response(exchange, allowed, false, gate));
+            case KeyRequest.Run run -> keys.run(run.command(), run.action(),
+                    new Response(exchange, allowed, run.quiet(), gate));
         }
     }
 
@@ -72,11 +85,14 @@ record KeysHandler(KeySpace keys) {
         private final HttpExchange exchange;
         private final BooleanSupplier allowed;
         private final boolean quiet;
+        private final Reply<RangeResponse> gate;
 
-        Response(HttpExchange exchange, BooleanSupplier allowed, boolean quiet) {
+        Response(HttpExchange exchange, BooleanSupplier allowed, boolean quiet,
+                Reply<RangeResponse> gate) {
             this.exchange = exchange;
             this.allowed = allowed;
             this.quiet = quiet;
+            this.gate = gate;
         }
 
         @Override
@@ -86,12 +102,14 @@ record KeysHandler(KeySpace keys) {
 
         @Override
         public void done(Result result) {
+            gate.complete(RangeResponse.getDefaultInstance());
             withStatus(exchange, status ->
                     KeyResponses.answer(exchange, status, result, quiet));
         }
 
         @Override
         public void refused(V2Failure failure) {
+            gate.fail(new KvException(StatusCode.UNKNOWN, failure.error().text()));
             refuse(exchange, failure);
         }
     }

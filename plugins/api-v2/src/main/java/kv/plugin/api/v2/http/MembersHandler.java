@@ -11,6 +11,7 @@ import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MemberUpdateRequest;
+import kv.api.service.CallContext;
 import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.json.JsonText;
 import kv.plugin.api.v2.member.MemberAccess;
@@ -47,14 +48,17 @@ record MembersHandler(MemberAccess member) {
     }
 
     /// Handles `/v2/members` and all paths below it.
-    void members(HttpExchange exchange) {
+    ///
+    /// @param client changes are made in its name
+    void members(HttpExchange exchange, CallContext client) {
         String id = exchange.path().substring(MEMBERS.length()).replaceFirst("^/", "");
         switch (exchange.method()) {
             case "GET" -> get(exchange, id);
-            case "POST" -> readUrls(exchange).ifPresent(urls -> add(exchange, urls));
+            case "POST" -> readUrls(exchange).ifPresent(urls -> add(exchange, client, urls));
             case "PUT" -> readId(exchange, id).ifPresent(number ->
-                    readUrls(exchange).ifPresent(urls -> update(exchange, number, urls)));
-            case "DELETE" -> readId(exchange, id).ifPresent(number -> remove(exchange, number));
+                    readUrls(exchange).ifPresent(urls -> update(exchange, client, number, urls)));
+            case "DELETE" -> readId(exchange, id)
+                    .ifPresent(number -> remove(exchange, client, number));
             default -> JsonReplies.wrongMethod(exchange, "GET,POST,DELETE,PUT");
         }
     }
@@ -79,21 +83,21 @@ record MembersHandler(MemberAccess member) {
                 () -> JsonReplies.error(exchange, UNAVAILABLE, "During election"));
     }
 
-    private void add(HttpExchange exchange, List<String> urls) {
-        member.addMember(MemberAddRequest.newBuilder().addAllPeerURLs(urls).build(),
+    private void add(HttpExchange exchange, CallContext client, List<String> urls) {
+        member.addMember(client, MemberAddRequest.newBuilder().addAllPeerURLs(urls).build(),
                 added -> document(exchange, CREATED, added.getMember()),
                 refusal -> refuse(exchange, refusal, ""));
     }
 
-    private void update(HttpExchange exchange, long id, List<String> urls) {
-        member.updateMember(
+    private void update(HttpExchange exchange, CallContext client, long id, List<String> urls) {
+        member.updateMember(client,
                 MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(urls).build(),
                 updated -> exchange.respond(NO_CONTENT, Map.of(), new byte[0]),
                 refusal -> refuse(exchange, refusal, Long.toHexString(id)));
     }
 
-    private void remove(HttpExchange exchange, long id) {
-        member.removeMember(MemberRemoveRequest.newBuilder().setID(id).build(),
+    private void remove(HttpExchange exchange, CallContext client, long id) {
+        member.removeMember(client, MemberRemoveRequest.newBuilder().setID(id).build(),
                 removed -> exchange.respond(NO_CONTENT, Map.of(), new byte[0]),
                 refusal -> refuse(exchange, refusal, Long.toHexString(id)));
     }

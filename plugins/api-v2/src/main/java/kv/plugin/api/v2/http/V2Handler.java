@@ -2,7 +2,6 @@ package kv.plugin.api.v2.http;
 
 import java.time.InstantSource;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpExchange;
@@ -42,12 +41,12 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         String path = exchange.path();
         if (below(path, KeysHandler.PREFIX)) {
             if (KEY_METHODS.contains(exchange.method())) {
-                checked(exchange, allowed -> keys.handle(exchange, allowed));
+                checked(exchange, client -> keys.handle(exchange, client));
             } else {
                 JsonReplies.wrongMethod(exchange, "HEAD,GET,PUT,POST,DELETE");
             }
         } else if (below(path, MembersHandler.MEMBERS)) {
-            checked(exchange, _ -> members.members(exchange));
+            checked(exchange, client -> members.members(exchange, client.call()));
         } else if (path.equals(MembersHandler.MACHINES)) {
             checked(exchange, _ -> members.machines(exchange));
         } else if (below(path, StatsHandler.PREFIX)) {
@@ -61,7 +60,7 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         return path.equals(prefix) || path.startsWith(prefix + "/");
     }
 
-    private void checked(HttpExchange exchange, Consumer<BooleanSupplier> handler) {
+    private void checked(HttpExchange exchange, Consumer<Client> handler) {
         clients.check(exchange, handler, () -> keys.refuse(exchange,
                 new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials")));
     }

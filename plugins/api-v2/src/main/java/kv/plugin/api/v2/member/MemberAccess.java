@@ -22,6 +22,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.CallContext;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
@@ -73,21 +74,21 @@ public final class MemberAccess {
     }
 
     /// Adds a member to the cluster (`MemberAdd`).
-    public void addMember(MemberAddRequest request, Consumer<MemberAddResponse> done,
-            Consumer<KvException> failed) {
-        start(() -> cluster.memberAdd(call(), request, reply(done, failed)), failed);
+    public void addMember(CallContext client, MemberAddRequest request,
+            Consumer<MemberAddResponse> done, Consumer<KvException> failed) {
+        start(() -> cluster.memberAdd(client, request, reply(done, failed)), failed);
     }
 
     /// Changes the peer URLs of a member (`MemberUpdate`).
-    public void updateMember(MemberUpdateRequest request, Consumer<MemberUpdateResponse> done,
-            Consumer<KvException> failed) {
-        start(() -> cluster.memberUpdate(call(), request, reply(done, failed)), failed);
+    public void updateMember(CallContext client, MemberUpdateRequest request,
+            Consumer<MemberUpdateResponse> done, Consumer<KvException> failed) {
+        start(() -> cluster.memberUpdate(client, request, reply(done, failed)), failed);
     }
 
     /// Removes a member from the cluster (`MemberRemove`).
-    public void removeMember(MemberRemoveRequest request, Consumer<MemberRemoveResponse> done,
-            Consumer<KvException> failed) {
-        start(() -> cluster.memberRemove(call(), request, reply(done, failed)), failed);
+    public void removeMember(CallContext client, MemberRemoveRequest request,
+            Consumer<MemberRemoveResponse> done, Consumer<KvException> failed) {
+        start(() -> cluster.memberRemove(client, request, reply(done, failed)), failed);
     }
 
     /// Watches keys until the returned call is cancelled.

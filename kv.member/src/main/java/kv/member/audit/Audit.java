@@ -1,0 +1,145 @@
+package kv.member.audit;
+
+import com.google.protobuf.MessageLite;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.service.CallContext;
+import kv.api.spi.audit.AuditRecord;
+import kv.api.spi.audit.AuditSink;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.command.LeaseKeys;
+import kv.member.command.PendingProposal;
+import kv.member.loop.Clock;
+
+/// Turns the calls of one member into records, and passes them to its sinks. It never blocks and
+/// never refuses a call. Any thread.
+public final class Audit {
+    private static final int MAX_TEXT_CHARS = 512;
+    private static final String OK = "ok";
+
+    private final String member;
+    private final boolean writes;
+    private final Clock clock;
+    private final MetricRegistry metrics;
+    private final List<AuditQueue> queues = new CopyOnWriteArrayList<>();
+
+    /// Who has made a call; see [AuditRecord].
+    public record Caller(String user, String address, String forwardedFor) {
+        private static final Caller MEMBER = new Caller("", "member", "");
+
+        /// The caller of a call, whose user is known.
+        public static Caller of(CallContext call, String user) {
+            return call.internal() ? MEMBER : new Caller(user,
+                    call.peer().isEmpty() ? "process" : call.peer(),
+                    call.metadata("x-forwarded-for").orElse(""));
+        }
+    }
+
+    /// @param member the member's name
+    /// @param writes whether to record all writes
+    public Audit(String member, boolean writes, Clock clock, MetricRegistry metrics) {
+        this.member = member;
+        this.writes = writes;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /// Adds a sink. The caller closes its queue, which closes the sink.
+    ///
+    /// @param threads runs the sink
+    public AuditQueue add(String name, AuditSink sink, Executor threads) {
+        var queue = new AuditQueue(name, sink, threads, metrics,
+                lost -> plain(Caller.MEMBER, "audit/Lost", "records=" + lost, null));
+        queues.add(queue);
+        return queue;
+    }
+
+    /// Whether a request may get a record.
+    public boolean covers(MessageLite request) {
+        return AuditedCalls.covers(request, writes) && !queues.isEmpty();
+    }
+
+    /// Records a call that is [covered][#covers] and has succeeded.
+    ///
+    /// @param call such as `KV/Put`
+    /// @param leaseKeys those of the lease that it has revoked
+    public void served(Caller caller, String call, MessageLite request, MessageLite response,
+            LeaseKeys leaseKeys) {
+        var effect = new Effect(request, response, leaseKeys);
+        if (writes || !effect.ordinary()) {
+            publish(record(caller, call, effect, OK), !effect.ordinary());
+        }
+    }
+
+    /// Records a call that is [covered][#covers] and has failed.
+    public void refused(Caller caller, String call, MessageLite request, KvException refusal) {
+        var effect = new Effect(request, null, LeaseKeys.NONE);
+        // A revocation that has timed out may still delete keys.
+        if (writes || !effect.ordinary() || refusal.status() == StatusCode.UNAVAILABLE) {
+            publish(record(caller, call, effect, refusal.getMessage()), false);
+        }
+    }
+
+    /// Records a change that is no call of etcd's API.
+    ///
+    /// @param refusal null if it was made
+    public void changed(Caller caller, String call, String detail, KvException refusal) {
+        publish(plain(caller, call, detail, refusal), refusal == null);
+    }
+
+    /// Records a compaction that the member has made by itself.
+    public void compacted(long revision) {
+        changed(Caller.MEMBER, "KV/AutoCompact", "revision=" + revision, null);
+    }
+
+    /// Wraps the callback for the revocation of an expired lease, so that it is recorded.
+    public PendingProposal.Waiter expiry(
+            LeaseRevokeRequest request, PendingProposal.Waiter waiter) {
+        return queues.isEmpty() ? waiter : new PendingProposal.Waiter() {
+            private LeaseKeys keys = LeaseKeys.NONE;
+
+            @Override
+            public void revoking(LeaseKeys attached) {
+                keys = attached;
+            }
+
+            @Override
+            public void applied(Object result) {
+                if (writes || keys.count() > 0) {
+                    publish(record(Caller.MEMBER, "Lease/Expire",
+                            new Effect(request, (MessageLite) result, keys), OK), false);
+                }
+                waiter.applied(result);
+            }
+
+            @Override
+            public void refused(KvException refusal) {
+                waiter.refused(refusal);
+            }
+        };
+    }
+
+    private AuditRecord record(Caller caller, String call, Effect effect, String result) {
+        return new AuditRecord(Instant.ofEpochMilli(clock.unixMs()), member, cut(caller.user()),
+                cut(caller.address()), cut(caller.forwardedFor()), call, effect.keys(),
+                effect.changed(), cut(effect.detail()), effect.revision(), cut(result));
+    }
+
+    private AuditRecord plain(Caller caller, String call, String detail, KvException refusal) {
+        return record(
+                caller, call, new Effect(detail), refusal == null ? OK : refusal.getMessage());
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
+    }
+
+    private void publish(AuditRecord record, boolean important) {
+        queues.forEach(queue -> queue.offer(record, important));
+    }
+}

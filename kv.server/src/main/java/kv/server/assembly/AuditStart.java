@@ -1,0 +1,67 @@
+package kv.server.assembly;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.spi.audit.AuditProvider;
+import kv.api.spi.plugin.PluginContext;
+import kv.member.KvServer;
+import kv.member.audit.AuditFile;
+import kv.member.audit.AuditQueue;
+import kv.member.audit.AuditSearch;
+import kv.member.config.ProcessConfig;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.local.LocalCall;
+import kv.member.log.Log;
+import kv.server.plugin.Plugin;
+import kv.server.plugin.PluginCatalog;
+
+/// Gives a member's audit its file and its plugins. Nothing is written before the first record.
+///
+/// @param assembly closes them at shutdown
+record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+    private static final Log LOG = Log.of(AuditStart.class);
+
+    /// Finds a mistyped path before records are lost.
+    ///
+    /// @throws RefusedStart if `--audit-file` cannot be written
+    static void check(ProcessConfig.Audit audit) {
+        audit.file().filter(_ -> audit.toFile()).map(Path::toAbsolutePath)
+                .filter(file -> Files.exists(file)
+                        ? Files.isDirectory(file) || !Files.isWritable(file)
+                        : !Files.isWritable(file.getParent()))
+                .ifPresent(file -> {
+                    throw RefusedStart.because("unusable --audit-file", "cannot write " + file)
+                            .advise("name a file in a directory that user "
+                                    + System.getProperty("user.name") + " can write");
+                });
+    }
+
+    void start(KvServer member) {
+        member.localCalls().add(LocalCall.forRoot("audit", config.process().audit().toFile()
+                ? toFile(member) : (_, _) -> {
+                    throw new KvException(
+                            StatusCode.FAILED_PRECONDITION, "it runs with --audit-file=off");
+                }));
+        for (Plugin<AuditProvider> plugin : plugins.audits()) {
+            PluginContext context = plugin.context();
+            assembly.add(Part.AUDIT, member.audit().add(
+                    plugin.name(), plugin.provider().create(context), context.executor()));
+            LOG.info("a plugin receives audit records", "plugin", plugin);
+        }
+    }
+
+    private LocalCall.Handler toFile(KvServer member) {
+        ProcessConfig.Audit audit = config.process().audit();
+        // etcd warns of unknown files beside `member`, and ignores those inside.
+        Path file = audit.file().orElseGet(
+                () -> config.member().dataDirectory().resolve("member", "audit.log"));
+        AuditQueue queue = assembly.add(Part.AUDIT, member.audit().add("audit-file",
+                new AuditFile(file, audit.maxBytes(), InstantSource.system()),
+                task -> Thread.ofVirtual().name("kvd-audit").start(task)));
+        return (request, _) -> AuditSearch.answer(file, queue, request);
+    }
+}

@@ -1,0 +1,80 @@
+package kv.plugin.api.v2.http;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnsafeByteOperations;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.service.CallContext;
+import kv.api.service.CallGate;
+import kv.api.service.Reply;
+import kv.api.spi.http.HttpExchange;
+
+/// A client that may use the v2 API.
+///
+/// @param call identifies it to the member
+/// @param allowed returns whether it still may
+record Client(CallGate gate, CallContext call, BooleanSupplier allowed) {
+
+    /// Takes a request for keys through the member's gate, as the v3 request that is most like it.
+    /// The transaction that stores its change is the member's own and serves several clients, so
+    /// only here can it be counted, limited and audited for its sender.
+    ///
+    /// @param key the path of the key
+    /// @param subtree whether a deletion includes everything below the key
+    /// @param serve must complete or fail its argument, which only informs the gate
+    /// @param refuse runs instead if the gate refuses
+    void pass(HttpExchange exchange, String key, boolean subtree,
+            Consumer<Reply<RangeResponse>> serve, Consumer<KvException> refuse) {
+        var outcome = new Outcome(refuse);
+        try {
+            gate.serve(call, "v2/" + exchange.method(), like(exchange, key, subtree), outcome,
+                    (_, reply) -> {
+                        outcome.admitted = true;
+                        serve.accept(reply);
+                    });
+        } catch (KvException refusal) {
+            refuse.accept(refusal);
+        }
+    }
+
+    private static MessageLite like(HttpExchange exchange, String key, boolean subtree) {
+        ByteString path = ByteString.copyFromUtf8(key.isEmpty() ? "/" : key);
+        return switch (exchange.method()) {
+            case "PUT", "POST" -> PutRequest.newBuilder().setKey(path)
+                    .setValue(UnsafeByteOperations.unsafeWrap(exchange.body())).build();
+            case "DELETE" -> subtree
+                    ? DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key + "/"))
+                            .setRangeEnd(ByteString.copyFromUtf8(key + "0")).build()
+                    : DeleteRangeRequest.newBuilder().setKey(path).build();
+            default -> RangeRequest.newBuilder().setKey(path).setSerializable(true).build();
+        };
+    }
+
+    /// The handler responds by itself, so only a refusal of the gate is passed on.
+    private static final class Outcome implements Reply<RangeResponse> {
+        private final Consumer<KvException> refuse;
+        private volatile boolean admitted;
+
+        Outcome(Consumer<KvException> refuse) {
+            this.refuse = refuse;
+        }
+
+        @Override
+        public void complete(RangeResponse message) {
+            // the handler has responded
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+            if (!admitted) {
+                refuse.accept(refusal);
+            }
+        }
+    }
+}
