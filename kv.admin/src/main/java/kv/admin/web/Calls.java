@@ -1,7 +1,9 @@
 package kv.admin.web;
 
 import io.javalin.http.Context;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import kv.admin.frame.Attempt;
@@ -48,7 +50,7 @@ final class Calls {
     /// Runs a call with the rights of the user.
     Object run(Call call, Context context, Values values) {
         Session session = users.admit(context, call.signature().open());
-        Visit visit = visit(call, session, values);
+        Visit visit = visit(call, context, session, values);
         if (!call.signature().logged()) {
             Object answer = call.action().answer(visit);
             return answer instanceof Live live
@@ -76,8 +78,11 @@ final class Calls {
         }
     }
 
-    private Visit visit(Call call, Session session, Values values) {
-        return new Visit(values, options.session(), session.credentials(call.signature().open()));
+    /// The member sees the console's address, so its audit is told the browser's.
+    private Visit visit(Call call, Context context, Session session, Values values) {
+        Map<String, String> caller = new HashMap<>(session.credentials(call.signature().open()));
+        caller.put("x-forwarded-for", context.ip().replaceAll("[^!-~]", "?"));
+        return new Visit(values, options.session(), Map.copyOf(caller));
     }
 
     /// Asks the question again, because keys may have been added while the user was reading it.
@@ -108,7 +113,7 @@ final class Calls {
                 call.signature().parameters(), values.object("request").toString());
         Session session = users.remember(context);
         Confirmation asked = call.confirmation().orElseThrow()
-                .apply(visit(call, session, request));
+                .apply(visit(call, context, session, request));
         return new Question(tokens.issue(session, request(call, request), asked.typed()),
                 asked.question(), asked.typed(), asked.sample());
     }

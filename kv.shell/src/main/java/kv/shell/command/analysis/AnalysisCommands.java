@@ -14,6 +14,7 @@ public final class AnalysisCommands {
     /// @param kvsh the shared flags, connection and streams
     public static List<Object> all(Invocation kvsh) {
         return List.of(new UsageCommand(kvsh), new BigKeysCommand(kvsh), new TopCommand(kvsh),
-                new StatCommand(kvsh), new LatencyCommand(kvsh), new MonitorCommand(kvsh));
+                new StatCommand(kvsh), new LatencyCommand(kvsh), new MonitorCommand(kvsh),
+                new SlowCommand(kvsh), new AuditCommand(kvsh));
     }
 }

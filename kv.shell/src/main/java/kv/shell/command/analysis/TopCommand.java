@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import kv.client.keys.Separator;
+import kv.client.traffic.Clients;
 import kv.client.usage.ChangeCounts;
 import kv.client.usage.ChangeCounts.Count;
 import kv.shell.command.access.Invocation;
@@ -18,11 +19,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `top [PREFIX]`, which finds the keys that change most often.
+/// The command `top [PREFIX]`, which finds the keys that change most often, or the busiest clients.
 @Command(name = "top", aliases = "hotkeys", description = {
     "Watches all keys that start with PREFIX for some time, and prints those that changed most"
             + " often.",
-    "Ctrl-C ends the watch early."},
+    "Ctrl-C ends the watch early. With --clients it prints who loads the cluster instead."},
         footer = "Example: top /registry/ --time 30s --depth 1")
 public final class TopCommand implements Callable<Integer> {
 
@@ -39,7 +40,7 @@ public final class TopCommand implements Callable<Integer> {
     private Duration time = Duration.ofSeconds(10);
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "20",
-            description = "number of keys (default: ${DEFAULT-VALUE})")
+            description = "number of keys or clients (default: ${DEFAULT-VALUE})")
     private int limit = 20;
 
     @Option(names = {"-L", "--depth"}, paramLabel = "N",
@@ -49,6 +50,10 @@ public final class TopCommand implements Callable<Integer> {
     @Option(names = "--separator", paramLabel = "TEXT", defaultValue = "/",
             description = "text between the levels of a key (default: ${DEFAULT-VALUE})")
     private String separator = "/";
+
+    @Option(names = "--clients", description = "print the requests of the last 10 to 20 seconds"
+            + " at all members by user, address and prefix; needs the role root")
+    private boolean clients;
 
     /// @param kvsh the shared flags, connection and streams
     public TopCommand(Invocation kvsh) {
@@ -60,6 +65,13 @@ public final class TopCommand implements Callable<Integer> {
         if (limit < 1 || depth < 0 || separator.isEmpty()) {
             throw Invocation.badArguments(
                     "top needs a limit above 0, a depth of at least 0 and a separator");
+        }
+        if (clients) {
+            if (!arguments.isEmpty()) {
+                throw Invocation.badArguments("top --clients takes no prefix");
+            }
+            new ClientTables(kvsh, limit).print(kvsh.connection().atMembers(Clients::read));
+            return 0;
         }
         ByteString prefix = Prefixes.of(kvsh, "top", arguments);
         ChangeCounts counts = new ChangeCounts(COUNTERS);
