@@ -33,8 +33,9 @@ record KeysHandler(KeySpace keys) {
         client.pass(exchange, KeyRequest.key(exchange, PREFIX),
                 request instanceof KeyRequest.Run run && run.command().alone(),
                 gate -> serve(exchange, request, client.allowed(), gate),
-                refusal -> refuse(
-                        exchange, new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())));
+                refusal -> refuse(exchange, client.allowed().getAsBoolean()
+                        ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())
+                        : new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials")));
     }
 
     private void serve(HttpExchange exchange, KeyRequest request, BooleanSupplier allowed,
