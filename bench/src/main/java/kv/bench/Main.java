@@ -5,6 +5,7 @@ import kv.bench.compare.ClusterCommand;
 import kv.bench.compare.CompareCommand;
 import kv.bench.compare.CompareLeasesCommand;
 import kv.bench.compare.SecureCommand;
+import kv.bench.flood.FloodCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.lease.LeaseCommand;
 import kv.bench.load.LoadCommand;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Command;
         subcommands = {
             LoadCommand.class, LeaseCommand.class, WatchCommand.class, BudgetCommand.class,
             CompareCommand.class, ClusterCommand.class, CompareLeasesCommand.class,
-            LargeCommand.class, SecureCommand.class, MicroCommand.class, IndexCommand.class})
+            LargeCommand.class, SecureCommand.class, FloodCommand.class, MicroCommand.class,
+            IndexCommand.class})
 public final class Main {
 
     private Main() {

@@ -97,7 +97,17 @@ public enum Measure {
     LOGIN_RATE("logins per second", "", "1"),
     LOGIN_CPU("  CPU per login", "µs", "-"),
     LIST_PEAK("five clients list all keys: peak RSS", "MB", "-"),
-    LIST_TIME("  time until all have the response", "s", "-");
+    LIST_TIME("  time until all have the response", "s", "-"),
+    QUIET_PUT_P99("put on a quiet server: p99", "ms", "-"),
+    FLOOD_PUT_P99("  beside a flood", "ms", "-"),
+    FLOOD_PUT_RATIO("  as a multiple of the quiet value", "", "3 times"),
+    QUIET_GET_P99("get on a quiet server: p99", "ms", "-"),
+    FLOOD_GET_P99("  beside a flood", "ms", "-"),
+    FLOOD_GET_RATIO("  as a multiple of the quiet value", "", "3 times"),
+    FLOOD_LEASES_LOST("leases lost during the flood", "", "none"),
+    FLOOD_READ("the flood: ranges", "MB/s", "-"),
+    FLOOD_WRITTEN("  puts", "MB/s", "-"),
+    FLOOD_REFUSED("  failed requests", "", "none");
 
     private final String title;
     private final String unit;

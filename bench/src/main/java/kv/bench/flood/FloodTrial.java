@@ -1,0 +1,96 @@
+package kv.bench.flood;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Locale;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
+import kv.bench.load.Clients;
+import kv.bench.load.KeySpace;
+import kv.bench.load.LoadPlan;
+import kv.bench.load.LoadResult;
+import kv.bench.load.LoadRun;
+import kv.bench.load.Operation;
+
+/// Measures the puts and gets of an ordinary client on a quiet server, and then during a flood. An
+/// instance is used for one run, by one thread.
+final class FloodTrial {
+
+    private static final KeySpace KEYS = new KeySpace(1_000, 64, 256);
+    private static final int WARMUP_FOR_EACH_SECOND = 5_000;
+    private static final int WARMUP_CLIENTS = 20;
+    private static final int MAX_IN_FLIGHT = 10_000;
+    private static final Duration SETTLE = Duration.ofSeconds(2);
+
+    private final Settings settings;
+    private final Contest.Turn turn;
+
+    /// Parameters, which are the same for both servers.
+    ///
+    /// @param flood the requests of the flood
+    /// @param rate requests per second of the ordinary client
+    /// @param counted duration of each measurement
+    /// @param cluster whether there are three members instead of one
+    record Settings(Flood.Size flood, int rate, Duration counted, boolean cluster) {
+    }
+
+    FloodTrial(Settings settings, Contest.Turn turn) {
+        this.settings = settings;
+        this.turn = turn;
+    }
+
+    void run() throws IOException, InterruptedException {
+        Files.createDirectory(turn.directory());
+        if (settings.cluster()) {
+            try (ServerCluster cluster = ServerCluster.start(turn.binary(), turn.directory())) {
+                measure(cluster.leader());
+            }
+        } else {
+            try (ServerProcess server = new ServerProcess(turn.binary(), turn.directory())) {
+                server.start();
+                measure(server);
+            }
+        }
+        Contest.wipe(turn.directory());
+    }
+
+    private void measure(ServerProcess server) throws IOException, InterruptedException {
+        try (Clients client = Clients.connect(server.endpoint(), 1)) {
+            int warmup = WARMUP_FOR_EACH_SECOND * (int) settings.counted().toSeconds();
+            LoadRun.fill(client, settings.flood().keys(), WARMUP_CLIENTS);
+            LoadRun.repeat(client, Operation.PUT, KEYS, WARMUP_CLIENTS, warmup);
+            LoadRun.repeat(client, Operation.GET, KEYS, WARMUP_CLIENTS, warmup);
+            try (KeptLeases leases = new KeptLeases(client)) {
+                double quietPut = p99(client, Operation.PUT, Measure.QUIET_PUT_P99);
+                double quietGet = p99(client, Operation.GET, Measure.QUIET_GET_P99);
+                try (Flood flood = Flood.start(server.endpoint(), settings.flood())) {
+                    server.pause(SETTLE.toMillis());
+                    turn.read(Measure.FLOOD_PUT_RATIO,
+                            p99(client, Operation.PUT, Measure.FLOOD_PUT_P99) / quietPut);
+                    turn.read(Measure.FLOOD_GET_RATIO,
+                            p99(client, Operation.GET, Measure.FLOOD_GET_P99) / quietGet);
+                    Flood.Result result = flood.result();
+                    turn.read(Measure.FLOOD_READ, result.readMegabytesPerS());
+                    turn.read(Measure.FLOOD_WRITTEN, result.writtenMegabytesPerS());
+                    turn.read(Measure.FLOOD_REFUSED, result.refused());
+                }
+                turn.read(Measure.FLOOD_LEASES_LOST, leases.lost());
+            }
+        }
+    }
+
+    private double p99(Clients client, Operation operation, Measure measure) {
+        LoadResult result = LoadRun.of(client, new LoadPlan(operation, KEYS, MAX_IN_FLIGHT,
+                settings.rate(), SETTLE, settings.counted()), () -> { });
+        // Without any response, all requests have waited for longer than the measurement.
+        double p99 = result.answered() == 0 ? settings.counted().toMillis() : result.millisAt(99);
+        turn.read(measure, p99);
+        turn.progress().accept(String.format(Locale.ROOT,
+                "    p50 %.2f, p90 %.2f, longest %.2f ms; %d failed", result.millisAt(50),
+                result.millisAt(90), result.millisAt(100), result.failures()));
+        return p99;
+    }
+}

@@ -1,0 +1,87 @@
+package kv.bench.flood;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.service.ClientCall;
+import kv.api.service.LeaseService;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.bench.load.Clients;
+
+/// Leases of the shortest possible time, renewed after each third of it, as etcd's client does.
+/// Used by one thread.
+final class KeptLeases implements ReplyStream<LeaseKeepAliveResponse>, AutoCloseable {
+
+    private static final int COUNT = 20;
+    private static final int TTL_S = 2;
+
+    private final Clients client;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    /// Null while no stream is open.
+    private volatile RequestSink<LeaseKeepAliveRequest> stream;
+
+    KeptLeases(Clients client) {
+        this.client = client;
+        long periodMs = TimeUnit.SECONDS.toMillis(TTL_S) / 3;
+        for (long id = 1; id <= COUNT; id++) {
+            client.caller(0).ask(LeaseService.class, LeaseService::leaseGrant,
+                    LeaseGrantRequest.newBuilder().setID(id).setTTL(TTL_S).build());
+            var renewal = LeaseKeepAliveRequest.newBuilder().setID(id).build();
+            timer.scheduleAtFixedRate(() -> send(renewal), periodMs * id / COUNT, periodMs,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void send(LeaseKeepAliveRequest renewal) {
+        RequestSink<LeaseKeepAliveRequest> open = stream;
+        if (open == null) {
+            open = client.leases(0).leaseKeepAlive(ClientCall.unlimited(), this);
+            stream = open;
+        }
+        open.next(renewal);
+    }
+
+    /// The number of leases that have expired.
+    long lost() {
+        return LongStream.rangeClosed(1, COUNT).filter(id -> client.caller(0).ask(
+                LeaseService.class, LeaseService::leaseTimeToLive,
+                LeaseTimeToLiveRequest.newBuilder().setID(id).build()).getTTL() < 0).count();
+    }
+
+    @Override
+    public boolean ready() {
+        return true;
+    }
+
+    @Override
+    public void onReady(Runnable action) {
+        action.run();
+    }
+
+    @Override
+    public void next(LeaseKeepAliveResponse response) {
+        // the lost leases are counted at the end
+    }
+
+    @Override
+    public void complete() {
+        stream = null;
+    }
+
+    @Override
+    public void fail(KvException refusal) {
+        stream = null;
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+    }
+}
