@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.group.ChannelGroup;
@@ -46,7 +45,7 @@ public final class EventLoops implements AutoCloseable {
 
     private static EventLoops open(int threads, IoHandlerFactory io, boolean epoll) {
         var names = new DefaultThreadFactory("kvd-net", true);
-        return new EventLoops(new MultiThreadIoEventLoopGroup(threads, names, io), epoll);
+        return new EventLoops(ShortTurnLoop.group(threads, names, io), epoll);
     }
 
     /// The direct memory that Netty holds for the buffers of all loops of the process.

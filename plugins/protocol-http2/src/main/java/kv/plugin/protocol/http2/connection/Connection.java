@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -86,6 +87,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         if (ctx.pipeline().get(UnsentBytes.class) == null) { // after an upgrade it is there
             ctx.pipeline().addBefore(
                     ctx.name(), null, new UnsentBytes(port.limits().memory().responses()));
+        }
+        if (ctx.channel().config().getRecvByteBufAllocator()
+                instanceof MaxMessagesRecvByteBufAllocator reads) {
+            reads.maxMessagesPerRead(Limits.READS_IN_TURN);
         }
         outbound = new Outbound(this, ctx, new QueuedBytes(port.limits().memory().responses()));
         inbound = new Inbound(this, outbound, port.limits());

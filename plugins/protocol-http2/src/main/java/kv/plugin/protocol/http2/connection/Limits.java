@@ -30,6 +30,9 @@ public record Limits(
     /// delayed.
     static final int SOCKET_AHEAD_BYTES = 256 * 1024;
 
+    /// Number of reads of up to 64 KiB after which the other connections have their turn.
+    static final int READS_IN_TURN = 4;
+
     /// Time in which a frame or header block must arrive completely, in seconds.
     static final int HALF_FRAME_S = 60;
 

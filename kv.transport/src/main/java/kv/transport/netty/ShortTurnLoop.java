@@ -1,0 +1,52 @@
+package kv.transport.netty;
+
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+
+/// An event loop that returns to its sockets after a quarter of a millisecond of tasks.
+///
+/// Netty's own loop runs tasks for up to a second, and looks at the time only after 64 of them. The
+/// tasks of large responses never run out while their client keeps up, so the requests of all other
+/// connections would stay unread, and with them renewals and messages of Raft.
+final class ShortTurnLoop extends SingleThreadIoEventLoop {
+
+    private static final long TURN_NS = 250_000;
+
+    private boolean inTurn;
+    private long turnStartNs;
+
+    private ShortTurnLoop(IoEventLoopGroup parent, Executor executor, IoHandlerFactory io) {
+        super(parent, executor, io);
+    }
+
+    /// Creates a group of such loops.
+    static IoEventLoopGroup group(int count, ThreadFactory threads, IoHandlerFactory io) {
+        return new MultiThreadIoEventLoopGroup(count, threads, io) {
+            @Override
+            protected IoEventLoop newChild(
+                    Executor executor, IoHandlerFactory handlers, Object... arguments) {
+                return new ShortTurnLoop(this, executor, handlers);
+            }
+        };
+    }
+
+    /// Returns null to end the turn. The loop does not block while tasks are left.
+    @Override
+    protected Runnable pollTask() {
+        if (inTurn && ticker().nanoTime() - turnStartNs > TURN_NS) {
+            inTurn = false;
+            return null;
+        }
+        Runnable task = super.pollTask();
+        if (task != null && !inTurn) {
+            turnStartNs = ticker().nanoTime();
+        }
+        inTurn = task != null;
+        return task;
+    }
+}
