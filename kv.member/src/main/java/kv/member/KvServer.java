@@ -50,7 +50,7 @@ public final class KvServer implements RunningMember {
     private final Member member;
     private final MemberServices services;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final ReadThreads reads = new ReadThreads(failure::complete);
+    private final ReadThreads reads;
     private final LoopThread raftThread;
     private final LoopThread wal;
     private final LoopThread apply;
@@ -62,6 +62,7 @@ public final class KvServer implements RunningMember {
 
     private KvServer(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
+        reads = new ReadThreads(world.clock(), failure::complete);
         raftThread = thread("kvd-raft", world);
         wal = thread("kvd-wal", world);
         apply = thread("kvd-apply", world);

@@ -287,6 +287,11 @@ public final class MemberLoops {
         }
 
         @Override
+        public boolean engineBehind() {
+            return apply.engineBehind();
+        }
+
+        @Override
         public ErrorCode timeout(long startNs) {
             return timeouts.of(startNs, consensus);
         }

@@ -32,8 +32,8 @@ import kv.store.mvcc.WriteTxn;
 /// Owns all replicated state, on `kvd-apply`. Each turn applies committed entries in log order,
 /// publishes the new state, and then sends the responses.
 ///
-/// A turn applies a bounded number of entries, and ends when their changes fill a batch. It applies
-/// none while the storage engine is behind; they stay queued.
+/// A turn applies a bounded number of entries, and ends when their changes fill a batch. While the
+/// storage engine is too far behind to take that batch, further entries stay queued.
 public final class ApplyLoop implements Loop {
 
     private static final int MAX_ENTRIES = 1024;
@@ -124,6 +124,12 @@ public final class ApplyLoop implements Loop {
         applier.reload(before, store.view());
     }
 
+    /// Whether the storage engine is behind, so that only one more batch can be applied. Any
+    /// thread.
+    public boolean engineBehind() {
+        return store.backlogged();
+    }
+
     @Override
     public String roleName() {
         return "kvd-apply";
@@ -169,8 +175,7 @@ public final class ApplyLoop implements Loop {
             sealIfDue(nowNs); // kvd-engine was behind when the batch became full
         }
         int count = 0;
-        while (count < MAX_ENTRIES && !store.backlogged() && !store.batchFull()
-                && !store.compactionFirst()) {
+        while (count < MAX_ENTRIES && !store.batchFull() && !store.compactionFirst()) {
             Entry entry = committed.poll();
             if (entry == null) {
                 break;

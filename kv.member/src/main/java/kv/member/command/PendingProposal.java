@@ -3,6 +3,7 @@ package kv.member.command;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.KvException;
+import kv.api.service.CallContext;
 import kv.store.range.ReadBudget;
 
 /// A command and the callback for its result. Exactly one party completes it: kvd-apply, the
@@ -25,7 +26,7 @@ public final class PendingProposal implements Runnable {
     /// The response, or a [KvException].
     private Object result;
     /// Null unless a client waits.
-    private StageTimes stages;
+    private CallContext call;
     /// Null unless the command was applied.
     private ApplyTurn turn;
 
@@ -47,6 +48,20 @@ public final class PendingProposal implements Runnable {
         this.deadlineNs = deadlineNs;
         this.loop = loop;
         this.waiter = waiter;
+    }
+
+    /// Names the call that waits for the proposal, and adds the proposal's time to it. Called
+    /// before the proposal is passed on.
+    public void madeBy(CallContext client) {
+        call = client;
+        if (client instanceof FollowedCall followed) {
+            followed.stages().enter(Stage.CONSENSUS, startNs);
+        }
+    }
+
+    /// The address of the client; null for a command of the member itself.
+    public String client() {
+        return call == null ? null : call.peer();
     }
 
     /// Makes the proposal valid only while this member leads in the given term. Called before the
@@ -101,12 +116,6 @@ public final class PendingProposal implements Runnable {
         return waiter.responseBudget();
     }
 
-    /// Adds the time of the proposal to that of a call. Called before the proposal is passed on.
-    void measure(StageTimes ofCall) {
-        stages = ofCall;
-        ofCall.enter(Stage.CONSENSUS, startNs);
-    }
-
     /// Notes the turn that applies the command. Called on kvd-apply.
     public void appliedIn(ApplyTurn current) {
         turn = current;
@@ -129,8 +138,8 @@ public final class PendingProposal implements Runnable {
 
     @Override
     public void run() {
-        if (stages != null && turn != null) {
-            turn.addTo(stages);
+        if (turn != null && call instanceof FollowedCall followed) {
+            turn.addTo(followed.stages());
         }
         if (result instanceof KvException refusal) {
             waiter.refused(refusal);

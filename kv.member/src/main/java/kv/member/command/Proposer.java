@@ -77,9 +77,7 @@ public final class Proposer {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
-        if (call instanceof FollowedCall followed) {
-            proposal.measure(followed.stages());
-        }
+        proposal.madeBy(call);
         raft.accept(proposal);
     }
 

@@ -33,8 +33,7 @@ import kv.raft.model.SnapshotMeta;
 public final class RaftLoop implements Loop {
 
     private static final Log LOG = Log.of(RaftLoop.class);
-    private static final int MAX_PROPOSALS = 4096;
-    private static final long MAX_BATCH_BYTES = 8L << 20;
+    private static final int MAX_READS = 4096;
     private static final int MAX_EVENTS = 1024;
 
     private final RaftNode node;
@@ -42,7 +41,7 @@ public final class RaftLoop implements Loop {
     private final Timing timing;
     private final RaftOutputs outputs;
     private final WaitingProposals waiting;
-    private final Mailbox<PendingProposal> proposals;
+    private final ProposalQueue proposals;
     private final Mailbox<ReadRequest> reads;
     private final Mailbox<RaftEvent> events;
     private final ReadIndexBatches readIndex;
@@ -93,7 +92,7 @@ public final class RaftLoop implements Loop {
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.catchUpEntries());
         this.waiting = new WaitingProposals(registry, outputs::timeout);
-        this.proposals = new Mailbox<>(wakeup);
+        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind);
         this.reads = new Mailbox<>(wakeup);
         this.events = new Mailbox<>(wakeup);
         this.readIndex = new ReadIndexBatches(
@@ -152,8 +151,8 @@ public final class RaftLoop implements Loop {
         int work = tickIfDue(nowNs);
         work += events.drain(MAX_EVENTS, this::process);
         confChanges.offer(node);
-        work += proposeBatch();
-        work += reads.drain(MAX_PROPOSALS, readIndex::join);
+        work += proposeBatch(nowNs);
+        work += reads.drain(MAX_READS, readIndex::join);
         if (readIndex.ask(nowNs, node::readIndex)) {
             state.readAskedAgain();
         }
@@ -171,7 +170,7 @@ public final class RaftLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        return nextTickNs;
+        return batch.isEmpty() ? Math.min(nextTickNs, proposals.nextCheckNs()) : nextTickNs;
     }
 
     @Override
@@ -371,12 +370,12 @@ public final class RaftLoop implements Loop {
 
     /// Proposes the waiting commands as one batch. If there is no leader, or it cannot be reached,
     /// they stay in the batch and are proposed again when there is a new leader.
-    private int proposeBatch() {
+    private int proposeBatch(long nowNs) {
         if (!batch.isEmpty() && !state.view().hasLeader()) {
             return 0;
         }
         batch.removeIf(PendingProposal::answered);
-        fillBatch();
+        proposals.fill(batch, nowNs);
         batch.removeIf(this::refuseDeposed);
         if (batch.isEmpty() || !leaderInReach()) {
             return 0;
@@ -393,18 +392,6 @@ public final class RaftLoop implements Loop {
     private boolean leaderInReach() {
         RaftView view = state.view();
         return view.leads() || !view.hasLeader() || outputs.reaches(view.leader());
-    }
-
-    private void fillBatch() {
-        long bytes = 0;
-        while (batch.size() < MAX_PROPOSALS && bytes < MAX_BATCH_BYTES) {
-            PendingProposal next = proposals.poll();
-            if (next == null) {
-                return;
-            }
-            batch.add(next);
-            bytes += next.payload().sizeBytes();
-        }
     }
 
     /// Refuses a proposal that is valid only in a term in which this member no longer leads.

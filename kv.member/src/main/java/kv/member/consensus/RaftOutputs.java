@@ -54,6 +54,9 @@ public interface RaftOutputs {
     /// Whether another member can be reached now. If not, messages to it are lost.
     boolean reaches(long id);
 
+    /// Whether the storage engine is so far behind that large entries would soon stop kvd-apply.
+    boolean engineBehind();
+
     /// Chooses the error for a proposal that has timed out.
     ///
     /// @param startNs the time at which the proposal was made, from the member's clock

@@ -49,7 +49,7 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
                 followed.done(deletion.response());
             }
             ReadLane lane = ReadLane.of(RangeSize.of(deletion.response().getDeleted()));
-            context.pool().run(lane, () -> send(deletion), refusal -> {
+            context.pool().run(call, lane, () -> send(deletion), refusal -> {
                 deletion.before().close();
                 reply.fail(DeletedPairs.unsent(refusal));
             });

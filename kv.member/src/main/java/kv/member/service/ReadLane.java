@@ -41,7 +41,11 @@ public enum ReadLane {
 
     /// A task with its lane, so that [ReadThreads] can choose the threads. Any other executor runs
     /// it like a plain task.
-    record Task(ReadLane lane, Runnable work) implements Runnable {
+    ///
+    /// @param client the address of the client; [#OWN] for work of the member
+    record Task(ReadLane lane, String client, Runnable work) implements Runnable {
+
+        static final String OWN = "member";
 
         @Override
         public void run() {
@@ -51,7 +55,7 @@ public enum ReadLane {
 
     /// Creates an executor that assigns this lane to its tasks before it passes them on.
     Executor over(Executor threads) {
-        return task -> threads.execute(new Task(this, task));
+        return task -> threads.execute(new Task(this, Task.OWN, task));
     }
 
     String threads() {

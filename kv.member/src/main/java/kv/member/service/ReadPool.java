@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageException;
 import kv.member.loop.StallCheck;
@@ -42,8 +43,17 @@ public final class ReadPool {
     /// A [StorageException] is only thrown again: it stops the member, because the engine can no
     /// longer be read.
     public void run(ReadLane lane, Runnable task, Reads.Refusal refusal) {
+        run(ReadLane.Task.OWN, lane, task, refusal);
+    }
+
+    /// Runs a read for a client, in its turn; see [#run(ReadLane, Runnable, Reads.Refusal)].
+    public void run(CallContext call, ReadLane lane, Runnable task, Reads.Refusal refusal) {
+        run(call.peer(), lane, task, refusal);
+    }
+
+    private void run(String client, ReadLane lane, Runnable task, Reads.Refusal refusal) {
         try {
-            lane.over(threads).execute(() -> guard(task, refusal));
+            threads.execute(new ReadLane.Task(lane, client, () -> guard(task, refusal)));
         } catch (RejectedExecutionException full) {
             refusal.refuse(new KvException(ErrorCode.TOO_MANY_REQUESTS));
         }

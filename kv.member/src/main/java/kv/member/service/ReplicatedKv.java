@@ -150,10 +150,11 @@ public final class ReplicatedKv implements KvService {
             CallContext call, RangeRequest request, ReplyStream<RangeStreamResponse> reply) {
         RequestChecks.checkStream(request);
         limits.meters().counts().range();
-        Runnable stream = () -> context.pool().run(() -> new PieceSending<>(
+        Runnable begin = () -> new PieceSending<>(
                 call, reply, context.pool(), new Pieces.OfStream(
                         viewFor(call, request).rangeStream(request, limits.maxRequestBytes()),
-                        context.headers(), () -> viewFor(call, request))).start(), reply::fail);
+                        context.headers(), () -> viewFor(call, request))).start();
+        Runnable stream = () -> context.pool().run(call, ReadLane.SHORT, begin, reply::fail);
         if (request.getSerializable()) {
             stream.run();
         } else {
@@ -189,7 +190,7 @@ public final class ReplicatedKv implements KvService {
             return;
         }
         ReadLane lane = ReadLane.of(context.view().get().size(RangeDeletion.pairs(request)));
-        context.pool().run(lane, () -> {
+        context.pool().run(call, lane, () -> {
             deletion.requireSizeBelow(MAX_RESPONSE_BYTES);
             deletion.propose();
         }, reply::fail);

@@ -80,7 +80,7 @@ public final class ResponseMemory {
 
     private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
         Stage.WAITING.enter(call.call());
-        pool.run(lane, () -> {
+        pool.run(call.call(), lane, () -> {
             Stage.READ.enter(call.call());
             try {
                 read.accept(call.budget());

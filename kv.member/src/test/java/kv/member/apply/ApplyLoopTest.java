@@ -68,7 +68,7 @@ class ApplyLoopTest {
     void waitsForTheEngineInTheMiddleOfAListOfEntries() {
         apply.apply(LongStream.rangeClosed(1, ENTRIES).mapToObj(ApplyLoopTest::put).toList());
         applyAllThatIsPossible();
-        assertEquals(32, store.appliedIndex(), "two batches of 16 MiB wait for the engine");
+        assertEquals(48, store.appliedIndex(), "two batches of 16 MiB wait, and a third is full");
 
         for (int commit = 0; commit < ENTRIES; commit++) {
             store.committer().doWork(() -> ENTRIES);

@@ -327,6 +327,11 @@ class RaftLoopTest {
         }
 
         @Override
+        public boolean engineBehind() {
+            return false;
+        }
+
+        @Override
         public boolean reaches(long id) {
             return true;
         }

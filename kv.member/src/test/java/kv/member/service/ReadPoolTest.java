@@ -11,13 +11,14 @@ import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.storage.StorageException;
+import kv.member.loop.Clock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ReadPoolTest {
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final ReadThreads threads = new ReadThreads(failure::complete);
+    private final ReadThreads threads = new ReadThreads(Clock.SYSTEM, failure::complete);
 
     @AfterEach
     void stop() {

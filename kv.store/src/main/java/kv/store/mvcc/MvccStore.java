@@ -35,7 +35,7 @@ import kv.store.watch.WatchFeed;
 /// compactSlice();            // removes some compacted history from the index
 /// ```
 ///
-/// While `backlogged()` is true, no entry may be applied until kvd-engine has caught up. kvd-engine
+/// While `batchFull()` is true, no entry may be applied until kvd-engine has caught up. kvd-engine
 /// runs [EngineCommitter#doWork]; every other thread reads [#view()].
 ///
 /// Invariants: the revisions of changes have no gaps; a published view never changes; the engine
@@ -243,8 +243,8 @@ public final class MvccStore {
         return state.keys().lessor;
     }
 
-    /// Whether kvd-engine is so far behind that no more entries may be applied: two batches
-    /// wait for it.
+    /// Whether kvd-engine is so far behind that it takes no further batch: two wait for it. Any
+    /// thread.
     public boolean backlogged() {
         return state.keys().batches.backlogged();
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /// views for as long as they are used.
 public final class PendingBatches {
 
-    /// Maximum number of sealed batches that wait for the storage engine. At this limit, no
-    /// entries are applied.
+    /// Maximum number of sealed batches that wait for the storage engine. At this limit,
+    /// entries are applied only until the open batch is full.
     public static final int MAX_SEALED = 2;
 
     private final SealLimits limits;
@@ -68,10 +68,10 @@ public final class PendingBatches {
         return visible;
     }
 
-    /// Whether [#MAX_SEALED] batches wait for the storage engine, so that no entry may be
-    /// applied.
+    /// Whether [#MAX_SEALED] batches wait for the storage engine, so that the open one cannot be
+    /// sealed. Any thread.
     public boolean backlogged() {
-        return open.sequence() - 1 - committedSequence >= MAX_SEALED;
+        return sealedSequence - committedSequence >= MAX_SEALED;
     }
 
     /// Whether the open batch has reached its limit in bytes.

@@ -71,6 +71,11 @@ public class ForwardingOutputs implements RaftOutputs {
     }
 
     @Override
+    public boolean engineBehind() {
+        return real.engineBehind();
+    }
+
+    @Override
     public boolean reaches(long id) {
         return real.reaches(id);
     }

@@ -1,0 +1,120 @@
+package kv.member.consensus;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import kv.member.command.PendingProposal;
+import kv.member.loop.FairQueue;
+import kv.member.loop.Mailbox;
+import kv.member.loop.Wakeup;
+
+/// The proposals that are not yet in a batch. Confined to kvd-raft, except [#put].
+///
+/// Entries are synced, sent and applied in the order of the log, so this is the last place where
+/// one can pass another. Small proposals and those of the member itself never wait. The large ones
+/// of clients take turns by their size, and wait
+///
+/// - while a window of them is not yet applied. It holds about what can be written in the time that
+///   a small proposal takes anyway, so it is larger with a slow disk or distant members;
+/// - while the storage engine is behind, so that the rest of its batches is left for small ones.
+final class ProposalQueue {
+
+    private static final int MAX_PROPOSALS = 4096;
+    private static final long MAX_BATCH_BYTES = 8L << 20;
+    private static final int SMALL_BYTES = 4 << 10;
+    private static final long MIN_WINDOW_BYTES = 256 << 10;
+    private static final long NS_PER_BYTE = 8;
+    /// After this time a proposal no longer occupies the window, because it may have been lost.
+    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int SMOOTHING = 8;
+
+    private final Mailbox<PendingProposal> arrived;
+    private final BooleanSupplier engineBehind;
+    private final FairQueue<PendingProposal> large = new FairQueue<>();
+    private final Queue<Started> window = new ArrayDeque<>();
+    private long windowBytes;
+    /// The small proposal that is being timed; null if there is none.
+    private PendingProposal timed;
+    private boolean timedAlone;
+    private long usualNs = MAX_BATCH_BYTES * NS_PER_BYTE / SMOOTHING;
+    private long nextCheckNs = Long.MAX_VALUE;
+
+    private record Started(PendingProposal proposal, long atNs) {
+    }
+
+    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind) {
+        this.arrived = new Mailbox<>(wakeup);
+        this.engineBehind = engineBehind;
+    }
+
+    /// Adds a proposal. Any thread.
+    void put(PendingProposal proposal) {
+        arrived.put(proposal);
+    }
+
+    /// Moves the proposals that may start now to a batch.
+    void fill(List<PendingProposal> batch, long nowNs) {
+        finish(nowNs);
+        long bytes = 0;
+        while (batch.size() < MAX_PROPOSALS && bytes < MAX_BATCH_BYTES) {
+            PendingProposal next = arrived.poll();
+            if (next == null) {
+                break;
+            }
+            if (next.payload().sizeBytes() > SMALL_BYTES && next.client() != null) {
+                large.add(next.client(), next);
+            } else {
+                batch.add(next);
+                bytes += next.payload().sizeBytes();
+            }
+        }
+        if (timed == null && bytes > 0) {
+            timed = batch.getLast();
+            timedAlone = window.isEmpty();
+        }
+        nextCheckNs = Long.MAX_VALUE;
+        if (large.size() > 0) {
+            startLarge(batch, nowNs);
+        }
+    }
+
+    private void finish(long nowNs) {
+        while (!window.isEmpty() && (window.peek().proposal().answered()
+                || nowNs - window.peek().atNs() > PATIENCE_NS)) {
+            windowBytes -= window.remove().proposal().payload().sizeBytes();
+        }
+        if (timed != null && timed.answered()) {
+            long tookNs = Math.clamp(nowNs - timed.startNs(), 0, MAX_BATCH_BYTES * NS_PER_BYTE);
+            // A time that includes large proposals must not enlarge their window.
+            if (timedAlone || tookNs < usualNs) {
+                usualNs += (tookNs - usualNs) / SMOOTHING;
+            }
+            timed = null;
+        }
+    }
+
+    private void startLarge(List<PendingProposal> batch, long nowNs) {
+        if (engineBehind.getAsBoolean()) {
+            nextCheckNs = nowNs + ENGINE_CHECK_NS;
+            return;
+        }
+        long limitBytes = Math.max(MIN_WINDOW_BYTES, usualNs / NS_PER_BYTE);
+        while (windowBytes < limitBytes && large.size() > 0) {
+            PendingProposal next = large.poll();
+            if (!next.answered()) {
+                large.charge(next.client(), next.payload().sizeBytes());
+                windowBytes += next.payload().sizeBytes();
+                window.add(new Started(next, nowNs));
+                batch.add(next);
+            }
+        }
+    }
+
+    /// When [#fill] must be called although nothing has happened; [Long#MAX_VALUE] for never.
+    long nextCheckNs() {
+        return nextCheckNs;
+    }
+}

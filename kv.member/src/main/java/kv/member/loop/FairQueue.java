@@ -1,0 +1,105 @@
+package kv.member.loop;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.TreeSet;
+
+/// A queue in which the client that has used the least comes next (start-time fair queuing). The
+/// items of one client keep their order. Not thread-safe.
+///
+/// A client is a connection, named by its address such as `10.0.0.7:41022`. The waiting connections
+/// of a host divide one share, so a host gains nothing by opening more. A client saves no share
+/// while it has nothing to do.
+///
+/// @param <T> type of the items
+public final class FairQueue<T> {
+
+    /// Number of clients whose use is remembered while they have no items. Without that, a client
+    /// with one expensive item at a time would always come first.
+    private static final int MAX_IDLE = 1024;
+
+    private final Map<String, Client> clients = new HashMap<>();
+    private final NavigableSet<Client> waiting = new TreeSet<>(
+            Comparator.comparingLong((Client client) -> client.used)
+                    .thenComparingLong(client -> client.number));
+    private final Map<String, Integer> waitingByHost = new HashMap<>();
+    /// What the client that was served last had used by then.
+    private long level;
+    private long nextNumber;
+    private int size;
+
+    private final class Client {
+        private final String host;
+        private final long number = nextNumber++;
+        private final Queue<T> items = new ArrayDeque<>(1);
+        private long used;
+
+        Client(String address) {
+            host = address.substring(0, address.lastIndexOf(':') + 1);
+        }
+    }
+
+    /// Adds an item behind the others of its client.
+    public void add(String address, T item) {
+        Client client = client(address);
+        if (client.items.isEmpty()) {
+            client.used = Math.max(client.used, level);
+            waiting.add(client);
+            waitingByHost.merge(client.host, 1, Integer::sum);
+        }
+        client.items.add(item);
+        size++;
+    }
+
+    private Client client(String address) {
+        if (clients.size() - waiting.size() > MAX_IDLE) {
+            clients.values().removeIf(client -> client.items.isEmpty());
+        }
+        return clients.computeIfAbsent(address, Client::new);
+    }
+
+    /// Removes the next item; null if there is none. The caller then calls [#charge], as soon as it
+    /// knows the item's cost.
+    public T poll() {
+        if (waiting.isEmpty()) {
+            return null;
+        }
+        Client client = waiting.pollFirst();
+        level = Math.max(level, client.used);
+        client.used++; // so that a new client comes before the next item of this one
+        T item = client.items.remove();
+        size--;
+        if (client.items.isEmpty()) {
+            waitingByHost.compute(client.host, (_, count) -> count == 1 ? null : count - 1);
+        } else {
+            waiting.add(client);
+        }
+        return item;
+    }
+
+    /// Counts the cost of an item, in any unit that is the same for all.
+    public void charge(String address, long cost) {
+        Client client = client(address);
+        boolean waits = waiting.remove(client);
+        int connections = waitingByHost.getOrDefault(client.host, 0) + (waits ? 0 : 1);
+        client.used += cost * connections;
+        if (waits) {
+            waiting.add(client);
+        }
+    }
+
+    /// The number of items.
+    public int size() {
+        return size;
+    }
+
+    /// The number of items of one client.
+    public int size(String address) {
+        Client client = clients.get(address);
+        return client == null ? 0 : client.items.size();
+    }
+}

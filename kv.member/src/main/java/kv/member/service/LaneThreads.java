@@ -1,0 +1,89 @@
+package kv.member.service;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import kv.member.loop.Clock;
+import kv.member.loop.FairQueue;
+
+/// Shares the threads of one [ReadLane] between clients, by the time that their tasks take. Any
+/// thread.
+///
+/// One more thread is kept for a client that has no task here while all others are busy. So a
+/// client that floods the lane delays another's occasional read by nothing.
+final class LaneThreads {
+
+    private static final int MAX_WAITING = 10_000;
+    /// A client with fewer waiting tasks may exceed the limit, which others have reached.
+    private static final int FEW_WAITING = 100;
+
+    private final int size;
+    private final Executor threads;
+    private final Clock clock;
+    /// This object's lock guards this field and the following ones.
+    private final FairQueue<ReadLane.Task> waiting = new FairQueue<>();
+    /// The client of each running task.
+    private final List<String> running = new ArrayList<>();
+    private boolean closed;
+
+    /// @param size the usual number of running tasks
+    /// @param threads runs one more than that at once
+    LaneThreads(int size, Executor threads, Clock clock) {
+        this.size = size;
+        this.threads = threads;
+        this.clock = clock;
+    }
+
+    /// Runs a task now or in its turn. The task must not throw.
+    ///
+    /// @throws RejectedExecutionException if too many wait
+    void execute(ReadLane.Task task) {
+        if (startsNow(task)) {
+            threads.execute(() -> work(task));
+        }
+    }
+
+    private synchronized boolean startsNow(ReadLane.Task task) {
+        String client = task.client();
+        int limit = waiting.size(client) < FEW_WAITING ? 2 * MAX_WAITING : MAX_WAITING;
+        if (closed || waiting.size() >= limit) {
+            throw new RejectedExecutionException();
+        }
+        if (running.size() < size || running.size() == size && !running.contains(client)
+                && waiting.size(client) == 0) {
+            running.add(client);
+            return true;
+        }
+        waiting.add(client, task);
+        return false;
+    }
+
+    private void work(ReadLane.Task first) {
+        ReadLane.Task task = first;
+        while (task != null) {
+            long startNs = clock.nowNs();
+            task.run();
+            task = next(task.client(), clock.nowNs() - startNs);
+        }
+    }
+
+    private synchronized ReadLane.Task next(String finished, long tookNs) {
+        running.remove(finished);
+        if (waiting.size() == 0 || closed) {
+            return null;
+        }
+        waiting.charge(finished, tookNs);
+        if (running.size() == size) {
+            return null;
+        }
+        ReadLane.Task next = waiting.poll();
+        running.add(next.client());
+        return next;
+    }
+
+    /// Starts no more tasks.
+    synchronized void close() {
+        closed = true;
+    }
+}

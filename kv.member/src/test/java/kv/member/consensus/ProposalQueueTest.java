@@ -1,0 +1,132 @@
+package kv.member.consensus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import kv.api.service.CallContext;
+import kv.member.command.CommandPayload;
+import kv.member.command.PendingProposal;
+import kv.member.loop.Wakeup;
+import org.junit.jupiter.api.Test;
+
+/// Which proposals enter the next batch.
+class ProposalQueueTest {
+
+    private static final long MS = 1_000_000;
+    private static final CommandPayload SMALL = CommandPayload.ofBytes(new byte[300]);
+    private static final CommandPayload MEDIUM = CommandPayload.ofBytes(new byte[16 << 10]);
+    private static final CommandPayload LARGE = CommandPayload.ofBytes(new byte[1 << 20]);
+
+    private boolean engineBehind;
+    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind);
+    private long nowNs;
+
+    private PendingProposal put(String client, CommandPayload payload) {
+        var proposal = new PendingProposal(
+                0, payload, nowNs, Long.MAX_VALUE, Runnable::run, PendingProposal.Waiter.NONE);
+        if (client != null) {
+            proposal.madeBy((CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
+                    new Class<?>[] {CallContext.class}, (_, _, _) -> client));
+        }
+        queue.put(proposal);
+        return proposal;
+    }
+
+    private List<PendingProposal> flood(CommandPayload payload, int count) {
+        return Stream.generate(() -> put("a:1", payload)).limit(count).toList();
+    }
+
+    private List<PendingProposal> batch() {
+        List<PendingProposal> batch = new ArrayList<>();
+        queue.fill(batch, nowNs);
+        return batch;
+    }
+
+    private void commitSmallOnes(long latencyNs) {
+        for (int i = 0; i < 100; i++) {
+            put("b:1", SMALL);
+            batch().forEach(PendingProposal::claim);
+            nowNs += latencyNs;
+            batch();
+        }
+    }
+
+    @Test
+    void smallProposalsAndThoseOfTheMemberPassAFlood() {
+        List<PendingProposal> flood = flood(LARGE, 10);
+        assertEquals(flood.subList(0, 1), batch());
+
+        assertEquals(List.of(put("b:1", SMALL), put(null, LARGE)), batch());
+        flood.getFirst().claim();
+        assertEquals(flood.subList(1, 2), batch());
+    }
+
+    @Test
+    void theLargeProposalOfAnotherClientComesNext() {
+        flood(LARGE, 10);
+        batch().forEach(PendingProposal::claim);
+
+        assertEquals(List.of(put("b:1", LARGE)), batch());
+    }
+
+    @Test
+    void theWindowIsSmallWhereCommitsAreFast() {
+        commitSmallOnes(MS / 10);
+        flood(MEDIUM, 1_000);
+
+        assertEquals(16, batch().size());
+    }
+
+    @Test
+    void theWindowIsLargeWhereCommitsAreSlow() {
+        commitSmallOnes(50 * MS);
+        flood(MEDIUM, 1_000);
+
+        assertEquals(381, batch().size(), 1);
+    }
+
+    @Test
+    void aFloodThatSlowsCommitsDoesNotEnlargeItsWindow() {
+        commitSmallOnes(MS / 10);
+        flood(MEDIUM, 1_000);
+        List<PendingProposal> first = batch();
+        commitSmallOnes(4 * MS);
+        first.forEach(PendingProposal::claim);
+
+        assertEquals(first.size(), batch().size());
+    }
+
+    @Test
+    void onlySmallProposalsStartWhileTheEngineIsBehind() {
+        engineBehind = true;
+        List<PendingProposal> flood = flood(LARGE, 1);
+        assertEquals(List.of(put("b:1", SMALL)), batch());
+        assertTrue(queue.nextCheckNs() <= nowNs + MS);
+
+        engineBehind = false;
+        assertEquals(flood, batch());
+        assertEquals(Long.MAX_VALUE, queue.nextCheckNs());
+    }
+
+    @Test
+    void aLostProposalFreesTheWindowBeforeItsTimeout() {
+        List<PendingProposal> flood = flood(LARGE, 2);
+        batch();
+        nowNs += 600 * MS;
+
+        assertEquals(flood.subList(1, 2), batch());
+    }
+
+    @Test
+    void aProposalThatTimedOutWhileItWaitedNeverStarts() {
+        List<PendingProposal> flood = flood(LARGE, 3);
+        batch();
+        flood.subList(0, 2).forEach(PendingProposal::claim);
+
+        assertEquals(flood.subList(2, 3), batch());
+    }
+}
