@@ -29,6 +29,7 @@ module kv.client {
     // They ask each member who uses it, and who has changed what.
     exports kv.client.local to kv.shell, kv.admin;
     exports kv.client.traffic to kv.shell, kv.admin;
+    exports kv.client.limit to kv.shell, kv.admin;
     exports kv.client.audit to kv.shell, kv.admin;
     // `kvsh snapshot save` and `kvd snapshot save`.
     exports kv.client.file to kv.shell, kv.daemon;

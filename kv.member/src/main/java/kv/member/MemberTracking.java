@@ -8,14 +8,16 @@ import kv.api.service.CallGate;
 import kv.api.spi.http.HttpExchange;
 import kv.member.audit.Audit;
 import kv.member.auth.Logins;
-import kv.member.call.Admission;
 import kv.member.call.TrackingGate;
+import kv.member.limit.ClientLimits;
+import kv.member.limit.LimitCalls;
 import kv.member.local.LocalCall;
 import kv.member.local.LocalCalls;
 import kv.member.local.LocalLogin;
 import kv.member.service.MemberWatch;
 import kv.member.service.ServiceContext;
 import kv.member.traffic.Traffic;
+import kv.store.file.DataDirectory;
 
 /// Creates what follows the calls of a member, and kvd's own calls, which report on them.
 final class MemberTracking {
@@ -34,8 +36,12 @@ final class MemberTracking {
         localCalls.add(LocalCall.forUsers("members", (_, _) -> members()));
         localCalls.add(LocalCall.forRoot("clients", (_, _) -> traffic.clients(watch.count())));
         localCalls.add(LocalCall.forRoot("slow", (_, _) -> traffic.slow()));
+        var limits = new ClientLimits(world.clock());
+        new LimitCalls(world.files(),
+                DataDirectory.clientLimits(member.config().member().dataDirectory()), limits)
+                .calls().forEach(localCalls::add);
         parts = new TrackingGate.Parts(world.clock(), context.callers(),
-                () -> context.view().get().users(), Admission.OPEN, traffic, audit);
+                () -> context.view().get().users(), limits, traffic, audit);
     }
 
     private void audit(HttpExchange change, String user, KvException refusal) {

@@ -101,7 +101,7 @@ public final class CommandTree {
                 new LockCommand(kvsh), new ElectCommand(kvsh),
                 new MakeMirrorCommand(kvsh), new CheckCommand(kvsh), new DowngradeCommand(kvsh),
                 new LogCommand(kvsh), new RevertCommand(kvsh), new ConnectCommand(kvsh, defaults),
-                new EditCommand(kvsh),
+                new EditCommand(kvsh), new LimitCommand(kvsh),
                 new MaintenanceCommands.MoveLeader(kvsh),
                 new MaintenanceCommands.Snapshot(kvsh),
                 new MaintenanceCommands.Status(kvsh), new MaintenanceCommands.Defrag(kvsh),

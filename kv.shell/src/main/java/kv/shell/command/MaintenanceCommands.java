@@ -54,7 +54,12 @@ final class MaintenanceCommands {
             Verdict verdict = Verdict.of(view);
             StatusText.print(view, kvsh.out());
             kvsh.out().println();
-            StatusText.print(verdict, kvsh.streams().program(), kvsh.out());
+            List<Verdict> load = LoadStatus.of(kvsh.connection(), view);
+            if (verdict.level() != Level.HEALTHY
+                    || load.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
+                StatusText.print(verdict, kvsh.streams().program(), kvsh.out());
+            }
+            load.forEach(one -> StatusText.print(one, kvsh.streams().program(), kvsh.out()));
             return verdict.level().compareTo(Level.DEGRADED) < 0 ? 0 : ExitCode.ERROR.number();
         }
     }

@@ -21,6 +21,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/<engine>.<at>/    the same, created from a snapshot of another member
 ///   <data-dir>/member/keys.index        the key index, while a member with much data is stopped
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
+///   <data-dir>/member/limits.json       the limits of clients, if there are any
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
 ///   <data-dir>/member/snap/db           keeps etcd from starting, see EtcdGuard
@@ -172,6 +173,11 @@ public final class DataDirectory implements AutoCloseable {
     public static List<Path> revisionTimes(Path directory) {
         Path member = directory.resolve("member");
         return List.of(member.resolve("revision.times"), member.resolve("revision.times.tmp"));
+    }
+
+    /// The file with the limits that an operator has set for clients.
+    public static Path clientLimits(Path directory) {
+        return directory.resolve("member").resolve("limits.json");
     }
 
     /// The directory `member`, which contains the log, the engine and the received snapshots.

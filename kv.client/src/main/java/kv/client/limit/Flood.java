@@ -1,0 +1,88 @@
+package kv.client.limit;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kv.api.text.SizeText;
+import kv.client.cluster.Verdict;
+import kv.client.traffic.Clients;
+
+/// A user or an address that causes most of a heavy load.
+///
+/// @param subject the client
+/// @param row its numbers
+/// @param share its part of the load, from 0 to 1
+public record Flood(Limit.Subject subject, Clients.Row row, double share) {
+
+    private static final double MOST = 0.75;
+    /// A load, in requests plus KiB per second, that is heavy for any cluster.
+    private static final double HEAVY = 20_000;
+    /// A load that is heavy if the members are always busy with several of its calls.
+    private static final double NOTABLE = 2_000;
+    private static final double BUSY_CALLS = 2;
+    private static final int KIB = 1024;
+    private static final int SUGGESTED_PART = 10;
+
+    /// Finds a flood. It names the user if there is one, because a client may change its address.
+    /// Many clients may share `root`, so then it prefers the address.
+    public static Optional<Flood> find(Clients clients) {
+        Optional<Flood> user = find(clients.users(), Limit.Kind.USER);
+        return user.filter(flood -> !flood.subject.name().equals("root"))
+                .or(() -> find(clients.addresses(), Limit.Kind.ADDRESS)).or(() -> user);
+    }
+
+    private static Optional<Flood> find(Clients.Table table, Limit.Kind kind) {
+        double all = table.rows().stream().mapToDouble(Flood::servedLoad).sum();
+        return table.rows().stream()
+                .filter(row -> !row.name().isEmpty() && heavy(row) && servedLoad(row) >= MOST * all)
+                .findFirst().map(row ->
+                        new Flood(new Limit.Subject(kind, row.name()), row, servedLoad(row) / all));
+    }
+
+    /// Leaves out failed calls, so that a client under a limit is not reported again.
+    private static double servedLoad(Clients.Row row) {
+        double served = row.requests() == 0 ? 1 : Math.max(0, 1 - row.errors() / row.requests());
+        return (row.requests() + row.receivedBytes() / KIB) * served + row.sentBytes() / KIB;
+    }
+
+    private static boolean heavy(Clients.Row row) {
+        return servedLoad(row) >= (row.busySeconds() >= BUSY_CALLS ? NOTABLE : HEAVY);
+    }
+
+    private double bytes() {
+        return row.receivedBytes() + row.sentBytes();
+    }
+
+    /// A limit of about a tenth of what the client uses most, bytes or requests.
+    public Limit suggested() {
+        int parts = SUGGESTED_PART * Math.max(1, row.members().size());
+        return bytes() / KIB > row.requests()
+                ? new Limit(subject, OptionalLong.empty(),
+                        OptionalLong.of(Long.highestOneBit((long) (bytes() / parts))))
+                : new Limit(subject, OptionalLong.of(round(row.requests() / parts)),
+                        OptionalLong.empty());
+    }
+
+    private static long round(double number) {
+        long unit = (long) Math.pow(10, Math.floor(Math.log10(Math.max(1, number))));
+        return Math.max(1, Math.round(number / unit)) * unit;
+    }
+
+    /// Describes the flood, with the command that limits it.
+    public Verdict verdict() {
+        Limit limit = suggested();
+        String rate = limit.bytesPerSecond().isPresent()
+                ? "--bytes " + SizeText.binary(limit.bytesPerSecond().getAsLong())
+                        .replaceAll("\\.0| |bytes", "")
+                : "--requests " + limit.requestsPerSecond().getAsLong();
+        String name = subject.name().matches("\\w[\\w.:@/-]*")
+                ? subject.name() : "'" + subject.name().replace("'", "'\\''") + "'";
+        return new Verdict(Verdict.Level.CONCERN, String.format(Locale.ROOT,
+                "A client floods the cluster: %s causes %.0f %% of the load, with %.0f requests and"
+                        + " %s a second.", subject, 100 * share, row.requests(),
+                SizeText.binary((long) bytes())),
+                "If that is not intended, limit it:",
+                List.of("limit set " + subject.kind() + " " + name + " " + rate));
+    }
+}

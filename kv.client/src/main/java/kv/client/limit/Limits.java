@@ -1,0 +1,81 @@
+package kv.client.limit;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import kv.client.local.Answers;
+import kv.client.local.MemberCalls;
+import kv.client.local.Unknown;
+
+/// The limits of all members. Each member keeps its own, so they differ if one has missed a change.
+/// The methods need no quorum, return the limits after the change, and throw a
+/// [kv.api.KvException] if the caller is not root or the limit is invalid.
+///
+/// @param entries users first, then addresses, by name
+/// @param members those that have answered
+/// @param unknown those that have not answered, or cannot save their limits
+public record Limits(List<Entry> entries, List<String> members, List<Unknown> unknown) {
+
+    /// One limit.
+    ///
+    /// @param members those that have it
+    /// @param refused the calls that they have refused since it was set, or since their start
+    public record Entry(Limit limit, List<String> members, long refused) {
+
+        private Entry plus(Entry other) {
+            return new Entry(limit, Stream.concat(members.stream(), other.members.stream())
+                    .toList(), refused + other.refused);
+        }
+    }
+
+    /// Asks all members.
+    public static Limits read(MemberCalls calls) {
+        return ask(calls, "limits", new JsonObject());
+    }
+
+    /// Sets a limit at all members, in place of the one that its subject has.
+    public static Limits set(MemberCalls calls, Limit limit) {
+        return ask(calls, "set-limit", limit.json());
+    }
+
+    /// Lifts a limit at all members that have it.
+    public static Limits lift(MemberCalls calls, Limit.Subject subject) {
+        return ask(calls, "lift-limit", subject.json());
+    }
+
+    /// Lifts all limits at all members.
+    public static Limits liftAll(MemberCalls calls) {
+        return ask(calls, "lift-all-limits", new JsonObject());
+    }
+
+    private static Limits ask(MemberCalls calls, String name, JsonObject request) {
+        return of(calls.askAll(name, request, json -> json));
+    }
+
+    static Limits of(Answers<JsonObject> answers) {
+        Map<Limit, Entry> entries = new LinkedHashMap<>();
+        List<String> members = new ArrayList<>();
+        List<Unknown> unknown = new ArrayList<>(answers.unknown());
+        answers.forEach((member, json) -> {
+            members.add(member);
+            for (JsonElement row : json.getAsJsonArray("limits")) {
+                Limit limit = Limit.of(row.getAsJsonObject());
+                entries.merge(limit, new Entry(limit, List.of(member),
+                        row.getAsJsonObject().get("refused").getAsLong()), Entry::plus);
+            }
+            if (json.has("unsaved")) {
+                unknown.add(new Unknown(member, "it applies its limits, but a restart would undo"
+                        + " the last change: " + json.get("unsaved").getAsString()));
+            }
+        });
+        return new Limits(entries.values().stream().sorted(
+                Comparator.comparing((Entry entry) -> entry.limit().subject().kind())
+                        .thenComparing(entry -> entry.limit().subject().name())).toList(),
+                List.copyOf(members), List.copyOf(unknown));
+    }
+}

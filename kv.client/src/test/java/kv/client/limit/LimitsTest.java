@@ -1,0 +1,69 @@
+package kv.client.limit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.util.List;
+import java.util.Optional;
+import kv.client.local.Answer;
+import kv.client.local.Answers;
+import kv.client.local.Unknown;
+import kv.client.traffic.Clients;
+import org.junit.jupiter.api.Test;
+
+/// Which client counts as a flood, and how the limits of several members are combined.
+class LimitsTest {
+
+    private static final double MB = 1 << 20;
+
+    private static Clients.Row row(String name, double requests, double sent, double errors) {
+        return new Clients.Row(name, requests, 0, sent, 0.5, errors, 0, "", "", List.of("m1"));
+    }
+
+    private static List<String> commands(List<Clients.Row> users, Clients.Row... addresses) {
+        return Flood.find(new Clients(new Clients.Table(users, 0),
+                new Clients.Table(List.of(addresses), 0), new Clients.Table(List.of(), 0),
+                List.of())).map(flood -> flood.verdict().commands()).orElse(List.of());
+    }
+
+    @Test
+    void namesTheUserOfAFlood() {
+        assertEquals(List.of("limit set user 'a b' --bytes 8MiB"), commands(
+                List.of(row("a b", 20, 100 * MB, 0), row("c", 500, MB, 0)),
+                row("10.0.0.7", 20, 100 * MB, 0)));
+    }
+
+    @Test
+    void namesTheAddressWithoutUsersAndForRoot() {
+        for (String user : List.of("", "root")) {
+            assertEquals(List.of("limit set address 10.0.0.7 --requests 3000"), commands(
+                    List.of(row(user, 31_234, MB, 0)), row("10.0.0.7", 31_234, MB, 0)));
+        }
+    }
+
+    @Test
+    void aLightOrSharedOrRefusedLoadIsNoFlood() {
+        assertEquals(List.of(), commands(List.of(), row("a", 3_000, MB, 0)));
+        assertEquals(List.of(),
+                commands(List.of(), row("a", 30_000, 0, 0), row("b", 25_000, 0, 0)));
+        assertEquals(List.of(), commands(List.of(), row("a", 30_000, 0, 29_900)));
+    }
+
+    private static Answer<JsonObject> answer(String member, int requests, String more) {
+        return new Answer<>(1, member, Optional.of(JsonParser.parseString("{limits: [{user: a,"
+                + " refused: 2, requests_per_second: " + requests + "}]" + more + "}")
+                .getAsJsonObject()), Optional.empty());
+    }
+
+    @Test
+    void showsWhereMembersDiffer() {
+        Limits limits = Limits.of(new Answers<>(List.of(answer("m1", 5, ""), answer("m2", 9, ""),
+                answer("m3", 5, ", unsaved: full"),
+                new Answer<>(4, "m4", Optional.empty(), Optional.of("hung")))));
+
+        assertEquals(List.of("[m1, m3] 4", "[m2] 2"), limits.entries().stream()
+                .map(entry -> entry.members() + " " + entry.refused()).toList());
+        assertEquals(List.of("m4", "m3"), limits.unknown().stream().map(Unknown::member).toList());
+    }
+}

@@ -1,0 +1,105 @@
+package kv.member.limit;
+
+import com.google.protobuf.MessageLite;
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Collectors;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.member.call.Admission;
+import kv.member.call.TrackedCall;
+import kv.member.loop.Clock;
+import kv.store.auth.Account;
+
+/// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
+/// Any thread; callers without a limit touch no shared state.
+public final class ClientLimits implements Admission {
+
+    private final Clock clock;
+    private volatile Map<String, Allowance> users = Map.of();
+    private volatile Map<String, Allowance> addresses = Map.of();
+
+    public ClientLimits(Clock clock) {
+        this.clock = clock;
+    }
+
+    /// Creates an allowance that is full now.
+    Allowance allow(Limit limit) {
+        return new Allowance(limit, clock.nowNs());
+    }
+
+    /// Replaces all limits.
+    void use(Collection<Allowance> all) {
+        users = byName(all, Subject.Kind.USER);
+        addresses = byName(all, Subject.Kind.ADDRESS);
+    }
+
+    private static Map<String, Allowance> byName(Collection<Allowance> all, Subject.Kind kind) {
+        return all.stream().filter(one -> one.limit().subject().kind() == kind).collect(
+                Collectors.toUnmodifiableMap(one -> one.limit().subject().name(), one -> one));
+    }
+
+    @Override
+    public void admit(TrackedCall call) {
+        count(call, call.request(), true);
+    }
+
+    @Override
+    public void received(TrackedCall call, MessageLite request) {
+        // A refusal would end the stream, with all the watchers that it already has.
+        count(call, request, false);
+    }
+
+    private void count(TrackedCall call, MessageLite request, boolean mayRefuse) {
+        Allowance user = ofUser(call);
+        Allowance address = ofAddress(call);
+        if (user == null && address == null || exempt(call)) {
+            return;
+        }
+        long nowNs = clock.nowNs();
+        if (mayRefuse && user != null) {
+            user.check(nowNs);
+        }
+        if (mayRefuse && address != null) {
+            address.check(nowNs);
+        }
+        use(user, address, 1, request == null ? 0 : request.getSerializedSize());
+    }
+
+    @Override
+    public void sent(TrackedCall call, long bytes) {
+        Allowance user = ofUser(call);
+        Allowance address = ofAddress(call);
+        if ((user != null || address != null) && !exempt(call)) {
+            use(user, address, 0, bytes);
+        }
+    }
+
+    private void use(Allowance user, Allowance address, int requests, long bytes) {
+        long nowNs = clock.nowNs();
+        if (user != null) {
+            user.use(requests, bytes, nowNs);
+        }
+        if (address != null) {
+            address.use(requests, bytes, nowNs);
+        }
+    }
+
+    private Allowance ofUser(TrackedCall call) {
+        return users.isEmpty() ? null : users.get(call.user());
+    }
+
+    private Allowance ofAddress(TrackedCall call) {
+        return addresses.isEmpty() ? null : addresses.get(Subject.host(call.address()));
+    }
+
+    /// A limit must not end leases, make a member look dead, or keep the operator from lifting it.
+    private static boolean exempt(TrackedCall call) {
+        return switch (call.method()) {
+            case "etcdserverpb.Lease/LeaseKeepAlive", "etcdserverpb.Maintenance/Status",
+                    "etcdserverpb.Cluster/MemberList" -> true;
+            default -> call.method().startsWith("grpc.health.")
+                    || call.request() instanceof AuthenticateRequest login
+                            && login.getName().equals(Account.ROOT);
+        };
+    }
+}
