@@ -54,6 +54,9 @@ for jar in "$target"/mods/*.jar; do
         rmdir "$to"
     fi
 done
+# kv.client contains the protobuf descriptors of this library, without its classes.
+mkdir "$image/legal/kubernetes-client-java-proto"
+cp "$base/src/licences/Apache-2.0.txt" "$image/legal/kubernetes-client-java-proto/"
 if [ -n "$missing" ]; then
     echo "no licence text for:$missing" >&2
     echo "add a line to jlink/src/licences/licences.txt" >&2

@@ -16,9 +16,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import kv.client.values.ValueForms;
 
-/// Converts values to lines that people can compare: JSON with a line for each field, other text as
-/// it is, and other bytes as their size and hash. Stateless.
+/// Converts values to lines that people can compare: JSON and objects of Kubernetes with a line for
+/// each field, other text as it is, and other bytes as their size and hash. Stateless.
 public final class ValueText {
 
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().serializeNulls()
@@ -32,12 +33,18 @@ public final class ValueText {
     /// @param context number of equal lines before and after each difference
     /// @return the different parts; empty if the values are equal
     public static List<Hunk> compare(ByteString from, ByteString to, int context) {
-        Optional<List<String>> before = json(from);
-        Optional<List<String>> after = json(to);
+        Optional<List<String>> before = json(from).or(() -> kubernetes(from, to));
+        Optional<List<String>> after = json(to).or(() -> kubernetes(to, from));
         if (before.isPresent() && after.isPresent() && !before.equals(after)) {
             return LineDiff.of(before.get(), after.get(), context);
         }
         return LineDiff.of(lines(from), lines(to), context);
+    }
+
+    /// Returns the lines of an object; none for an empty value that is compared with an object.
+    private static Optional<List<String>> kubernetes(ByteString value, ByteString other) {
+        return value.isEmpty() ? ValueForms.kubernetesTitle(other).map(_ -> List.of())
+                : ValueForms.kubernetes(value).map(text -> text.lines().toList());
     }
 
     private static List<String> lines(ByteString value) {

@@ -53,8 +53,7 @@ public final class ValueForms {
     public static Map<String, String> of(ByteString value) {
         var forms = new LinkedHashMap<String, String>();
         if (value.size() <= MAX_PARSED_BYTES) {
-            KubernetesObject.decode(value).ifPresent(
-                    object -> forms.put("Kubernetes", yaml(object)));
+            kubernetes(value).ifPresent(text -> forms.put("Kubernetes", text));
             parsed(value).ifPresent(object -> {
                 forms.put("JSON", GSON.toJson(object));
                 forms.put("YAML", yaml(plain(object)));
@@ -71,6 +70,27 @@ public final class ValueForms {
         return forms;
     }
 
+    /// Returns an object that Kubernetes has stored as YAML; empty for other values.
+    public static Optional<String> kubernetes(ByteString value) {
+        return KubernetesObject.decode(value).map(ValueForms::yaml);
+    }
+
+    /// Returns one line such as `Pod default/web-1` for an object that Kubernetes has stored; empty
+    /// for other values.
+    public static Optional<String> kubernetesTitle(ByteString value) {
+        return KubernetesObject.title(value);
+    }
+
+    /// Returns why a text is not YAML; empty if it is.
+    public static Optional<String> yamlError(String text) {
+        try {
+            hasCollection(text);
+            return Optional.empty();
+        } catch (YamlEngineException | IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
     /// Whether bytes are text without control characters, apart from line ends and tabs.
     static boolean isPrintable(ByteString value) {
         return value.isValidUtf8() && value.toStringUtf8().codePoints()
@@ -78,7 +98,7 @@ public final class ValueForms {
     }
 
     /// Parses a JSON object or list; empty for other values.
-    private static Optional<JsonElement> parsed(ByteString value) {
+    static Optional<JsonElement> parsed(ByteString value) {
         if (value.isEmpty() || " \n\r\t{[".indexOf(value.byteAt(0)) < 0 || !value.isValidUtf8()) {
             return Optional.empty();
         }
@@ -94,7 +114,7 @@ public final class ValueForms {
     }
 
     /// Converts JSON to maps, lists, texts and numbers.
-    private static Object plain(JsonElement element) {
+    static Object plain(JsonElement element) {
         if (element.isJsonObject()) {
             var object = new LinkedHashMap<String, Object>();
             element.getAsJsonObject().asMap().forEach(
@@ -131,15 +151,16 @@ public final class ValueForms {
             return false;
         }
         try {
-            LoadSettings settings = LoadSettings.builder().build();
-            return hasCollection(() -> new ParserImpl(settings, new StreamReader(settings, text)));
+            return hasCollection(text);
         } catch (YamlEngineException | IllegalArgumentException e) {
             return false;
         }
     }
 
     /// Looks at events only: building the objects of a deeply nested text would overflow the stack.
-    private static boolean hasCollection(Iterable<Event> events) {
+    private static boolean hasCollection(String text) {
+        LoadSettings settings = LoadSettings.builder().setLabel("the value").build();
+        Iterable<Event> events = () -> new ParserImpl(settings, new StreamReader(settings, text));
         boolean found = false;
         int depth = 0;
         for (Event event : events) {

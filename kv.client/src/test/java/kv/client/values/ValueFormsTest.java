@@ -8,8 +8,10 @@ import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import kv.client.diff.ValueText;
 import org.junit.jupiter.api.Test;
 
 class ValueFormsTest {
@@ -59,12 +61,29 @@ class ValueFormsTest {
     private static ByteString pod() {
         Field time = bytes(message(Map.of(1, Field.newBuilder().addVarint(0).build())));
         Field label = bytes(message(Map.of(1, text("app"), 2, text("web"))));
-        ByteString pod = message(Map.of(
+        Field limit = bytes(message(Map.of(1, text("cpu"), 2, nested(1, text("500m")))));
+        Field container = bytes(message(Map.of(2, text("nginx"), 5, text(""), 8, nested(1, limit),
+                10, nested(1, nested(2, nested(2, nested(2, number(80))))))));
+        return object("v1", "Pod", message(Map.of(
                 1, bytes(message(Map.of(1, text("web-1"), 3, text("default"), 8, time, 11, label))),
-                2, bytes(message(Map.of(4, text("Always"), 7, Field.newBuilder().addVarint(30)
-                        .build())))));
+                2, bytes(message(Map.of(2, container, 3, text("Always"), 900, number(30)))))));
+    }
+
+    private static Field number(long value) {
+        return Field.newBuilder().addVarint(value).build();
+    }
+
+    private static Field nested(int number, Field field) {
+        return bytes(message(Map.of(number, field)));
+    }
+
+    private static ByteString object(String apiVersion, String kind, ByteString content) {
         return ByteString.copyFromUtf8("k8s\0").concat(message(Map.of(
-                1, bytes(message(Map.of(1, text("v1"), 2, text("Pod")))), 2, bytes(pod))));
+                1, bytes(message(Map.of(1, text(apiVersion), 2, text(kind)))), 2, bytes(content))));
+    }
+
+    private static String yaml(String apiVersion, String kind, ByteString content) {
+        return ValueForms.kubernetes(object(apiVersion, kind, content)).orElseThrow();
     }
 
     @Test
@@ -78,10 +97,44 @@ class ValueFormsTest {
                   creationTimestamp: 1970-01-01T00:00:00Z
                   labels:
                     app: web
-                field2:
-                  field4: Always
-                  field7: 30
+                spec:
+                  containers:
+                  - image: nginx
+                    resources:
+                      limits:
+                        cpu: 500m
+                    livenessProbe:
+                      httpGet:
+                        port: 80
+                  restartPolicy: Always
+                  field900: 30
                 """, ValueForms.of(pod()).get("Kubernetes"));
+        assertEquals(Optional.of("Pod default/web-1"), ValueForms.kubernetesTitle(pod()));
+    }
+
+    @Test
+    void findsTypesByTheirGroupAndNumbersTheFieldsOfOthers() {
+        ByteString content = message(Map.of(1, nested(1, text("a")), 2, nested(1, number(3))));
+        assertTrue(yaml("apps/v1", "Deployment", content).endsWith("spec:\n  replicas: 3\n"));
+        assertTrue(yaml("example.org/v1", "Deployment", content)
+                .endsWith("metadata:\n  name: a\nfield2:\n  field1: 3\n"));
+        assertTrue(yaml("rbac.authorization.k8s.io/v1", "Role",
+                message(Map.of(2, nested(1, text("get"))))).endsWith("- verbs:\n  - get\n"));
+    }
+
+    @Test
+    void comparesObjectsOfKubernetesByTheirFields() {
+        ByteString one = object("apps/v1", "Deployment", message(Map.of(2, nested(1, number(1)))));
+        ByteString two = object("apps/v1", "Deployment", message(Map.of(2, nested(1, number(2)))));
+        assertEquals("[-  replicas: 1, +  replicas: 2]",
+                ValueText.compare(one, two, 0).getFirst().lines().toString());
+        assertEquals(4, ValueText.compare(ByteString.EMPTY, two, 0).getFirst().lines().size());
+    }
+
+    @Test
+    void saysWhereYamlIsBroken() {
+        assertEquals(Optional.empty(), ValueForms.yamlError("a: 1\nb: [2]"));
+        assertTrue(ValueForms.yamlError("a: 1\nb: c: d").orElseThrow().contains("line 2"));
     }
 
     @Test

@@ -1,0 +1,44 @@
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+
+/// Writes the protobuf descriptors in Kubernetes' Java client to a file, so that the image needs
+/// none of its classes. Arguments: the client's jar, which is on the class path, and the file.
+final class KubernetesDescriptors {
+
+    /// Each file after those that it imports.
+    private final Set<FileDescriptor> files = new LinkedHashSet<>();
+
+    void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        for (String name : outerClasses(arguments[0])) {
+            add((FileDescriptor) Class.forName(name).getMethod("getDescriptor").invoke(null));
+        }
+        var set = FileDescriptorSet.newBuilder();
+        files.forEach(file -> set.addFile(file.toProto()));
+        Path target = Path.of(arguments[1]);
+        Files.createDirectories(target.getParent());
+        Files.write(target, set.build().toByteArray());
+    }
+
+    private static List<String> outerClasses(String jar) throws IOException {
+        try (var file = new JarFile(jar)) {
+            return file.stream().map(JarEntry::getName)
+                    .filter(name -> name.matches("io/kubernetes/client/proto/\\w+\\.class"))
+                    .map(name -> name.replace(".class", "").replace('/', '.')).sorted().toList();
+        }
+    }
+
+    private void add(FileDescriptor file) {
+        if (!files.contains(file)) {
+            file.getDependencies().forEach(this::add);
+            files.add(file);
+        }
+    }
+}
