@@ -378,6 +378,10 @@
                   <artifact><groupId>io.prometheus</groupId><artifactId>simpleclient_tracer_otel_agent</artifactId><version>${simpleclient.version}</version></artifact>
                   <moduleInfoFile>src/modules/simpleclient.tracer.otel.agent/module-info.java</moduleInfoFile>
                 </module>
+                <module>
+                  <artifact><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></artifact>
+                  <moduleInfoFile>src/modules/uplot/module-info.java</moduleInfoFile>
+                </module>
               </modules>
             </configuration>
           </execution>

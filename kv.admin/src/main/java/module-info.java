@@ -13,6 +13,8 @@ module kv.admin {
     requires com.google.protobuf;
     requires io.javalin;
     requires jakarta.servlet;
+    // The script that draws charts.
+    requires uplot;
     // Javalin uses this module by reflection, and no other module requires it.
     requires java.management;
     // Needed for TLS, and for settings of Jetty that Javalin exposes.

@@ -62,7 +62,7 @@ final class AdminConsole implements ConsoleProvider.Console {
     /// Starts the console on a bound port.
     static AdminConsole start(ConsoleOptions options, Port port) {
         var masks = Masks.of(options.maskedKeys());
-        var overview = new OverviewArea(options.metrics());
+        var overview = new OverviewArea(options.metrics(), options.session());
         var readings = new Readings();
         List<Area> areas = List.of(overview.area(), new MembersArea(readings).area(),
                 new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),

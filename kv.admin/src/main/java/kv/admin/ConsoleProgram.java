@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
-import kv.api.KvException;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
@@ -21,6 +20,7 @@ import kv.api.spi.program.ProgramLog;
 import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
+import kv.client.members.MemberMetrics;
 import kv.net.Url;
 
 /// The program `kvd console start`: the console for any cluster of kvd or etcd. Stateless.
@@ -123,13 +123,7 @@ public final class ConsoleProgram implements ProgramProvider {
 
     /// The metrics of the first endpoint that responds; empty if none does.
     private static String metrics(ClientSession session, List<String> endpoints) {
-        for (String endpoint : endpoints) {
-            try {
-                return session.page(endpoint, "/metrics");
-            } catch (KvException unreachable) {
-                // The overview names the members that do not respond.
-            }
-        }
-        return "";
+        return endpoints.stream().map(endpoint -> new MemberMetrics(session).text(endpoint).join())
+                .filter(text -> !text.isEmpty()).findFirst().orElse("");
     }
 }

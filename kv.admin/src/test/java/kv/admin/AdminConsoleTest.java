@@ -97,6 +97,8 @@ class AdminConsoleTest {
         assertTrue(get("/console.js").contains("Content-Type: text/javascript"));
         assertTrue(get("/icon.svg").contains("Content-Type: image/svg+xml"));
         assertTrue(get("/frame/api.js").contains("Content-Type: text/javascript"));
+        assertTrue(get("/libraries/uplot.js").contains("export { uPlot as default }"));
+        assertTrue(get("/libraries/uplot.css").contains("Content-Type: text/css"));
         assertTrue(get("/other").startsWith("HTTP/1.1 404 "));
     }
 

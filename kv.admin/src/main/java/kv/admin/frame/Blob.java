@@ -3,6 +3,7 @@ package kv.admin.frame;
 import com.google.protobuf.ByteString;
 import java.util.Base64;
 import java.util.Optional;
+import kv.client.values.ValueForms;
 
 /// A key or a value in a response. Immutable.
 ///
@@ -10,11 +11,13 @@ import java.util.Optional;
 /// @param base64 the bytes, if they are not valid UTF-8
 /// @param bytes the whole size
 /// @param cut whether only the beginning is included
-public record Blob(Optional<String> text, Optional<String> base64, int bytes, boolean cut) {
+/// @param title kind and name, if it is an object of Kubernetes
+public record Blob(Optional<String> text, Optional<String> base64, int bytes, boolean cut,
+        Optional<String> title) {
 
     /// Creates a blob of which only the size is known.
     public static Blob hidden(ByteString bytes) {
-        return new Blob(Optional.empty(), Optional.empty(), bytes.size(), false);
+        return new Blob(Optional.empty(), Optional.empty(), bytes.size(), false, Optional.empty());
     }
 
     /// Creates a blob with all bytes.
@@ -26,10 +29,10 @@ public record Blob(Optional<String> text, Optional<String> base64, int bytes, bo
     public static Blob of(ByteString bytes, int limit) {
         boolean cut = bytes.size() > limit;
         ByteString shown = cut ? bytes.substring(0, limit) : bytes;
-        return bytes.isValidUtf8()
-                ? new Blob(Optional.of(shown.toStringUtf8()), Optional.empty(), bytes.size(), cut)
-                : new Blob(Optional.empty(),
-                        Optional.of(Base64.getEncoder().encodeToString(shown.toByteArray())),
-                        bytes.size(), cut);
+        boolean text = bytes.isValidUtf8();
+        return new Blob(text ? Optional.of(shown.toStringUtf8()) : Optional.empty(),
+                text ? Optional.empty()
+                        : Optional.of(Base64.getEncoder().encodeToString(shown.toByteArray())),
+                bytes.size(), cut, ValueForms.kubernetesTitle(bytes));
     }
 }

@@ -14,7 +14,9 @@ import kv.client.call.Caller;
 /// @param values the parameters
 /// @param session the cluster
 /// @param credentials the metadata that tells the cluster who calls
-public record Visit(Values values, ClientSession session, Map<String, String> credentials) {
+/// @param user the name of the user; empty for a guest
+public record Visit(
+        Values values, ClientSession session, Map<String, String> credentials, String user) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
     private static final Duration HISTORY_TIME_LIMIT = Duration.ofMinutes(5);

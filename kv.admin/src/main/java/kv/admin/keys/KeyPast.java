@@ -34,8 +34,9 @@ record KeyPast(Masks masks) {
     /// @param base64 the beginning of the new value, if it is not text
     /// @param bytes its size
     /// @param cut whether only the beginning is included
+    /// @param title kind and name, if it is an object of Kubernetes
     record Entry(long revision, boolean deleted, Optional<String> text, Optional<String> base64,
-            int bytes, boolean cut) {
+            int bytes, boolean cut, Optional<String> title) {
     }
 
     /// Changes of a key.
@@ -90,7 +91,7 @@ record KeyPast(Masks masks) {
                 ? Blob.hidden(change.value())
                 : Blob.of(change.value(), MAX_PREVIEW_BYTES);
         return new Entry(change.revision(), change.deleted(), blob.text(), blob.base64(),
-                blob.bytes(), blob.cut());
+                blob.bytes(), blob.cut(), blob.title());
     }
 
     Comparison compare(Visit visit) {

@@ -25,7 +25,8 @@ public final class KeysArea {
     /// The page and its calls.
     public Area area() {
         return Area.of("keys", "Keys", level(), names(), count(), search(), value(), reveal(),
-                history(), compare(), save(), restore(), delete(), deleteAll());
+                history(), compare(), save(), restore(), delete(), deleteAll(),
+                Editing.merge(), Editing.checkYaml());
     }
 
     private Call level() {

@@ -1,5 +1,6 @@
 package kv.admin.leases;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import kv.admin.cluster.Ids;
@@ -38,8 +39,10 @@ public final class LeasesArea {
     /// @param granted seconds that a renewal gives it
     /// @param remaining seconds until it expires
     /// @param refusal the reason if the user may not read it
+    /// @param keys the number of its keys
+    /// @param key one of them
     record Lease(String id, Optional<Long> granted, Optional<Long> remaining,
-            Optional<String> refusal) {
+            Optional<String> refusal, Optional<Integer> keys, Optional<Blob> key) {
     }
 
     /// The first keys of a lease.
@@ -58,6 +61,7 @@ public final class LeasesArea {
     public Area area() {
         return Area.of("leases", "Leases",
                 Call.read("leases", "Lists the first leases, with the time that they have left.")
+                        .takes("digits", Type.STRING, "What their ids must contain.")
                         .returns(Leases.class, LeasesArea::list),
                 Call.read("leases/keys", "Lists the keys that are deleted with a lease.")
                         .needs("id", Type.STRING, ID)
@@ -72,14 +76,18 @@ public final class LeasesArea {
     }
 
     private static Leases list(Visit visit) {
-        LeaseReader.Page page = new LeaseReader(visit.cluster()).first(MOST);
+        LeaseReader.Page page =
+                new LeaseReader(visit.cluster()).first(MOST, visit.values().text("digits"));
         return new Leases(page.total(), page.leases().stream().map(LeasesArea::lease).toList());
     }
 
     private static Lease lease(LeaseView lease) {
         boolean known = lease.refusal().isEmpty();
         return new Lease(lease.hexId(), Optional.of(lease.grantedSeconds()).filter(_ -> known),
-                Optional.of(lease.remainingSeconds()).filter(_ -> known), lease.refusal());
+                Optional.of(lease.remainingSeconds()).filter(_ -> known), lease.refusal(),
+                Optional.of(lease.keys().size()).filter(_ -> known),
+                lease.keys().stream().min(ByteString.unsignedLexicographicalComparator())
+                        .map(key -> Blob.of(key, MAX_KEY_BYTES)));
     }
 
     private static LeaseView read(Visit visit) {

@@ -35,7 +35,9 @@ public record MaintenanceArea(OwnMember own) {
     /// The state of the database.
     ///
     /// @param revision the newest revision
-    record State(long revision, List<Space> members, List<String> alarms) {
+    /// @param logLevel the level of the member that runs this console
+    record State(
+            long revision, List<Space> members, List<String> alarms, Optional<String> logLevel) {
     }
 
     /// The space that a member uses.
@@ -66,7 +68,7 @@ public record MaintenanceArea(OwnMember own) {
     public Area area() {
         return Area.of("maintenance", "Maintenance",
                 Call.read("maintenance", "Returns the space of each member, and the alarms.")
-                        .returns(State.class, MaintenanceArea::state),
+                        .returns(State.class, this::state),
                 Call.change("maintenance/compact", "Removes the history before a revision.")
                         .needs("revision", Type.INTEGER, "The first revision to keep.")
                         .confirmedBy(MaintenanceArea::confirmCompaction)
@@ -90,11 +92,12 @@ public record MaintenanceArea(OwnMember own) {
                         .returns(Done.class, this::logLevel));
     }
 
-    private static State state(Visit visit) {
+    private State state(Visit visit) {
         ClusterView view = Readings.view(visit);
         return new State(view.revision(), view.members().stream().map(MaintenanceArea::space)
                 .toList(), view.alarms().stream().map(alarm -> alarm.kind() + " on "
-                        + Ids.name(view, alarm.memberId())).toList());
+                        + Ids.name(view, alarm.memberId())).toList(),
+                own.logLevel().map(level -> level.name().toLowerCase(Locale.ROOT)));
     }
 
     private static Space space(MemberView member) {

@@ -80,7 +80,7 @@ public record MembersArea(Readings readings) {
                 MemberFigures.of(reading.now(member.id()), reading.before(member.id()));
         Map<String, Double> trips = new TreeMap<>();
         figures.tripSeconds().forEach((id, seconds) -> view.members().stream()
-                .filter(other -> other.hexId().equals(id)).findFirst()
+                .filter(other -> other.hexId().equals(id) && other.silence().isEmpty()).findFirst()
                 .ifPresent(other -> trips.put(other.shownName(), millis(seconds))));
         return new Row(member.hexId(), member.name(), view.role(member), member.clientUrls(),
                 member.status().map(StatusResponse::getVersion),

@@ -4,26 +4,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import kv.client.metrics.Scrape;
 
-/// The figures of the last hour, for the charts. A thread reads the metrics every ten seconds.
-/// Thread-safe.
-final class LastHour implements AutoCloseable {
+/// The figures of one member in the last hour, for the charts. Not thread-safe.
+final class LastHour {
 
-    private static final int EVERY_S = 10;
+    /// The time between two readings.
+    static final int EVERY_S = 10;
     private static final int SAMPLES = 360;
 
-    private final Supplier<Scrape> metrics;
-    private final LongSupplier ownReads;
     private final Deque<Sample> samples = new ArrayDeque<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("kvd-console-history").factory());
     private Optional<Reading> before = Optional.empty();
 
     /// @param requests the number of client requests since the start of the server
@@ -40,24 +31,13 @@ final class LastHour implements AutoCloseable {
             List<Optional<Double>> leaderChanges) {
     }
 
-    /// @param metrics reads the metrics; empty if they cannot be read. Must not throw
-    /// @param ownReads the number of reads that the console has made itself
-    LastHour(Supplier<Scrape> metrics, LongSupplier ownReads) {
-        this.metrics = metrics;
-        this.ownReads = ownReads;
-    }
-
-    /// Starts to record.
-    void start() {
-        timer.scheduleAtFixedRate(this::sample, 0, EVERY_S, TimeUnit.SECONDS);
-    }
-
     /// Records what has happened since the previous reading. After a missing reading or a restart
     /// of the server, the values are unknown.
-    synchronized void sample() {
-        Scrape scrape = metrics.get();
-        var now = new Reading(
-                scrape, new Measurements(scrape).requests(), ownReads.getAsLong());
+    ///
+    /// @param scrape empty if the metrics could not be read
+    /// @param ownReads the number of reads that the console has made at this member
+    void add(Scrape scrape, long ownReads) {
+        var now = new Reading(scrape, new Measurements(scrape).requests(), ownReads);
         before.ifPresent(earlier -> samples.add(sample(now, earlier)));
         if (samples.size() > SAMPLES) {
             samples.remove();
@@ -79,12 +59,12 @@ final class LastHour implements AutoCloseable {
     }
 
     /// The requests per second, the oldest value first; 0 if unknown.
-    synchronized List<Double> rates() {
+    List<Double> rates() {
         return samples.stream().map(sample -> sample.requests().orElse(0.0)).toList();
     }
 
     /// The recorded figures.
-    synchronized Charts charts() {
+    Charts charts() {
         return new Charts(EVERY_S, list(Sample::requests), list(Sample::putMillis),
                 list(Sample::getMillis), list(Sample::slowPutMillis), list(Sample::bytes),
                 list(Sample::leaderChanges));
@@ -92,10 +72,5 @@ final class LastHour implements AutoCloseable {
 
     private List<Optional<Double>> list(Function<Sample, Optional<Double>> figure) {
         return samples.stream().map(figure).toList();
-    }
-
-    @Override
-    public void close() {
-        timer.shutdownNow();
     }
 }

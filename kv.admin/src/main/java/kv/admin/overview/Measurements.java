@@ -1,6 +1,7 @@
 package kv.admin.overview;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import kv.client.metrics.Scrape;
@@ -24,6 +25,13 @@ record Measurements(Scrape scrape) {
     /// Returns the value of a metric; empty if it is missing.
     OptionalDouble value(String name) {
         return scrape.value(name);
+    }
+
+    /// The id of the member that has these metrics; empty if they do not say.
+    Optional<Long> memberId() {
+        return scrape.by("server_id", "etcd_server_id", _ -> true).keySet().stream()
+                .filter(id -> id.matches("[0-9a-f]{1,16}")).findFirst()
+                .map(id -> Long.parseUnsignedLong(id, 16));
     }
 
     /// The total round-trip time of probes in seconds, by the other member's id in hex.

@@ -5,6 +5,8 @@ import java.util.function.Supplier;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Live;
+import kv.api.spi.client.ClientSession;
+import kv.client.members.MemberMetrics;
 
 /// The page `/`: the state of the cluster in one sentence, with members, alarms and figures.
 public final class OverviewArea implements AutoCloseable {
@@ -14,8 +16,9 @@ public final class OverviewArea implements AutoCloseable {
     private final StatusFeed feed;
 
     /// @param metrics returns the metrics of the member; may throw
-    public OverviewArea(Supplier<String> metrics) {
-        feed = new StatusFeed(metrics);
+    /// @param session reads the metrics of the other members
+    public OverviewArea(Supplier<String> metrics, ClientSession session) {
+        feed = new StatusFeed(metrics, new MemberMetrics(session));
     }
 
     /// The page and its calls.
@@ -26,9 +29,9 @@ public final class OverviewArea implements AutoCloseable {
                         .withoutLogin()
                         .returns(Status.class, feed::document),
                 Call.read("status/hour", "Returns requests, latencies, size and leader changes of"
-                        + " the last hour.")
+                        + " each member in the last hour.")
                         .withoutLogin()
-                        .returns(LastHour.Charts.class, feed::charts),
+                        .returns(ClusterHour.Hour.class, feed::charts),
                 Call.live("status/live", "Sends the state of the cluster every two seconds.")
                         .withoutLogin()
                         .returns(Status.class,

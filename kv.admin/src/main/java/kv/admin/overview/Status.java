@@ -23,16 +23,20 @@ record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<Li
 
     /// @param answering the id of the member that responded
     /// @param readMicros the duration of a linearizable read
+    /// @param readFailure why that read has failed
     record Cluster(String id, String answering, Optional<String> answeringName,
-            Optional<String> leader, long term, long revision, Optional<Long> readMicros) {
+            Optional<String> leader, long term, long revision, Optional<Long> readMicros,
+            Optional<String> readFailure) {
     }
 
     /// @param silence the reason why the member did not respond
     /// @param lag the number of log entries that it is behind the leader
     /// @param trips the number of round trips to it, which took `tripSeconds` together
+    /// @param calls the number of calls by clients, by method; missing without its metrics
     record Member(String id, String name, String role, List<String> clientUrls,
             Optional<String> silence, @Inline Report report, Optional<Long> lag,
-            Optional<Double> trips, Optional<Double> tripSeconds) {
+            Optional<Double> trips, Optional<Double> tripSeconds,
+            Optional<Map<String, Double>> calls) {
     }
 
     /// What a member says about itself.

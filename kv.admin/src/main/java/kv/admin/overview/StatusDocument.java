@@ -11,16 +11,18 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
+import kv.client.metrics.Scrape;
 
 /// Creates the [Status] from what was read.
 ///
 /// @param view the state of the cluster
 /// @param measured one scrape of the metrics
+/// @param others the metrics of the other members, by their ids
 /// @param rates the requests per second in the last hour, every ten seconds, the oldest first
 /// @param ownReads the number of reads by the console itself
 /// @param atMs the time, on a clock that is only meaningful for differences
-record StatusDocument(ClusterView view, Measurements measured, List<Double> rates, long ownReads,
-        long atMs) {
+record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape> others,
+        List<Double> rates, long ownReads, long atMs) {
 
     /// Names of values in the document, each with the metric that it shows.
     private static final Map<String, String> FIGURES = Map.of(
@@ -75,15 +77,24 @@ record StatusDocument(ClusterView view, Measurements measured, List<Double> rate
                 view.member(view.answeringId()).map(MemberView::shownName),
                 Optional.of(view.leaderId()).filter(id -> id != 0).map(id -> Ids.name(view, id)),
                 view.term(), view.revision(),
-                Optional.of(view.read().micros()).filter(_ -> view.read().failure().isEmpty()));
+                Optional.of(view.read().micros()).filter(_ -> view.read().failure().isEmpty()),
+                view.read().failure());
     }
 
     private Status.Member member(MemberView member) {
-        Optional<Double> trips = Optional.ofNullable(measured.trips().get(member.hexId()));
+        Optional<Double> trips = Optional.ofNullable(measured.trips().get(member.hexId()))
+                .filter(_ -> member.silence().isEmpty());
         return new Status.Member(member.hexId(), member.name(), view.role(member),
                 member.clientUrls(), member.silence(), report(member.status()),
                 view.lag(member).stream().boxed().findFirst(), trips,
-                trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)));
+                trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)),
+                calls(member));
+    }
+
+    private Optional<Map<String, Double>> calls(MemberView member) {
+        return measured.memberId().equals(Optional.of(member.id())) ? Optional.of(calls())
+                : Optional.ofNullable(others.get(member.id()))
+                        .map(scrape -> new Measurements(scrape).calls());
     }
 
     private static Status.Report report(Optional<StatusResponse> status) {

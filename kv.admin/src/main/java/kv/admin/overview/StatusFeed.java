@@ -1,13 +1,19 @@
 package kv.admin.overview;
 
+import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.admin.cluster.Readings;
 import kv.admin.frame.Visit;
 import kv.client.cluster.ClusterView;
+import kv.client.members.MemberMetrics;
+import kv.client.metrics.Scrape;
 
 /// Caches the status document for a second, so that many open pages cause little load. Guarded by
 /// its lock; callers may block on the cluster.
@@ -18,23 +24,36 @@ final class StatusFeed implements AutoCloseable {
 
     private final AtomicLong ownReads = new AtomicLong();
     private final Supplier<String> metrics;
-    private final LastHour history;
+    private final MemberMetrics others;
+    private final ClusterHour history = new ClusterHour(InstantSource.system());
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("kvd-console-history").factory());
+    /// The id of the member that `metrics` has returned last.
+    private volatile long ownId;
     private Optional<Status> document = Optional.empty();
     private long madeNs;
     private Map<String, String> madeFor = Map.of();
 
-    StatusFeed(Supplier<String> metrics) {
+    StatusFeed(Supplier<String> metrics, MemberMetrics others) {
         this.metrics = metrics;
-        this.history = new LastHour(() -> measurements().scrape(), ownReads::get);
+        this.others = others;
     }
 
     /// Starts to record the figures of the last hour.
     void record() {
-        history.start();
+        timer.scheduleAtFixedRate(this::sample, 0, LastHour.EVERY_S, TimeUnit.SECONDS);
+    }
+
+    private void sample() {
+        Scrape own = measurements().scrape();
+        long id = ownId;
+        Map<Long, Scrape> all = new HashMap<>(others.read(history.wanted(id)));
+        all.put(id, own);
+        history.add(all, id, ownReads.get());
     }
 
     /// The figures of the last hour, for a visitor to whom the cluster shows its status.
-    LastHour.Charts charts(Visit visit) {
+    ClusterHour.Hour charts(Visit visit) {
         document(visit);
         return history.charts();
     }
@@ -47,8 +66,12 @@ final class StatusFeed implements AutoCloseable {
             ownReads.incrementAndGet();
             ClusterView view = Readings.anyView(visit);
             madeFor = visit.credentials();
+            history.visited(view.members());
+            Measurements own = measurements();
+            Map<Long, Scrape> rest = others.read(view.members().stream().filter(
+                    member -> member.id() != ownId && member.status().isPresent()).toList());
             madeNs = System.nanoTime();
-            document = Optional.of(new StatusDocument(view, measurements(), history.rates(),
+            document = Optional.of(new StatusDocument(view, own, rest, history.rates(),
                     ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document());
         }
         return document.orElseThrow();
@@ -56,7 +79,9 @@ final class StatusFeed implements AutoCloseable {
 
     private Measurements measurements() {
         try {
-            return Measurements.of(metrics.get());
+            Measurements measured = Measurements.of(metrics.get());
+            measured.memberId().ifPresent(id -> ownId = id);
+            return measured;
         } catch (RuntimeException e) {
             // The metrics may be unreachable, for example if another process serves them. The
             // document then contains the other values.
@@ -67,6 +92,6 @@ final class StatusFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        history.close();
+        timer.shutdownNow();
     }
 }

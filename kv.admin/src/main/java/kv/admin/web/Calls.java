@@ -82,7 +82,7 @@ final class Calls {
     private Visit visit(Call call, Context context, Session session, Values values) {
         Map<String, String> caller = new HashMap<>(session.credentials(call.signature().open()));
         caller.put("x-forwarded-for", context.ip().replaceAll("[^!-~]", "?"));
-        return new Visit(values, options.session(), Map.copyOf(caller));
+        return new Visit(values, options.session(), Map.copyOf(caller), session.user());
     }
 
     /// Asks the question again, because keys may have been added while the user was reading it.

@@ -19,6 +19,12 @@ final class Files {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
+    /// Files of the library for charts, by their paths in the console.
+    private static final Map<String, String> UPLOT = Map.of(
+            "/libraries/uplot.js", "uPlot.esm.js", "/libraries/uplot.css", "uPlot.min.css");
+    /// A webjar has its version in its paths.
+    private static final String UPLOT_FOLDER = "META-INF/resources/webjars/uplot/1.6.30/dist/";
+
     private Files() {
     }
 
@@ -36,9 +42,11 @@ final class Files {
         }, () -> context.status(404));
     }
 
-    /// Reads a resource below `kv/admin`.
+    /// Reads a resource below `kv/admin`, or a file of a library.
     static Optional<byte[]> read(String path) {
-        try (InputStream in = Files.class.getResourceAsStream("/kv/admin" + path)) {
+        try (InputStream in = UPLOT.containsKey(path)
+                ? Files.class.getClassLoader().getResourceAsStream(UPLOT_FOLDER + UPLOT.get(path))
+                : Files.class.getResourceAsStream("/kv/admin" + path)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
             return Optional.empty(); // cannot happen: resources are in memory

@@ -115,6 +115,7 @@ const refresh = keepFresh(async () => {
   say("explanation", access.enabled ? "Without it, every client can read and change everything."
     : "This needs a user root with the role root.");
   say("switch", access.enabled ? "Turn off" : "Turn on");
+  at("switch").hidden = false;
 }, EVERY_MS);
 
 onSubmit("test", async () => {

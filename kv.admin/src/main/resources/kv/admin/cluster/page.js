@@ -14,6 +14,7 @@ const EVERY_MS = 5000;
  */
 export function keepFresh(load, everyMs = EVERY_MS) {
   let failed = false;
+  let loaded = false;
   /** @type {number | undefined} */
   let timer;
   const turn = async () => {
@@ -23,10 +24,14 @@ export function keepFresh(load, everyMs = EVERY_MS) {
         await load();
         if (failed) explain(undefined);
         failed = false;
+        loaded = true;
       } catch (error) {
         explain(error);
         failed = true;
         if (error instanceof Fault && error.status === 403) return;
+      } finally {
+        // An empty page would claim that there is nothing.
+        document.body.classList.toggle("unread", !loaded);
       }
     }
     clearTimeout(timer);

@@ -40,6 +40,20 @@ export function askUser(title, content, { accept, danger = false, ready = () => 
 }
 
 /**
+ * Offers buttons and links in a dialog, which closes when one is used.
+ * @param {string} title
+ * @param {HTMLElement[]} choices
+ */
+export function offer(title, choices) {
+  const list = element("div", { class: "choices" }, ...choices, element("button", { type: "button" }, "Cancel"));
+  const dialog = element("dialog", { "aria-label": title }, element("h2", { class: "key" }, title), list);
+  list.addEventListener("click", () => dialog.close(), { capture: true });
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+/**
  * Asks for the confirmation of a change.
  * @param {{question: string, typed: string, sample: string[]}} change
  */

@@ -11,6 +11,9 @@ export class Fault extends Error {
   }
 }
 
+/** Whether the cluster has refused a call because of the user's rights. @param {unknown} error */
+export const isDenied = error => error instanceof Fault && error.message.includes("permission denied");
+
 /**
  * The URL of a call under /api/v1, relative to the page.
  * @param {string} path

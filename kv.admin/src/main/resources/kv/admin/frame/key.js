@@ -2,13 +2,14 @@
 
 import { element } from "./dom.js";
 
-/** @typedef {{text?: string, base64?: string, bytes?: number, cut?: boolean}} Blob */
+/** @typedef {{text?: string, base64?: string, bytes?: number, cut?: boolean, title?: string}} Blob */
 
 const BASE64 = "base64=";
 const MAX_SHOWN = 1000;
 
 /** The blob as text for people. @param {Blob} blob */
 export function shown(blob) {
+  if (blob.title) return blob.title.slice(0, MAX_SHOWN);
   const text = blob.text ?? (blob.base64 === undefined ? "•••" : "base64:" + blob.base64);
   return blob.cut || text.length > MAX_SHOWN ? text.slice(0, MAX_SHOWN) + " …" : text;
 }

@@ -13,7 +13,7 @@ let visitor;
 let dialog;
 
 /** Asks the server once who is logged in. */
-function whoIsThere() {
+export function whoIsThere() {
   visitor ??= request(urlOf("session")).catch(() => ({ user: "", login: false }));
   return visitor;
 }
@@ -55,6 +55,7 @@ async function untilLoggedIn() {
     try {
       visitor = Promise.resolve(await request(urlOf("login"), { name: name.value, password: password.value }));
       await showUser();
+      window.dispatchEvent(new Event("login"));
       return;
     } catch (error) {
       fault.textContent = error instanceof Error ? error.message : String(error);

@@ -1,85 +1,164 @@
-// Changes keys. Nothing is overwritten that the user has not seen: if somebody else was faster, both
-// changes are shown.
+// The editor of values. It always stores what its fields contain at that moment. An edit that is not
+// saved stays as a draft while other keys are shown.
 
 import { change } from "../frame/api.js";
 import { askUser } from "../frame/dialog.js";
-import { difference } from "../frame/difference.js";
-import { at, button, element, input, onSubmit, report } from "../frame/dom.js";
-import { parameter, shown } from "../frame/key.js";
+import { at, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
+import { count } from "../frame/format.js";
+import { fragment, keyLink, parameter, shown } from "../frame/key.js";
+import { announce, showConflict } from "./changes.js";
+import { compact, indented, isJson, jsonError } from "./json.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
+/**
+ * @typedef {object} Draft
+ * @property {Blob} key
+ * @property {any} base the value that the edit changes; empty for a new key
+ * @property {string} text
+ * @property {string} lease
+ * @property {boolean} oneLine whether JSON is stored without blanks
+ */
 
-/** What is being edited. @type {{key: Blob, modified: number}} */
-let target = { key: {}, modified: 0 };
-/** The key that was deleted last, and the revision before that. @type {{key: Blob, revision: number} | undefined} */
-export let deleted;
+const CONFLICT_MARK = /^(<{7} yours|>{7} theirs)$/m;
 
-/** Opens the editor. @param {Blob} key @param {any} value undefined for a new key */
-export async function edit(key, value) {
-  if (!value) {
-    const name = element("input", { name: "key", value: key.text ?? "", autocomplete: "off", spellcheck: "false", autofocus: "" });
-    if (!await askUser("New key", [element("label", {}, "Key", name)],
-      { accept: "Continue", ready: () => name.value !== "" })) return;
-    key = { text: name.value };
-    at("entry").hidden = false;
-    at("key").textContent = shown(key);
-    at("facts").textContent = "A new key";
-    for (const id of ["forms", "changes", "older", "comparison"]) at(id).replaceChildren();
-  }
-  target = { key, modified: value?.modified ?? 0 };
-  at("value").hidden = true;
-  at("actions").hidden = at("forms").hidden = true;
+/** By the fragments of their keys. In memory only, because values may be secret. @type {Map<string, Draft>} */
+const drafts = new Map();
+/** What the open editor shows. @type {Draft | undefined} */
+let draft;
+
+/** A text field would change carriage returns, and hide other control characters. @param {any} value */
+export const isEditable = value => value.forms.Text !== undefined && !value.cut && !value.text.includes("\r");
+
+/** @param {string} text */
+const isOneLine = text => isJson(text) && compact(text) === text;
+
+/** The text of a value in the editor. @param {any} value */
+const textOf = ({ text = "" }) => isOneLine(text) ? indented(text) : text;
+
+/** Opens the editor. @param {Blob} key @param {any} base the value; empty for a new key */
+export function edit(key, base) {
+  open({ key, base, text: textOf(base), lease: base.lease ?? "", oneLine: isOneLine(base.text ?? "") });
+  input("edited").focus();
+  input("edited").setSelectionRange(0, 0);
+  input("edited").scrollTop = 0;
+}
+
+/** Asks for the name of a key, and opens the editor for it. @param {string} beginning */
+export async function createKey(beginning) {
+  const name = element("input", { name: "key", value: beginning, autocomplete: "off", spellcheck: "false", autofocus: "" });
+  if (!await askUser("New key", [element("label", {}, "Key", name)],
+    { accept: "Continue", ready: () => name.value !== "" })) return;
+  const key = { text: name.value };
+  closeEditor();
+  history.pushState(null, "", fragment(key));
+  at("entry").hidden = false;
+  say("key", shown(key));
+  say("facts", "A new key");
+  for (const id of ["forms", "changes", "older", "comparison"]) at(id).replaceChildren();
+  if (!resume(key)) edit(key, {});
+}
+
+/** Opens the draft of a key, if there is one. @param {Blob} key */
+export function resume(key) {
+  const kept = drafts.get(fragment(key));
+  if (kept) open(kept);
+  return kept !== undefined;
+}
+
+/** @param {Draft} next */
+function open(next) {
+  draft = next;
+  at("value").hidden = at("actions").hidden = at("forms").hidden = at("conflict").hidden = true;
   at("editor").hidden = false;
-  input("edited").value = value?.text ?? "";
-  input("lease").value = value?.lease ?? "";
+  input("edited").value = next.text;
+  input("lease").value = next.lease;
+  input("one-line").checked = next.oneLine;
+  update();
+}
+
+/** Closes the editor. Its draft stays. */
+export function closeEditor() {
+  draft = undefined;
+  at("editor").hidden = at("conflict").hidden = true;
+  at("value").hidden = at("actions").hidden = at("forms").hidden = false;
+  listDrafts();
+}
+
+/** @param {Blob} key */
+function forget(key) {
+  drafts.delete(fragment(key));
+  announce(key);
+}
+
+/** Takes the fields into the draft. */
+function update() {
+  if (!draft) return;
+  const { key, base } = draft;
+  Object.assign(draft, { text: input("edited").value, lease: input("lease").value.trim(), oneLine: input("one-line").checked });
+  if (draft.text === textOf(base) && draft.lease === (base.lease ?? "")) drafts.delete(fragment(key));
+  else drafts.set(fragment(key), draft);
+  at("layout").hidden = !isJson(draft.text);
+  say("objection", objection(draft));
+  listDrafts();
+}
+
+function listDrafts() {
+  const others = [...drafts.values()].filter(other => other !== draft);
+  fill("drafts", ...others.length === 0 ? [] : ["Not saved yet:", ...others.flatMap(other => [" ", keyLink(other.key)])]);
+}
+
+/** What is wrong with the text; empty if nothing is. @param {Draft} edited */
+function objection({ base, text }) {
+  if (CONFLICT_MARK.test(text)) return "The text still has the marks of a conflict.";
+  const error = isJson(base.text ?? "") || /^\s*(\{\s*"|\[\s*["{])/.test(text) ? jsonError(text) : "";
+  return error && "This is not JSON: " + error;
+}
+
+/** Asks before a broken text is stored. @param {Draft} edited */
+async function accepted(edited) {
+  let reason = objection(edited);
+  if (reason === "" && edited.base.forms?.YAML && !edited.base.forms.JSON) {
+    const { error } = await change("keys/check-yaml", { value: edited.text });
+    if (error) reason = "This is not YAML: " + error;
+  }
+  return reason === "" || askUser("Save it anyway?", [element("pre", {}, reason)], { accept: "Save anyway", danger: true });
+}
+
+/** @param {number} [modified] the revision to overwrite, if it is not that of the draft's base */
+async function store(modified) {
+  const edited = draft;
+  if (!edited || !await accepted(edited)) return;
+  const { key, text, lease, base } = edited;
+  const result = await change("keys/save", { ...parameter("key", key), lease, modified: modified ?? base.modified ?? 0,
+    value: edited.oneLine && isJson(text) ? compact(text) : text });
+  if (result.done) {
+    report("Done at revision " + result.revision + ".");
+    forget(key);
+  } else if (edited === draft) {
+    const { current } = result;
+    showConflict(result, () => store(current?.modified ?? 0), () => forget(key),
+      current && isEditable(current) ? () => merge(edited, current) : undefined);
+  } else {
+    throw new Error("Somebody else has changed " + shown(key) + ", so it was not saved.");
+  }
+}
+
+/** Brings the other change into the draft. @param {Draft} edited @param {any} current */
+async function merge(edited, current) {
+  const { base } = edited;
+  const { text, conflicts } = await change("keys/merge", { base: textOf(base), yours: edited.text, theirs: textOf(current) });
+  if (edited !== draft) return;
+  open({ ...edited, base: current, text, lease: edited.lease === (base.lease ?? "") ? current.lease : edited.lease });
+  report(conflicts === 0 ? "The editor has both changes. Check and save them."
+    : "Both have changed the same lines at " + count(conflicts, "place") + ". Choose between the marks, then save.");
   input("edited").focus();
 }
 
-/** Closes the editor without saving. */
-export function closeEditor() {
-  at("editor").hidden = true;
-  at("conflict").hidden = true;
-  at("value").hidden = false;
-  at("actions").hidden = at("forms").hidden = false;
-}
-
-onSubmit("editor", () => save("keys/save", target.key,
-  { value: input("edited").value, lease: input("lease").value.trim() }, target.modified));
-at("cancel").addEventListener("click", () => window.dispatchEvent(new Event("hashchange")));
-
-/**
- * Makes a change unless somebody else has changed the key.
- * @param {string} path
- * @param {Blob} key
- * @param {object} parameters
- * @param {number} modified the revision that the user has seen
- */
-export async function save(path, key, parameters, modified) {
-  const result = await change(path, { ...parameter("key", key), ...parameters, modified });
-  if (!result.done) {
-    showConflict(path, key, parameters, result);
-    return;
-  }
-  report("Done at revision " + result.revision + ".");
-  // After a conflict, the deleted value is not the one that the page has shown.
-  if (path === "keys/delete") deleted = { key, revision: result.revision - 1 };
-  window.dispatchEvent(new CustomEvent("changed", { detail: { key } }));
-}
-
-/** Shows the other change, and what remains of the user's. @param {string} path @param {Blob} key @param {object} parameters @param {any} result */
-function showConflict(path, key, parameters, result) {
-  const modified = result.current?.modified ?? 0;
-  const place = at("conflict");
-  place.replaceChildren(
-    element("p", { class: "notice", "data-level": "concern", role: "alert" }, modified === 0
-      ? "Somebody else has deleted this key in the meantime. Nothing was changed."
-      : "Somebody else has changed this key in the meantime, at revision " + modified + ". Nothing was changed."),
-    ...(result.theirs.length + result.yours.length === 0 ? [] : [
-      difference("You have seen", "Their change", result.theirs),
-      difference("You have seen", "Your change", result.yours)]),
-    element("p", { class: "buttons" },
-      button("Make my change anyway", () => save(path, key, parameters, modified), { class: "danger" }),
-      button("Keep theirs", () => window.dispatchEvent(new CustomEvent("changed", { detail: { key } })))));
-  place.hidden = false;
-  place.scrollIntoView({ block: "nearest" });
-}
+onSubmit("editor", () => store());
+at("editor").addEventListener("input", update);
+at("cancel").addEventListener("click", () => draft && forget(draft.key));
+at("indent").addEventListener("click", () => {
+  input("edited").value = indented(input("edited").value);
+  update();
+});
+window.addEventListener("beforeunload", event => drafts.size > 0 && event.preventDefault());

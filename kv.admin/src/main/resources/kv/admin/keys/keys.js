@@ -1,12 +1,12 @@
 // The page of keys. The fragment of the URL is the key that is shown, so that the browser's back
 // button works and a key can be linked.
 
-import { ask, changeIfConfirmed } from "../frame/api.js";
-import { at, element, explain, fill, input, onSubmit, report, run } from "../frame/dom.js";
-import { count } from "../frame/format.js";
-import { Fault } from "../frame/http.js";
-import { fragment, fromFragment, parameter } from "../frame/key.js";
-import { edit } from "./editor.js";
+import { at, element, explain, fill, input, onSubmit, run } from "../frame/dom.js";
+import { isDenied } from "../frame/http.js";
+import { fragment, fromFragment } from "../frame/key.js";
+import { ownRights } from "../frame/rights.js";
+import { createKey } from "./editor.js";
+import { deleteAll } from "./folder.js";
 import { drawMatches, drawTree, markCurrent, openTo } from "./tree.js";
 import { showKey } from "./value.js";
 
@@ -17,26 +17,19 @@ const prefix = () => ({ text: input("prefix").value });
 /** Reads the tree or the matches again. */
 async function refresh() {
   const text = input("text").value;
-  at("delete-all").hidden = text !== "";
+  // Without a prefix, "these" would be the whole cluster. A folder has its own menu.
+  at("delete-all").hidden = text !== "" || prefix().text === "";
   try {
     if (text === "") await drawTree(prefix());
     else await drawMatches(prefix(), text, input("values").checked);
   } catch (error) {
-    const denied = error instanceof Fault && error.message.includes("permission denied");
+    const denied = isDenied(error);
     fill("names", element("li", { class: "empty" },
       denied ? "Your user may not read all of these keys. Type the beginning of those that it may read." : "not read"));
     if (!denied) throw error;
   }
-}
-
-async function deleteAll() {
-  const { revision } = await ask("keys/count", parameter("prefix", prefix()));
-  const done = await changeIfConfirmed("keys/delete-all", { prefix: prefix().text, revision });
-  if (done) {
-    report("Deleted " + count(done.deleted, "key") + ".");
-    await refresh();
-    await showKey(fromFragment());
-  }
+  const { root, grants } = await ownRights();
+  at("tree").classList.toggle("unwritable", !root && !grants.some(grant => grant.write));
 }
 
 /** Shows the key in the fragment. */
@@ -57,8 +50,9 @@ onSubmit("search", () => {
   clearTimeout(typing);
   return refresh();
 });
-at("new").addEventListener("click", () => edit({ text: prefix().text }, undefined));
-at("delete-all").addEventListener("click", () => run(null, deleteAll));
+at("new").addEventListener("click", () => createKey(prefix().text));
+at("delete-all").addEventListener("click", () => run(null, () => deleteAll(prefix())));
+window.addEventListener("folder", () => run(null, () => Promise.all([refresh(), showKey(fromFragment())])));
 window.addEventListener("hashchange", () => run(null, show));
 window.addEventListener("changed", event => run(null, async () => {
   const { key } = /** @type {CustomEvent} */ (event).detail;

@@ -2,13 +2,18 @@
 
 import { ask, change } from "../frame/api.js";
 import { difference } from "../frame/difference.js";
-import { at, button, element, say } from "../frame/dom.js";
+import { at, button, element, fill, say } from "../frame/dom.js";
 import { bytes } from "../frame/format.js";
 import { parameter, same, shown } from "../frame/key.js";
+import { markWritable } from "../frame/rights.js";
 import { drawTable } from "../frame/table.js";
-import { closeEditor, deleted, edit, save } from "./editor.js";
+import { deleted, save } from "./changes.js";
+import { coloured } from "./colours.js";
+import { closeEditor, edit, isEditable, resume } from "./editor.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
+
+const STRUCTURED = ["Kubernetes", "JSON", "YAML"];
 
 /** The form that the user has chosen last, such as "JSON". */
 let form = "";
@@ -28,6 +33,8 @@ export async function showKey(key) {
   if (none) return;
   if (value.modified === undefined) showMissing(key);
   else showValue(key, value, value);
+  resume(key);
+  markWritable(at("entry"), key);
   await showHistory(key, value, () => mine === turn);
 }
 
@@ -39,7 +46,7 @@ function showMissing(key) {
   const last = deleted;
   at("actions").replaceChildren(...(last && same(key, last.key)
     ? [button("Undo the deletion", () => save("keys/restore", key, { revision: last.revision }, 0), { class: "main" })] : []),
-  button("Create it", () => edit(key, undefined), { class: "writes" }));
+  button("Create it", () => edit(key, {}), { class: "writes" }));
 }
 
 /**
@@ -54,7 +61,8 @@ function showValue(key, value, current) {
   ].filter(Boolean).join(" · "));
   const names = Object.keys(value.forms);
   const chosen = names.includes(form) ? form : names[0];
-  say("value", value.masked ? "•••••••• hidden" : value.forms[chosen]);
+  const text = value.masked ? "•••••••• hidden" : value.forms[chosen];
+  fill("value", ...STRUCTURED.includes(chosen) ? coloured(text) : [text]);
   at("forms").replaceChildren(...names.map(name => button(name, () => {
     form = name;
     showValue(key, value, current);
@@ -65,11 +73,9 @@ function showValue(key, value, current) {
 
 /** @param {Blob} key @param {any} value */
 function actions(key, value) {
-  // A text field would change carriage returns, and hide other control characters.
-  const editable = value.forms.Text !== undefined && !value.cut && !value.text.includes("\r");
   const buttons = [
-    button("Edit", () => edit(key, value), { class: "writes",
-      ...(!editable && { disabled: "", title: "Only visible text of up to 200 kB without carriage returns can be edited here." }) }),
+    button("Edit", () => resume(key) || edit(key, value), { class: "writes",
+      ...(!isEditable(value) && { disabled: "", title: "Only visible text of up to 200 kB without carriage returns can be edited here." }) }),
     button("Delete", () => save("keys/delete", key, {}, value.modified), { class: "danger writes" }),
     element("a", { href: "watch?" + new URLSearchParams(parameter("key", key)), class: "button" }, "Watch")];
   if (value.masked) buttons.unshift(revealButton(key, value, shown => showValue(key, shown, shown)));
@@ -95,10 +101,15 @@ function revealButton(key, value, show) {
 
 /** @param {Blob} key @param {any} current @param {() => boolean} wanted whether the key is still shown */
 async function showHistory(key, current, wanted) {
-  drawHistory(key, current, []);
-  at("older").replaceChildren();
-  const history = await ask("keys/history", { ...parameter("key", key), quick: true });
-  if (wanted()) showPage(key, current, [], history);
+  at("changes").replaceChildren();
+  fill("older", element("span", { class: "quiet" }, "Reading the history …"));
+  try {
+    // A deleted key has no value from which the quick search could go back.
+    const history = await ask("keys/history", { ...parameter("key", key), quick: current.modified !== undefined });
+    if (wanted()) showPage(key, current, [], history);
+  } catch (error) {
+    if (wanted()) fill("older", element("span", { class: "quiet" }, "The history could not be read: " + /** @type {Error} */ (error).message));
+  }
 }
 
 /** @param {Blob} key @param {any} current @param {any[]} newer @param {any} page */
@@ -113,7 +124,7 @@ function showPage(key, current, newer, page) {
       await ask("keys/history", { ...parameter("key", key), before: oldest }))));
   } else if (page.compacted > 0) {
     place.append(element("span", { class: "quiet" }, "Changes before revision " + page.compacted + " were removed by a compaction."));
-  } else if (page.created || changes.length === 0) {
+  } else if (page.created) {
     place.append(button("Look for deletions", async () => showPage(key, current, [],
       await ask("keys/history", parameter("key", key))),
     { title: "Finds deletions and the values before them. This reads all changes of the cluster." }));

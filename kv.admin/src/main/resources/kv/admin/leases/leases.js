@@ -3,15 +3,21 @@
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { at, button, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
 import { count, duration, number } from "../frame/format.js";
-import { keyLink } from "../frame/key.js";
+import { keyLink, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
 import { keepFresh } from "../cluster/page.js";
 
-/** @typedef {{id: string, granted?: number, remaining?: number, refusal?: string}} Lease */
+/** @typedef {{id: string, granted?: number, remaining?: number, refusal?: string, keys?: number,
+ *   key?: import("../frame/key.js").Blob}} Lease */
 
 /** @type {Lease[]} */
 let leases = [];
 let readAt = 0;
+
+const EVERY_MS = 10_000;
+
+/** The server looks for ids among all leases, the page for keys among those that it has. */
+const digits = () => /^[0-9a-f]{4,16}$/.exec(input("text").value)?.[0] ?? "";
 
 /** Such as 1:02:03, so that the time visibly counts down. @param {number} seconds */
 function clock(seconds) {
@@ -29,6 +35,8 @@ function remaining(lease) {
 /** @type {import("../frame/table.js").Column<Lease>[]} */
 const columns = [
   { title: "Lease", cell: lease => element("code", {}, lease.id) },
+  { title: "Keys", type: "wide", cell: ({ key, keys = 0, refusal }) => key
+    ? [keyLink(key), keys > 1 ? " and " + number(keys - 1) + " more" : ""] : element("span", { class: "empty" }, refusal ? "–" : "none") },
   { title: "Remaining", type: "number", cell: remaining },
   { title: "Lasts", type: "number", cell: lease => lease.granted === undefined ? "–" : duration(lease.granted) },
   { title: "Actions", type: "actions", cell: lease => [
@@ -37,7 +45,10 @@ const columns = [
 ];
 
 function draw() {
-  drawTable(at("leases"), columns, leases, { key: lease => lease.id, none: "There are no leases." });
+  if (readAt === 0) return;
+  const text = input("text").value;
+  drawTable(at("leases"), columns, leases.filter(lease => lease.id.includes(text) || lease.key && shown(lease.key).includes(text)),
+    { key: lease => lease.id, none: text === "" ? "There are no leases." : "No lease has this in its id or its first key." });
 }
 
 /** @param {string} id */
@@ -61,11 +72,18 @@ async function revoke(id) {
 }
 
 const refresh = keepFresh(async () => {
-  const page = await ask("leases");
+  const page = await ask("leases", { digits: digits() });
   leases = page.leases;
   readAt = Date.now();
   say("more", page.total > leases.length ? "The first " + leases.length + " of " + count(page.total, "lease") + "." : "");
   draw();
+}, EVERY_MS);
+
+let asked = "";
+input("text").addEventListener("input", () => {
+  if (digits() === asked) draw();
+  else refresh();
+  asked = digits();
 });
 
 setInterval(() => document.hidden || draw(), 1000);

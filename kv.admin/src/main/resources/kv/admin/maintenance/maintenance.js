@@ -15,6 +15,9 @@ const RESULTS = /** @type {Record<string, [string, string]>} */ ({
   incomplete: ["concern", "Not all members could be compared. Try again in a moment."]
 });
 
+/** The level at the last reading. The field keeps a choice of the user until that changes. */
+let logLevel = "";
+
 const apply = reporter(() => refresh());
 
 /** @param {Space} member */
@@ -32,7 +35,7 @@ const spaceColumns = [
   { title: "Database", type: "number", cell: member => bytes(member.bytes) },
   { title: "In use", type: "number", cell: member => bytes(member.usedBytes) },
   { title: "Quota", type: "number", cell: quota },
-  { title: "Actions", type: "actions writes", cell: member => button("Defragment",
+  { title: "Actions", type: "actions writes only-root", cell: member => button("Defragment",
     () => apply(changeIfConfirmed("maintenance/defragment", { id: member.id })),
     { "aria-label": "Defragment " + member.name }) }
 ];
@@ -49,6 +52,7 @@ const refresh = keepFresh(async () => {
   const state = await ask("maintenance");
   drawTable(at("space"), spaceColumns, byName(state.members), { key: member => member.id, none: "no members" });
   say("newest", number(state.revision));
+  if (state.logLevel !== logLevel) input("level").value = logLevel = state.logLevel;
   say("alarms", "Active alarms: " + state.alarms.join(", "));
   at("alarms").hidden = at("disarm").hidden = state.alarms.length === 0;
 });

@@ -22,9 +22,17 @@ import { byName, keepFresh, reporter } from "../cluster/page.js";
  */
 
 const DAY_MS = 86_400_000;
+const SLOW_SYNC_MS = 10;
 
 /** A percentile. The server's histograms have no bounds below a millisecond. @param {number | undefined} ms */
 const time = ms => ms === undefined ? "–" : ms < 1 ? "< 1 ms" : millis(ms);
+
+/** @param {Member} member */
+function sync({ syncMillis }) {
+  return syncMillis && syncMillis > SLOW_SYNC_MS
+    ? element("span", { class: "slow" }, millis(syncMillis), element("small", {}, "slow"))
+    : time(syncMillis);
+}
 
 /** @param {Member} member */
 function certificate(member) {
@@ -67,11 +75,11 @@ const columns = [
     ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
   { title: "Version", cell: member => member.version ?? "–" },
   { title: "Lag", help: "Log entries of the leader that this member has not received yet", type: "number", cell: member => number(member.lag) },
-  { title: "Disk write", help: "Time to make the log durable (fsync)", type: "number", cell: member => time(member.syncMillis) },
+  { title: "Disk write", help: "Time to make the log durable (fsync)", type: "number", cell: sync },
   { title: "Commit", help: "Time to commit changes to the storage engine", type: "number", cell: member => time(member.commitMillis) },
   { title: "Round trip", type: "number", cell: trips },
   { title: "Certificate", help: "Time until its first certificate expires", type: "number", cell: certificate },
-  { title: "Actions", type: "actions writes", cell: actions }
+  { title: "Actions", type: "actions writes only-root", cell: actions }
 ];
 
 const refresh = keepFresh(async () => {

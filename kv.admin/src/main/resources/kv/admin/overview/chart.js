@@ -1,76 +1,98 @@
-// Draws lines over time as SVG.
+// A chart with a line for each member over time, drawn by uPlot.
 
 import { element } from "../frame/dom.js";
-import { duration } from "../frame/format.js";
+import uPlot from "../libraries/uplot.js";
 
 /** @typedef {{name: string, values: (number | null)[]}} Line */
 
-const WIDTH = 360;
-const HEIGHT = 100;
-const SVG = "http://www.w3.org/2000/svg";
+const HEIGHT = 150;
+const COLOURS = ["--accent", "--second", "--concern", "--third", "--bad", "--quiet", "--ink"];
+const FONT = "11px Inter, system-ui, sans-serif";
+const BINARY_STEPS = Array.from({ length: 45 }, (_, power) => 2 ** power);
 
-/** @param {string} name @param {Record<string, string>} attributes @param {Node[]} content */
-function shape(name, attributes, ...content) {
-  const made = document.createElementNS(SVG, name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
-  made.append(...content);
-  return made;
+/** A canvas needs the colour itself, not the variable. @param {HTMLElement} probe @param {string} variable */
+function colour(probe, variable) {
+  probe.style.color = `var(${variable})`;
+  return getComputedStyle(probe).color;
 }
 
-/**
- * The path of a line. It is interrupted where values are missing.
- * @param {(number | null)[]} values @param {number} top
- */
-function path(values, top) {
-  const step = WIDTH / Math.max(1, values.length - 1);
-  let pen = "M";
-  return values.map((value, i) => {
-    if (value === null) {
-      pen = "M";
-      return "";
-    }
-    // "h0" makes a value between two missing ones a dot.
-    const point = pen + (i * step).toFixed(1) + " " + (HEIGHT - (HEIGHT - 2) * value / top).toFixed(1)
-      + (pen === "M" ? "h0" : "");
-    pen = "L";
-    return point;
-  }).join("");
-}
+/** @param {number} seconds since 1970 @param {boolean} exact */
+const clock = (seconds, exact) => new Date(seconds * 1000)
+  .toLocaleTimeString(undefined, { hour: "2-digit", minute: "2-digit", second: exact ? "2-digit" : undefined, hourCycle: "h23" });
 
-/**
- * Fills a figure with a chart. The legend has the latest values, or those under the pointer.
- * @param {HTMLElement} figure its first child is the title
- * @param {Line[]} lines
- * @param {(value: number) => string} format
- * @param {number} everySeconds the time between two values
- */
-export function drawChart(figure, lines, format, everySeconds) {
-  const known = lines.filter(line => line.values.some(value => value !== null));
-  const title = /** @type {HTMLElement} */ (figure.firstElementChild);
-  if (known.length === 0) {
-    figure.replaceChildren(title, element("p", { class: "quiet" }, "No values."));
-    return;
+export class Chart {
+  /** @type {uPlot | undefined} */
+  #plot;
+  /** @type {Line[]} */
+  #lines = [];
+  #place = element("div", { class: "plot", "aria-hidden": "true" });
+  #legend = element("p", { class: "legend" });
+  #probe = element("span", { hidden: "" });
+  #format;
+  #kind;
+
+  /**
+   * @param {HTMLElement} figure
+   * @param {(value: number) => string} format
+   * @param {"rate" | "latency" | "bytes" | "count"} kind a latency has values only while there are requests
+   */
+  constructor(figure, format, kind) {
+    this.#format = format;
+    this.#kind = kind;
+    figure.append(this.#place, this.#legend, this.#probe);
+    new ResizeObserver(() => this.#plot?.setSize(this.#size())).observe(this.#place);
+    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#plot?.redraw());
   }
-  const top = Math.max(...known.flatMap(line => line.values.map(value => value ?? 0)));
-  const last = known[0].values.length - 1;
-  const cursor = shape("path", { class: "cursor" });
-  const legend = element("p", { class: "legend" });
-  const time = element("span");
-  const ago = (/** @type {number} */ index) => index === last ? "now" : duration((last - index) * everySeconds) + " ago";
-  const select = (/** @type {number} */ index) => {
-    cursor.setAttribute("d", index === last ? "" : `M${WIDTH * index / last} 0V${HEIGHT}`);
-    time.textContent = ago(index);
-    legend.replaceChildren(...known.map(({ name, values }, i) =>
-      element("span", { "data-line": String(i) }, name + " " + (values[index] === null ? "–" : format(values[index])))));
-  };
-  const chart = shape("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", "aria-hidden": "true" },
-    ...known.map((line, i) => shape("path", { d: path(line.values, top || 1), "data-line": String(i) })), cursor);
-  chart.addEventListener("pointermove", event => {
-    const box = chart.getBoundingClientRect();
-    select(Math.round(last * Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))));
-  });
-  chart.addEventListener("pointerleave", () => select(last));
-  select(last);
-  figure.replaceChildren(title, element("span", { class: "top" }, "max " + format(top)), chart,
-    element("p", { class: "axis" }, element("span", {}, last > 0 ? ago(0) : ""), time), legend);
+
+  /** @param {number[]} times in seconds since 1970 @param {Line[]} lines with a value for each time */
+  draw(times, lines) {
+    const same = String(lines.map(line => line.name)) === String(this.#lines.map(line => line.name));
+    const data = /** @type {uPlot.AlignedData} */ ([times, ...lines.map(line => line.values)]);
+    this.#lines = lines;
+    if (same && this.#plot) {
+      this.#plot.setData(data);
+    } else {
+      this.#plot?.destroy();
+      this.#plot = new uPlot(this.#options(), data, this.#place);
+    }
+    this.#explain();
+  }
+
+  #size() {
+    return { width: this.#place.clientWidth, height: HEIGHT };
+  }
+
+  /** @returns {uPlot.Options} */
+  #options() {
+    const paint = (/** @type {string} */ variable) => () => colour(this.#probe, variable);
+    const axis = { font: FONT, stroke: paint("--quiet"), ticks: { show: false }, grid: { stroke: paint("--line"), width: 1 } };
+    const steps = { bytes: BINARY_STEPS, count: BINARY_STEPS, rate: undefined, latency: undefined }[this.#kind];
+    return {
+      ...this.#size(),
+      padding: [8, 16, 0, 0],
+      legend: { show: false },
+      cursor: { y: false, drag: { x: false }, points: { show: false }, sync: { key: "hour" } },
+      scales: { y: { range: (_plot, _least, most) => [0, (most || 1) * 1.1] } },
+      axes: [
+        { ...axis, size: 24, space: 64, incrs: [60, 120, 300, 600, 900, 1800],
+          values: (_plot, times) => times.map(time => clock(time, false)) },
+        { ...axis, size: 60, space: 32, ...steps && { incrs: steps },
+          values: (_plot, values) => values.map(value => value === 0 ? "0" : this.#format(value)) }],
+      series: [{}, ...this.#lines.map((_line, i) => {
+        const stroke = paint(COLOURS[i % COLOURS.length]);
+        return { stroke, width: 1.5, spanGaps: this.#kind === "latency", points: { size: 3, fill: stroke } };
+      })],
+      hooks: { setCursor: [() => this.#explain()] }
+    };
+  }
+
+  /** The legend has the latest values, or those under the pointer. */
+  #explain() {
+    const index = this.#plot?.cursor.idx ?? -1;
+    const time = this.#plot?.data[0][index];
+    this.#legend.replaceChildren(...this.#lines.map(({ name, values }, i) => {
+      const value = values.at(index) ?? null;
+      return element("span", { "data-line": String(i % COLOURS.length) }, name + " " + (value === null ? "–" : this.#format(value)));
+    }), element("time", {}, time === undefined ? "" : clock(time, true)));
+  }
 }

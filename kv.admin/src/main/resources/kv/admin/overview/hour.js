@@ -2,29 +2,32 @@
 
 import { at, say } from "../frame/dom.js";
 import { bytes, duration, millis, rate } from "../frame/format.js";
-import { drawChart } from "./chart.js";
+import { byName } from "../cluster/page.js";
+import { Chart } from "./chart.js";
 
 /** @typedef {(number | null)[]} Values the oldest first; null where a value is unknown */
-/**
- * @typedef {object} Hour
- * @property {number} everySeconds
- * @property {Values} requests
- * @property {Values} putMillis
- * @property {Values} getMillis
- * @property {Values} slowPutMillis
- * @property {Values} bytes
- * @property {Values} leaderChanges
- */
+/** @typedef {"requests" | "putMillis" | "slowPutMillis" | "getMillis" | "bytes" | "leaderChanges"} Figure */
+/** @typedef {{everySeconds: number, endMs: number, members: ({name: string} & Record<Figure, Values>)[]}} Hour */
+
+/** The shortest time axis has five minutes. */
+const MIN_VALUES = 31;
+
+/** @type {[Figure, Chart][]} */
+const charts = [
+  ["requests", new Chart(at("requests-chart"), rate, "rate")],
+  ["putMillis", new Chart(at("write-chart"), millis, "latency")],
+  ["slowPutMillis", new Chart(at("slow-chart"), millis, "latency")],
+  ["getMillis", new Chart(at("read-chart"), millis, "latency")],
+  ["bytes", new Chart(at("size-chart"), bytes, "bytes")],
+  ["leaderChanges", new Chart(at("leader-chart"), String, "count")]];
 
 /** @param {Hour} hour */
-export function drawHour(hour) {
-  say("span", hour.requests.length * hour.everySeconds >= 3590 ? "hour"
-    : duration(Math.max(1, hour.requests.length - 1) * hour.everySeconds));
-  drawChart(at("requests-chart"), [{ name: "", values: hour.requests }], rate, hour.everySeconds);
-  drawChart(at("latency-chart"), [
-    { name: "write", values: hour.putMillis },
-    { name: "read", values: hour.getMillis },
-    { name: "write p99", values: hour.slowPutMillis }], millis, hour.everySeconds);
-  drawChart(at("size-chart"), [{ name: "", values: hour.bytes }], bytes, hour.everySeconds);
-  drawChart(at("leader-chart"), [{ name: "", values: hour.leaderChanges }], String, hour.everySeconds);
+export function drawHour({ everySeconds, endMs, members }) {
+  const length = Math.max(MIN_VALUES, ...members.map(member => member.requests.length));
+  const times = Array.from({ length }, (_, i) => endMs / 1000 - (length - 1 - i) * everySeconds);
+  say("span", length * everySeconds >= 3590 ? "hour" : duration((length - 1) * everySeconds));
+  for (const [figure, chart] of charts) {
+    chart.draw(times, byName(members).map(member =>
+      ({ name: member.name, values: [...Array(length - member[figure].length).fill(null), ...member[figure]] })));
+  }
 }

@@ -5,6 +5,7 @@ import { follow } from "../frame/api.js";
 import { at, element, explain, fill, input, say } from "../frame/dom.js";
 import { bytes, count, duration, millis, number, rate } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
+import { whoIsThere } from "../frame/login.js";
 import { drawTable } from "../frame/table.js";
 import { byName } from "../cluster/page.js";
 import { drawHour } from "./hour.js";
@@ -25,6 +26,7 @@ import { drawHour } from "./hour.js";
  * @property {number} [trips] number of probes, whose round-trip times sum up to tripSeconds
  * @property {number} [tripSeconds]
  * @property {string[]} [errors]
+ * @property {Record<string, number>} [calls] since its start, by method
  */
 /** @typedef {{level: string, sentence: string, advice: string, commands?: string[]}} Verdict */
 /**
@@ -35,6 +37,7 @@ import { drawHour } from "./hour.js";
  * @property {number} term
  * @property {number} revision
  * @property {number} [readMicros]
+ * @property {string} [readFailure]
  */
 /**
  * @typedef {object} Status
@@ -44,11 +47,11 @@ import { drawHour } from "./hour.js";
  * @property {Member[]} members
  * @property {{kind: string, member: string}[]} alarms
  * @property {Record<string, number | undefined>} figures
- * @property {Record<string, number>} calls
  * @property {string[]} missing what the server does not report
  */
 
 const HOUR_EVERY_MS = 10_000;
+const ADVICE_EVERY_MS = 30_000;
 const MARKS = /** @type {Record<string, string>} */ ({
   healthy: "", concern: "(!) ", degraded: "(!!) ", down: "(down) "
 });
@@ -58,6 +61,7 @@ let earlier;
 /** @type {Date | undefined} */
 let lastAnswer;
 let hourReadAt = 0;
+let adviceReadAt = 0;
 // The member that serves this page.
 let self = "";
 
@@ -72,11 +76,24 @@ function perSecond(now, then, seconds) {
     ? undefined : (now - then) / seconds;
 }
 
-/** @param {Record<string, number> | undefined} calls */
-function total(calls) {
-  const counts = Object.values(calls ?? {});
-  return counts.length === 0 ? undefined : counts.reduce((sum, one) => sum + one, 0);
+/** The sum of the known numbers; undefined without any. @param {(number | undefined)[]} numbers */
+function total(numbers) {
+  const known = numbers.filter(one => one !== undefined);
+  return known.length === 0 ? undefined : known.reduce((sum, one) => sum + one, 0);
 }
+
+/**
+ * The calls per second that a member gets.
+ * @param {Member} member @param {number} seconds @param {string} [method] all methods if it is missing
+ */
+function callRate(member, seconds, method) {
+  const counted = (/** @type {Member | undefined} */ one) =>
+    one?.calls && (method ? one.calls[method] ?? 0 : total([0, ...Object.values(one.calls)]));
+  return perSecond(counted(member), counted(earlier?.members.find(other => other.id === member.id)), seconds);
+}
+
+/** A refusal says nothing about the cluster. @param {Cluster} cluster */
+const isDenied = cluster => cluster.readFailure?.includes("permission denied");
 
 /** @param {Verdict} verdict */
 function drawVerdict(verdict) {
@@ -99,8 +116,10 @@ function drawCluster({ cluster, members, figures }, seconds) {
   say("revision", number(cluster.revision));
   const writes = perSecond(cluster.revision, earlier?.cluster.revision, seconds);
   say("revision-note", writes === undefined ? "" : rate(writes) + " writes/s in the cluster");
-  say("read", cluster.readMicros === undefined ? "fails" : millis(cluster.readMicros / 1000));
-  say("read-note", cluster.readMicros === undefined ? "needs a quorum" : "confirmed by a quorum");
+  const [read, note] = cluster.readMicros !== undefined ? [millis(cluster.readMicros / 1000), "confirmed by a quorum"]
+    : isDenied(cluster) ? ["–", "your user may not test it"] : ["fails", cluster.readFailure?.replace("etcdserver: ", "") ?? ""];
+  say("read", read);
+  say("read-note", note);
 }
 
 /** Shows the largest database. @param {Member[]} members */
@@ -151,14 +170,15 @@ function roundTrip(member) {
     : member.tripSeconds / member.trips));
 }
 
-/** @type {import("../frame/table.js").Column<Member>[]} */
-const memberColumns = [
+/** @param {number} seconds @returns {import("../frame/table.js").Column<Member>[]} */
+const memberColumns = seconds => [
   { title: "Name", cell: member => element("span", {}, member.name || "not started",
     element("small", { class: "id" }, member.id)) },
   { title: "Role", cell: member => element("span", { class: "role", "data-role": member.role }, member.role) },
   { title: "Client URL", type: "url", cell: member => element("span", {}, member.clientUrls.join(", ") || "–",
     ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
   { title: "Version", cell: member => member.version ?? "–" },
+  { title: "Requests/s", type: "number", cell: member => rate(callRate(member, seconds)) },
   { title: "Database", type: "number", cell: member => bytes(member.dbBytes) },
   { title: "Applied", help: "The last log entry that this member has executed", type: "number", cell: member => number(member.appliedIndex) },
   { title: "Lag", help: "Log entries of the leader that this member has not received yet", type: "number", cell: member => number(member.lag) },
@@ -166,28 +186,30 @@ const memberColumns = [
 ];
 
 /** @param {Status} now */
-function drawAlarms({ alarms, members }) {
+function drawAlarms({ alarms, members, cluster }) {
   const entries = alarms.map(alarm => alarm.kind + " on " + alarm.member);
   for (const member of members) {
     entries.push(...(member.errors ?? []).filter(error => !alarms.some(alarm => error.includes(alarm.kind)))
       .map(error => (member.name || member.id) + ": " + error));
   }
-  fill("alarms", ...(entries.length === 0 ? [element("li", { class: "empty" }, "none")]
+  fill("alarms", ...(entries.length === 0 ? [element("li", { class: "empty" }, cluster.readFailure && !isDenied(cluster) ? "not known while reads fail" : "none")]
     : entries.map(entry => element("li", { class: "fault" }, entry))));
 }
 
 /** @param {Status} now @param {number} seconds */
-function drawCalls({ calls }, seconds) {
-  const all = total(calls);
-  say("rate", rate(perSecond(all, total(earlier?.calls), seconds)));
-  say("rate-note", all === undefined ? "not available" : "to " + (self || "this member"));
+function drawCalls({ members }, seconds) {
+  const counted = members.filter(member => member.calls);
+  const sum = (/** @type {string} */ method) => total(counted.map(member => member.calls?.[method])) ?? 0;
+  const methods = [...new Set(counted.flatMap(member => Object.keys(member.calls ?? {})))];
+  say("rate", rate(total(counted.map(member => callRate(member, seconds)))));
+  say("rate-note", counted.length === 0 ? "not available"
+    : counted.length === members.length ? "to all members" : "to " + counted.length + " of " + count(members.length, "member"));
   drawTable(at("calls"), [
-    { title: "Method", cell: ([method]) => method },
-    { title: "Per second", type: "number",
-      cell: ([method, calls]) => rate(perSecond(calls, earlier?.calls[method], seconds)) },
-    { title: "Since start", type: "number", cell: ([, calls]) => number(calls) }
-  ], Object.entries(calls).filter(([, times]) => times > 0).sort((a, b) => b[1] - a[1]),
-  { key: ([method]) => method, none: "no request yet" });
+    { title: "Method", cell: method => method },
+    { title: "Per second", type: "number", cell: method => rate(total(counted.map(member => callRate(member, seconds, method)))) },
+    { title: "Since start", type: "number", cell: method => number(sum(method)) }
+  ], methods.filter(method => sum(method) > 0).sort((a, b) => sum(b) - sum(a)),
+  { key: method => method, none: counted.length === 0 ? "not known without the members' metrics" : "no request yet" });
 }
 
 /** @param {Status} now */
@@ -199,12 +221,11 @@ function draw(now) {
   if (!now.cluster || earlier && seconds <= 0) return;
   drawCluster(now, seconds);
   drawSize(now.members);
-  drawTable(at("members"), memberColumns, byName(now.members), { key: member => member.id, none: "no members" });
+  drawTable(at("members"), memberColumns(seconds), byName(now.members), { key: member => member.id, none: "no members" });
   drawAlarms(now);
   drawFigures(now, seconds);
   drawSyncs(now, seconds);
   drawCalls(now, seconds);
-  say("hour-member", self || "this member");
   say("missing", now.missing.length === 0 ? ""
     : (self || "This server") + " does not report " + new Intl.ListFormat("en", { type: "disjunction" }).format(now.missing) + ".");
   earlier = now;
@@ -228,6 +249,7 @@ follow("status/live", {}, {
   event: now => {
     draw(now);
     refreshHour();
+    refreshWarnings().catch(() => { at("warnings").hidden = true; });
     lastAnswer = new Date();
     say("freshness", (now.cluster ? "Live from " + (self || "this member") + ", " : "last attempt ")
       + lastAnswer.toLocaleTimeString());
@@ -239,4 +261,15 @@ function refreshHour() {
   if (Date.now() - hourReadAt < HOUR_EVERY_MS) return;
   hourReadAt = Date.now();
   request(urlOf("status/hour")).then(drawHour, () => { /* lose() says so */ });
+}
+
+/** Counts the findings of the page Advice, unless that needs a login. */
+async function refreshWarnings() {
+  if (Date.now() - adviceReadAt < ADVICE_EVERY_MS || document.body.dataset.state !== "live") return;
+  adviceReadAt = Date.now();
+  if ((await whoIsThere()).login) return;
+  const { findings } = await request(urlOf("advice"));
+  const urgent = findings.filter((/** @type {{level: string}} */ finding) => finding.level !== "tip");
+  at("warnings").hidden = urgent.length === 0;
+  say("warnings-link", count(urgent.length, "warning") + " on the page Advice");
 }

@@ -164,7 +164,8 @@ class ClusterReaderTest {
         Measurements measured = Measurements.of("""
                 grpc_server_started_total{grpc_method="Range",grpc_service="etcdserverpb.KV"} 5
                 """);
-        Status status = new StatusDocument(reader.read(), measured, List.of(), 3, 1).document();
+        Status status = new StatusDocument(reader.read(), measured, Map.of(), List.of(), 3, 1)
+                .document();
         Status.Member first = status.members().orElseThrow().getFirst();
         assertEquals("886b03c4ae679a15", first.id());
         assertEquals("leader", first.role());
@@ -184,13 +185,31 @@ class ClusterReaderTest {
         Measurements measured = Measurements.of(
                 "etcd_network_peer_round_trip_time_seconds_sum" + peer + "0.5\n"
                 + "etcd_network_peer_round_trip_time_seconds_count" + peer + "10\n");
-        List<Status.Member> members = new StatusDocument(view, measured, List.of(2.0), 0, 1)
-                .document().members().orElseThrow();
+        List<Status.Member> members = new StatusDocument(
+                view, measured, Map.of(), List.of(2.0), 0, 1).document().members().orElseThrow();
         assertEquals(Optional.of(0L), members.getFirst().lag());
         assertEquals(Optional.empty(), members.getFirst().trips());
         assertEquals(Optional.of(7L), members.getLast().lag());
         assertEquals(Optional.of(10.0), members.getLast().trips());
         assertEquals(Optional.of(0.5), members.getLast().tripSeconds());
+    }
+
+    @Test
+    void reportsTheCallsOfOtherMembersAndNoRoundTripToASilentOne() {
+        ClusterView view = new ClusterView(Optional.empty(), 1, FIRST, FIRST, 2, 9, List.of(
+                member(FIRST, ScriptedCluster.status()), new MemberView(SECOND, "b", false,
+                        List.of(), Optional.empty(), Optional.of("refused"))), List.of(),
+                new ClusterView.Read(Optional.empty(), 1));
+        Measurements measured = Measurements.of("etcd_network_peer_round_trip_time_seconds_count"
+                + "{To=\"" + Long.toHexString(SECOND) + "\"} 10\n");
+        Measurements other = Measurements.of("""
+                grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV"} 5
+                """);
+        List<Status.Member> members = new StatusDocument(view, measured,
+                Map.of(FIRST, other.scrape()), List.of(), 0, 1).document().members().orElseThrow();
+        assertEquals(Optional.of(Map.of("Put", 5.0)), members.getFirst().calls());
+        assertEquals(Optional.empty(), members.getLast().calls());
+        assertEquals(Optional.empty(), members.getLast().trips());
     }
 
     private static MemberView member(long id, StatusResponse status) {

@@ -2,7 +2,6 @@ package kv.admin.overview;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import kv.client.metrics.Scrape;
@@ -24,13 +23,9 @@ class LastHourTest {
     }
 
     private static LastHour.Charts charts(Scrape... readings) {
-        Iterator<Scrape> next = List.of(readings).iterator();
-        try (LastHour hour = new LastHour(next::next, () -> 0)) {
-            while (next.hasNext()) {
-                hour.sample();
-            }
-            return hour.charts();
-        }
+        var hour = new LastHour();
+        List.of(readings).forEach(reading -> hour.add(reading, 0));
+        return hour.charts();
     }
 
     @Test

@@ -11,7 +11,8 @@ import kv.client.keys.KeyRange;
 /// @param read whether the user may read all of the keys
 /// @param write whether the user may change all of them
 /// @param grants the permissions that concern the keys
-public record Rights(boolean read, boolean write, List<Grant> grants) {
+/// @param root whether the user has the role root
+public record Rights(boolean read, boolean write, List<Grant> grants, boolean root) {
 
     /// Users with this role may do everything.
     public static final String ROOT = "root";
@@ -39,7 +40,7 @@ public record Rights(boolean read, boolean write, List<Grant> grants) {
                 .filter(grant -> grant.keys().meets(asked)).forEach(grants::add));
         boolean root = roles.containsKey(ROOT);
         return new Rights(root || allows(grants, Permission.Type.READ, asked),
-                root || allows(grants, Permission.Type.WRITE, asked), List.copyOf(grants));
+                root || allows(grants, Permission.Type.WRITE, asked), List.copyOf(grants), root);
     }
 
     private static boolean allows(List<Grant> grants, Permission.Type type, KeyRange asked) {

@@ -1,5 +1,6 @@
 package kv.client.leases;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import kv.api.KvException;
@@ -19,25 +20,28 @@ public record LeaseReader(Caller caller) {
 
     /// A part of the leases.
     ///
-    /// @param total the number of all leases
-    /// @param leases the first of them, without their keys
+    /// @param total the number of leases that match
+    /// @param leases the first of them, those with the least time first
     public record Page(int total, List<LeaseView> leases) {
     }
 
     private record Asked(long id, AwaitedReply<LeaseTimeToLiveResponse> reply) {
     }
 
-    /// Lists the first leases with the time that they have left. It requests each of them, in
-    /// parallel, so `limit` should be small.
+    /// Lists the first leases with their keys and the time that they have left. It requests each
+    /// of them, in parallel, so `limit` should be small.
     ///
+    /// @param digits what their ids in hexadecimal must contain
     /// @throws KvException if the leases cannot be listed
-    public Page first(int limit) {
+    public Page first(int limit, String digits) {
         List<LeaseStatus> all = caller.ask(LeaseService.class, LeaseService::leaseLeases,
-                LeaseLeasesRequest.getDefaultInstance()).getLeasesList();
+                LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
+                .filter(lease -> Long.toHexString(lease.getID()).contains(digits)).toList();
         List<Asked> asked = all.stream().limit(limit)
-                .map(lease -> ask(lease.getID(), false)).toList();
+                .map(lease -> ask(lease.getID(), true)).toList();
         return new Page(all.size(), asked.stream().map(LeaseReader::view)
-                .filter(lease -> !lease.expired()).toList());
+                .filter(lease -> !lease.expired())
+                .sorted(Comparator.comparing(LeaseView::remainingSeconds)).toList());
     }
 
     /// Reads one lease with its keys.

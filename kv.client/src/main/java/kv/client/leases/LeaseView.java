@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param id the lease's id
 /// @param grantedSeconds the time that a renewal gives it
 /// @param remainingSeconds the time until it expires; negative if it has expired
-/// @param keys the keys that are deleted with it; empty if they were not requested
+/// @param keys the keys that are deleted with it
 /// @param refusal the reason if the user may not read the lease; the other values are then unknown
 public record LeaseView(long id, long grantedSeconds, long remainingSeconds,
         List<ByteString> keys, Optional<String> refusal) {

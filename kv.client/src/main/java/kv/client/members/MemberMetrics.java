@@ -1,55 +1,43 @@
 package kv.client.members;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import kv.api.KvException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import kv.api.spi.client.ClientSession;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
 
-/// Reads the metrics of all members at their client ports, in parallel. The caller blocks.
-/// Thread-safe.
+/// Reads the metrics of members at their client ports, in parallel. The caller blocks, for two
+/// seconds if a member hangs. Thread-safe.
 ///
 /// @param session connects to the members
 public record MemberMetrics(ClientSession session) {
 
+    private static final long TIME_LIMIT_S = 2;
+
     /// Returns the metrics of each member that responds, by its id.
     public Map<Long, Scrape> read(ClusterView view) {
-        Map<Long, Future<Scrape>> asked = new LinkedHashMap<>();
+        return read(view.members().stream().filter(member -> member.status().isPresent()).toList());
+    }
+
+    /// Returns the metrics of each of these members that responds, by its id.
+    public Map<Long, Scrape> read(List<MemberView> members) {
+        Map<Long, CompletableFuture<String>> asked = new LinkedHashMap<>();
+        members.stream().filter(member -> !member.clientUrls().isEmpty())
+                .forEach(member -> asked.put(member.id(), text(member.clientUrls().getFirst())));
         Map<Long, Scrape> metrics = new LinkedHashMap<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            view.members().stream()
-                    .filter(member -> member.status().isPresent() && !member.clientUrls().isEmpty())
-                    .forEach(member -> asked.put(member.id(),
-                            threads.submit(() -> read(member))));
-        }
-        asked.forEach((id, reading) -> {
-            Scrape scrape = result(reading);
-            if (!scrape.isEmpty()) {
-                metrics.put(id, scrape);
-            }
-        });
+        asked.forEach((id, text) -> metrics.put(id, Scrape.of(text.join())));
+        metrics.values().removeIf(Scrape::isEmpty);
         return metrics;
     }
 
-    private Scrape read(MemberView member) {
-        try {
-            return Scrape.of(session.page(member.clientUrls().getFirst(), "/metrics"));
-        } catch (KvException unreachable) {
-            return Scrape.of("");
-        }
-    }
-
-    private static Scrape result(Future<Scrape> reading) {
-        try {
-            return reading.get();
-        } catch (InterruptedException | ExecutionException e) {
-            throw new IllegalStateException("reading metrics failed", e);
-        }
+    /// Starts to read the metrics at an endpoint. The text is empty if it does not return them.
+    public CompletableFuture<String> text(String endpoint) {
+        return CompletableFuture
+                .supplyAsync(() -> session.page(endpoint, "/metrics"), Thread::startVirtualThread)
+                .orTimeout(TIME_LIMIT_S, TimeUnit.SECONDS).exceptionally(_ -> "");
     }
 }

@@ -45,6 +45,6 @@ class RightsTest {
     @Test
     void theRoleRootAllowsEverything() {
         Rights rights = Rights.of(Map.of(Rights.ROOT, List.of()), key("/d"));
-        assertEquals(new Rights(true, true, List.of()), rights);
+        assertEquals(new Rights(true, true, List.of(), true), rights);
     }
 }

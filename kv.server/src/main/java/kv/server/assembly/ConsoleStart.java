@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
@@ -48,6 +49,13 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
         @Override
         public List<String> log() {
             return recent.lines();
+        }
+
+        @Override
+        public Optional<System.Logger.Level> logLevel() {
+            return Stream.of(System.Logger.Level.DEBUG, System.Logger.Level.INFO,
+                    System.Logger.Level.WARNING, System.Logger.Level.ERROR)
+                    .filter(System.getLogger(ConsoleStart.class.getName())::isLoggable).findFirst();
         }
 
         @Override

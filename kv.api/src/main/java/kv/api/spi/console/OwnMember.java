@@ -1,6 +1,7 @@
 package kv.api.spi.console;
 
 import java.util.List;
+import java.util.Optional;
 
 /// What only the member that runs the console knows. It may contain keys, so the console shows it
 /// only to users who may read everything. Thread-safe.
@@ -25,6 +26,11 @@ public interface OwnMember {
     /// `--log-format=json`.
     default List<String> log() {
         return List.of();
+    }
+
+    /// The minimum level of the log; empty if it is not known.
+    default Optional<System.Logger.Level> logLevel() {
+        return Optional.empty();
     }
 
     /// Changes the minimum level of the log until the next start.

@@ -1,0 +1,3 @@
+/// Module descriptor for the webjar of uPlot, which has only resources.
+module uplot {
+}

@@ -1,0 +1,46 @@
+package kv.admin.keys;
+
+import java.util.Optional;
+import kv.admin.frame.Call;
+import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Visit;
+import kv.client.diff.Merge;
+import kv.client.values.ValueForms;
+
+/// The calls that help with a text in the editor. They neither read nor change keys. Stateless.
+final class Editing {
+
+    private Editing() {
+    }
+
+    /// @param conflicts the number of places that both have changed, which are marked in the text
+    record Merged(String text, int conflicts) {
+    }
+
+    /// @param error what is wrong; missing if nothing is
+    record Checked(Optional<String> error) {
+    }
+
+    static Call merge() {
+        return Call.query("keys/merge", "Joins two changes of a text, line by line.")
+                .needs("base", Type.VALUE, "The text that both have changed.")
+                .needs("yours", Type.VALUE, "One changed text.")
+                .needs("theirs", Type.VALUE, "The other one.")
+                .returns(Merged.class, visit -> {
+                    Merge merge = Merge.of(
+                            text(visit, "base"), text(visit, "yours"), text(visit, "theirs"));
+                    return new Merged(merge.text(), merge.conflicts());
+                });
+    }
+
+    static Call checkYaml() {
+        return Call.query("keys/check-yaml", "Says why a text is not YAML.")
+                .needs("value", Type.VALUE, "The text.")
+                .returns(Checked.class,
+                        visit -> new Checked(ValueForms.yamlError(text(visit, "value"))));
+    }
+
+    private static String text(Visit visit, String name) {
+        return visit.values().bytes(name).toStringUtf8();
+    }
+}

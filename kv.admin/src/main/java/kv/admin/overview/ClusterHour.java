@@ -1,0 +1,82 @@
+package kv.admin.overview;
+
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kv.admin.frame.Inline;
+import kv.client.cluster.MemberView;
+import kv.client.metrics.Scrape;
+
+/// The figures of all members in the last hour. Thread-safe.
+///
+/// The console's own member is always recorded. The others are recorded until an hour after the
+/// last visit of the overview, so that a console that nobody uses sends no requests.
+final class ClusterHour {
+
+    private static final long HOUR_MS = 3_600_000;
+
+    private final InstantSource clock;
+    private final Map<Long, LastHour> hours = new HashMap<>();
+    private List<MemberView> members = List.of();
+    private long own;
+    private long visitedMs;
+    private long endMs;
+
+    /// The charts. All lists end at the same time; they may begin at different ones.
+    ///
+    /// @param own the figures of the console's own member
+    /// @param endMs the time of the last values, in milliseconds since 1970
+    record Hour(@Inline LastHour.Charts own, long endMs, List<Line> members) {
+    }
+
+    /// The figures of one member.
+    record Line(String name, @Inline LastHour.Charts charts) {
+    }
+
+    ClusterHour(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /// Notes the members that a visitor has seen.
+    synchronized void visited(List<MemberView> seen) {
+        visitedMs = clock.millis();
+        if (!seen.isEmpty()) {
+            members = seen;
+        }
+    }
+
+    /// The members whose metrics should be read now, apart from the console's own.
+    synchronized List<MemberView> wanted(long ownId) {
+        return clock.millis() - visitedMs > HOUR_MS ? List.of()
+                : members.stream().filter(member -> member.id() != ownId).toList();
+    }
+
+    /// Records a reading of the members. Those that are missing in it get a gap.
+    ///
+    /// @param ownReads the number of reads that the console has made at its own member
+    synchronized void add(Map<Long, Scrape> metrics, long ownId, long ownReads) {
+        own = ownId;
+        endMs = clock.millis();
+        hours.keySet().removeIf(id -> id != own
+                && members.stream().noneMatch(member -> member.id() == id));
+        metrics.keySet().forEach(id -> hours.computeIfAbsent(id, _ -> new LastHour()));
+        hours.forEach((id, hour) ->
+                hour.add(metrics.getOrDefault(id, Scrape.of("")), id == own ? ownReads : 0));
+    }
+
+    /// The requests per second to the console's own member, the oldest value first.
+    synchronized List<Double> rates() {
+        return of(own).rates();
+    }
+
+    /// The recorded figures.
+    synchronized Hour charts() {
+        return new Hour(of(own).charts(), endMs, members.stream()
+                .map(member -> new Line(member.shownName(), of(member.id()).charts())).toList());
+    }
+
+    private LastHour of(long id) {
+        return hours.getOrDefault(id, new LastHour());
+    }
+}

@@ -1,0 +1,58 @@
+// Changes keys. Nothing is overwritten that the user has not seen: if somebody else was faster, both
+// changes are shown.
+
+import { change } from "../frame/api.js";
+import { difference } from "../frame/difference.js";
+import { at, button, element, report } from "../frame/dom.js";
+import { parameter } from "../frame/key.js";
+
+/** @typedef {import("../frame/key.js").Blob} Blob */
+
+/** The key that was deleted last, and the revision before that. @type {{key: Blob, revision: number} | undefined} */
+export let deleted;
+
+/** Makes the page read a key and the tree again. @param {Blob} key */
+export function announce(key) {
+  window.dispatchEvent(new CustomEvent("changed", { detail: { key } }));
+}
+
+/**
+ * Deletes or restores a key, unless somebody else has changed it.
+ * @param {string} path
+ * @param {Blob} key
+ * @param {object} parameters
+ * @param {number} modified the revision that the user has seen
+ */
+export async function save(path, key, parameters, modified) {
+  const result = await change(path, { ...parameter("key", key), ...parameters, modified });
+  if (!result.done) {
+    showConflict(result, () => save(path, key, parameters, result.current?.modified ?? 0), () => announce(key));
+    return;
+  }
+  report("Done at revision " + result.revision + ".");
+  // After a conflict, the deleted value is not the one that the page has shown.
+  if (path === "keys/delete") deleted = { key, revision: result.revision - 1 };
+  announce(key);
+}
+
+/**
+ * Shows the other change and the user's, and asks what to do.
+ * @param {any} result of the change that was not made
+ * @param {() => unknown} insist
+ * @param {() => unknown} giveUp
+ * @param {() => unknown} [merge] missing if the changes cannot be merged
+ */
+export function showConflict(result, insist, giveUp, merge) {
+  const place = at("conflict");
+  place.replaceChildren(
+    element("p", { class: "notice", "data-level": "concern", role: "alert" }, result.current
+      ? "Somebody else has changed this key in the meantime, at revision " + result.current.modified + ". Nothing was changed."
+      : "Somebody else has deleted this key in the meantime. Nothing was changed."),
+    element("p", { class: "buttons" }, ...(merge ? [button("Merge both in the editor", merge, { class: "main" })] : []),
+      button("Make my change anyway", insist, { class: "danger" }), button("Keep theirs", giveUp)),
+    ...(result.theirs.length + result.yours.length === 0 ? [] : [
+      difference("You have seen", "Their change", result.theirs),
+      difference("You have seen", "Your change", result.yours)]));
+  place.hidden = false;
+  place.scrollIntoView({ block: "nearest" });
+}

@@ -1,0 +1,37 @@
+// Checks and lays out JSON as text. Parsing and writing it again would change large numbers.
+
+const TOKENS = /"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/g;
+const MAX_INDENT = 40;
+
+/** Returns why a text is not JSON; empty if it is. @param {string} text */
+export function jsonError(text) {
+  try {
+    JSON.parse(text);
+    return "";
+  } catch (error) {
+    return /** @type {Error} */ (error).message;
+  }
+}
+
+/** Whether a text is a JSON object or list. @param {string} text */
+export const isJson = text => /^\s*[{[]/.test(text) && jsonError(text) === "";
+
+/** @param {string} json */
+const tokens = json => (json.match(TOKENS) ?? []).map(token => token.replace(/^([{[])\s+/, "$1"));
+
+/** JSON without blanks. @param {string} json */
+export const compact = json => tokens(json).join("");
+
+/** JSON with a line for each field. @param {string} json */
+export function indented(json) {
+  let depth = 0;
+  const lineEnd = () => "\n" + "  ".repeat(Math.min(depth, MAX_INDENT));
+  return tokens(json).map(token => {
+    if (token === "{" || token === "[") depth += 1;
+    else if (token === "}" || token === "]") {
+      depth -= 1;
+      return lineEnd() + token;
+    } else if (token !== ",") return token === ":" ? ": " : token;
+    return token + lineEnd();
+  }).join("");
+}
