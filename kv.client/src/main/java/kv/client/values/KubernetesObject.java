@@ -32,7 +32,7 @@ record KubernetesObject(String apiVersion, String kind, ByteString content) {
         }
     }
 
-    /// Returns kind, namespace and name, which need no descriptors; empty if the value is no object.
+    /// Returns kind, namespace and name, which need no descriptors; empty for other values.
     static Optional<String> title(ByteString value) {
         if (!value.startsWith(MAGIC)) {
             return Optional.empty();

@@ -15,7 +15,7 @@ public record Formats(String name, boolean hex, boolean valuesAlone) {
     /// The names of all formats.
     public static final List<String> NAMES =
             List.of("simple", "fields", "json", "table", "protobuf", "jsonl", "yaml", "csv",
-                    "spreadsheet");
+                    "spreadsheet", "decoded");
 
     /// Creates the format. It prints to these streams.
     public Format to(PrintStream out, PrintStream err) {
@@ -27,7 +27,8 @@ public record Formats(String name, boolean hex, boolean valuesAlone) {
     /// @param columns its width; 0 for tables exactly as etcdctl prints them
     public Format to(PrintStream out, PrintStream err, int columns) {
         return switch (name) {
-            case "simple" -> new SimpleFormat(out, err, hex, valuesAlone);
+            case "simple" -> new SimpleFormat(out, err, hex, valuesAlone, false);
+            case "decoded" -> new SimpleFormat(out, err, hex, valuesAlone, true);
             case "fields" -> new FieldsFormat(out, hex);
             case "json" -> new JsonFormat(out, hex);
             case "table" -> new TableFormat(out, columns);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.AuthRoleGetResponse;
@@ -28,6 +29,7 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.text.GoDuration;
+import kv.client.values.ValueForms;
 
 /// The default format: keys and values on separate lines, tables as comma-separated rows.
 final class SimpleFormat implements Format {
@@ -36,12 +38,16 @@ final class SimpleFormat implements Format {
     private final PrintStream err;
     private final boolean hex;
     private final boolean valuesAlone;
+    private final boolean decoded;
 
-    SimpleFormat(PrintStream out, PrintStream err, boolean hex, boolean valuesAlone) {
+    /// @param decoded whether objects of Kubernetes are printed as YAML
+    SimpleFormat(
+            PrintStream out, PrintStream err, boolean hex, boolean valuesAlone, boolean decoded) {
         this.out = out;
         this.err = err;
         this.hex = hex;
         this.valuesAlone = valuesAlone;
+        this.decoded = decoded;
     }
 
     @Override
@@ -215,7 +221,9 @@ final class SimpleFormat implements Format {
         if (!valuesAlone) {
             bytes(pair.getKey());
         }
-        bytes(pair.getValue());
+        Optional<String> object =
+                decoded ? ValueForms.kubernetes(pair.getValue()) : Optional.empty();
+        object.ifPresentOrElse(out::print, () -> bytes(pair.getValue()));
     }
 
     private void bytes(ByteString bytes) {

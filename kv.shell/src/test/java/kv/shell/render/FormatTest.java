@@ -188,6 +188,17 @@ class FormatTest {
         assertEquals("unsupported output format", failure.getMessage());
     }
 
+    @Test
+    void decodesObjectsOfKubernetesOnlyOnRequest() {
+        String pod = "k8s\0\n\11\n\2v1\22\3Pod\22\5\n\3\n\1a";
+        RangeResponse range = RangeResponse.newBuilder().addKvs(KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8(pod)))
+                .build();
+        assertEquals("k\napiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n",
+                printed("decoded", false, format -> format.range(range)));
+        assertEquals("k\n" + pod + "\n", printed("simple", false, format -> format.range(range)));
+    }
+
     private static String printed(String name, boolean hex, Consumer<Format> use) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);

@@ -37,7 +37,7 @@ class ManualIT {
             kvsh --endpoints a:1 lease gr > grant
             kvsh put --prev               > --prev-kv
             kvsh get --print-value-only g >
-            kvsh get -w ? > simple fields json table protobuf jsonl yaml csv spreadsheet
+            kvsh get -w ? > simple fields json table protobuf jsonl yaml csv spreadsheet decoded
             kvsh get --write-out = j      > json jsonl
             kvsh get --cacert ?           >
             kvd s                         > snapshot
