@@ -164,6 +164,28 @@ class AdminConsoleTest {
     }
 
     @Test
+    void saysWithoutALoginThatThereIsNoLeader() throws IOException {
+        var auth = (AuthService) Proxy.newProxyInstance(AuthService.class.getClassLoader(),
+                new Class<?>[] {AuthService.class}, (_, _, arguments) -> {
+                    ((Reply<?>) arguments[2]).fail(
+                            new KvException(StatusCode.DEADLINE_EXCEEDED, "too late"));
+                    return null;
+                });
+        var leader = new AtomicBoolean();
+        try (var alone = AdminConsole.start(ConsoleOptions.local(URI.create("http://127.0.0.1:0"),
+                new FewServices(Services.none().with(AuthService.class, auth)),
+                () -> "etcd_server_has_leader " + (leader.get() ? 1 : 0) + "\n", false))) {
+            String[] health = {"GET /api/v1/health HTTP/1.1", "Host: localhost"};
+            assertTrue(say(alone, health).contains("There is no leader"));
+            String body = "{\"name\":\"a\",\"password\":\"b\"}";
+            assertTrue(say(alone, "POST /api/v1/login HTTP/1.0", "Host: localhost",
+                    "Content-Length: " + body.length(), "", body).contains("There is no leader"));
+            leader.set(true);
+            assertTrue(say(alone, health).endsWith("{}"));
+        }
+    }
+
+    @Test
     void listensWithoutTlsOnlyOnLoopback() {
         for (String url : List.of("http://0.0.0.0:0", "http://[::]:0", "https://127.0.0.1:0")) {
             var refusal = assertThrows(UncheckedIOException.class, () -> start(url));

@@ -2,18 +2,26 @@ package kv.admin.web;
 
 import io.javalin.http.Context;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
 import kv.admin.frame.Signature;
 import kv.admin.frame.Values;
 import kv.admin.guard.Users;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.client.cluster.Diagnosis;
+import kv.client.cluster.Verdict;
 
 /// The calls that every page uses: who is logged in, login and logout, confirmations. Immutable.
 ///
 /// @param users finds out who sends a request
 /// @param calls the calls of the pages
-record FrameCalls(Users users, Calls calls) {
+/// @param metrics returns the metrics of a member, which need no login; may throw
+record FrameCalls(Users users, Calls calls, Supplier<String> metrics) {
 
     /// A call whose response needs the whole HTTP request.
     ///
@@ -29,10 +37,18 @@ record FrameCalls(Users users, Calls calls) {
     record Visitor(String user, boolean login) {
     }
 
+    /// What is known without a login.
+    ///
+    /// @param trouble why logins fail, and what to do; missing if the member has a leader
+    record Health(Optional<String> trouble) {
+    }
+
     List<Own> all() {
         return List.of(
                 new Own(Call.read("session", "Returns who is logged in.")
                         .signature(Visitor.class), (context, _) -> visitor(context)),
+                new Own(Call.read("health", "Says whether logins can work. Needs no login.")
+                        .signature(Health.class), (_, _) -> new Health(trouble())),
                 new Own(Call.change("login", "Logs in a user of the cluster. The response sets the"
                         + " cookie of a new session.")
                         .needs("name", Type.STRING, "The user's name.")
@@ -57,7 +73,32 @@ record FrameCalls(Users users, Calls calls) {
     }
 
     private Visitor logIn(Context context, Values values) {
-        users.logIn(context, values.text("name"), values.text("password"));
+        try {
+            users.logIn(context, values.text("name"), values.text("password"));
+        } catch (KvException failure) {
+            // The usual advice, to look at the overview, needs a login.
+            if (failure.status() == StatusCode.DEADLINE_EXCEEDED
+                    || failure.status() == StatusCode.UNAVAILABLE) {
+                throw new Refusal(503,
+                        trouble().orElse("The cluster did not respond in time. Try again."));
+            }
+            throw failure;
+        }
         return new Visitor(values.text("name"), false);
+    }
+
+    private Optional<String> trouble() {
+        Diagnosis.Finding finding = Diagnosis.Finding.of("this console's member", metricsText());
+        Verdict verdict = new Diagnosis(List.of(finding)).verdict();
+        return finding.state() == Diagnosis.State.HAS_LEADER ? Optional.empty()
+                : Optional.of(verdict.sentence() + " " + verdict.advice());
+    }
+
+    private String metricsText() {
+        try {
+            return metrics.get();
+        } catch (RuntimeException unreachable) {
+            return "";
+        }
     }
 }

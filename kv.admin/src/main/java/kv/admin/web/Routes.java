@@ -33,7 +33,7 @@ public final class Routes implements AutoCloseable {
                 Cookies.of(Url.of(port.address()).port(), port.tls().isPresent()));
         List<Call> declared = areas.stream().flatMap(area -> area.calls().stream()).toList();
         var calls = new Calls(options, users, declared);
-        new FrameCalls(users, calls).all().forEach(own ->
+        new FrameCalls(users, calls, options.metrics()).all().forEach(own ->
                 endpoints.add(new Endpoint(own.signature(), streams, own.respond())));
         declared.forEach(call -> endpoints.add(new Endpoint(call.signature(), streams,
                 (context, values) -> calls.run(call, context, values))));

@@ -47,11 +47,14 @@ async function untilLoggedIn() {
   const name = element("input", { name: "username", autocomplete: "username", required: "", autofocus: "" });
   const password = element("input", { name: "password", type: "password", autocomplete: "current-password" });
   const fault = element("p", { class: "fault", role: "alert" });
+  // A login needs a quorum. Without one, users should not have to try to find that out.
+  let trouble = "";
+  request(urlOf("health")).then(health => { fault.textContent ||= trouble = health.trouble ?? ""; }, () => {});
   for (;;) {
     const accepted = await askUser("Log in", [
       element("p", { class: "quiet" }, "With your name and password in this cluster."), fault,
       element("label", {}, "Name", name), element("label", {}, "Password", password)], { accept: "Log in" });
-    if (!accepted) throw new Fault("Log in to see this page.", 403);
+    if (!accepted) throw new Fault(trouble || "Log in to see this page.", 403);
     try {
       visitor = Promise.resolve(await request(urlOf("login"), { name: name.value, password: password.value }));
       await showUser();

@@ -123,7 +123,7 @@ final class GetCommand implements Callable<Integer> {
         if (countOnly && !kvsh.formatName().equals("fields")) {
             throw Kvsh.badArguments("--count-only is only for `--write-out=fields`");
         }
-        if (valuesAlone && !kvsh.formatName().equals("simple")) {
+        if (valuesAlone && !List.of("simple", "decoded").contains(kvsh.formatName())) {
             throw Kvsh.badArguments("print-value-only is only for `--write-out=simple`");
         }
         Format format = keysOnly ? kvsh.format(valuesAlone).withoutValues()
