@@ -80,7 +80,8 @@ export class Chart {
           values: (_plot, values) => values.map(value => value === 0 ? "0" : this.#format(value)) }],
       series: [{}, ...this.#lines.map((_line, i) => {
         const stroke = paint(COLOURS[i % COLOURS.length]);
-        return { stroke, width: 1.5, spanGaps: this.#kind === "latency", points: { size: 3, fill: stroke } };
+        const sparse = this.#kind === "latency";
+        return { stroke, width: 1.5, spanGaps: sparse, points: { show: sparse, size: 2.5, width: 0, fill: stroke } };
       })],
       hooks: { setCursor: [() => this.#explain()] }
     };

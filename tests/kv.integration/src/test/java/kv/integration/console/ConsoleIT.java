@@ -96,7 +96,8 @@ class ConsoleIT {
         tab.shows("#size-note", "of 2.0 GiB quota");
         tab.shows("#members", "leader");
         tab.shows("#calls", "Txn");
-        tab.shows("#size-chart", "max ");
+        tab.shows("#size-chart .legend", "default ");
+        assertThat(at("#size-chart canvas")).isVisible();
         tab.shows(".environment", "<b>test");
         tab.assertAdapts();
     }
@@ -131,11 +132,15 @@ class ConsoleIT {
         tab.fill("#edited", "mine");
         api.put("/edit/a", "other");
         tab.click("Save");
+        tab.shows("dialog", "This is not JSON");
+        tab.click("Save anyway");
         assertThat(at("#conflict .added")).hasText(new String[] {"+ other", "+ mine"});
         assertEquals("other", api.value("/edit/a").get("text").getAsString());
         tab.assertAdapts();
+        tab.fill("#edited", "mine, edited");
         tab.click("Make my change anyway");
-        tab.shows("#changes", "mine");
+        tab.click("Save anyway");
+        tab.shows("#changes", "mine, edited");
 
         Locator oldest = at("#changes [data-key='" + first + "']");
         oldest.getByText("Compare").click();
@@ -150,6 +155,23 @@ class ConsoleIT {
         tab.click("Undo the deletion");
         tab.shows("#facts", "version 1");
         assertEquals("unseen", api.value("/edit/a").get("text").getAsString());
+    }
+
+    @Test
+    void keepsADraftAndMergesItWithAnotherChange() {
+        api.put("/merge/a", "[1,12345678901234567890,3]");
+        api.put("/merge/b", "");
+        open("keys#/merge/a");
+        tab.click("Edit");
+        tab.fill("#edited", at("#edited").inputValue().replace("1,", "7,"));
+        at("#names a[href$=b]").click();
+        at("#drafts a").click();
+        api.put("/merge/a", "[1,12345678901234567890,9]");
+        tab.click("Save");
+        tab.click("Merge both in the editor");
+        tab.shows("#done", "The editor has both changes.");
+        tab.click("Save");
+        tab.shows("#changes", "[7,12345678901234567890,9]");
     }
 
     @Test
@@ -261,6 +283,7 @@ class ConsoleIT {
     void maintainsTheDatabase() throws Exception {
         String revision = Long.toString(api.put("compacted", ""));
         open("maintenance");
+        assertThat(at("#level")).hasValue("info");
         tab.click("Compare hashes");
         tab.shows("#result", "All members have the same data.");
         tab.assertAdapts();
