@@ -1,10 +1,8 @@
 package kv.admin.access;
 
 import com.google.protobuf.ByteString;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Visit;
 import kv.api.pb.authpb.Permission;
@@ -15,18 +13,11 @@ import kv.client.keys.KeyRange;
 /// What the user who is logged in may do, so that pages offer nothing else. Immutable.
 ///
 /// @param root whether the user has the role root, or the cluster has no users
-/// @param grants the permissions of the user's roles
-record OwnRights(boolean root, List<Grant> grants) {
+/// @param writable the keys that the user's other roles may change
+record OwnRights(boolean root, List<Range> writable) {
 
-    /// One permission.
-    ///
-    /// @param start the first key, in hexadecimal
-    /// @param end the end of the range as in etcd's API, in hexadecimal
-    /// @param name the only key, or the common beginning of the keys
-    /// @param kind `key`, `prefix` or `range`
-    /// @param keys the keys in words
-    record Grant(boolean read, boolean write, String start, String end, Blob name, String kind,
-            String keys) {
+    /// A range of keys as in etcd's API, in hexadecimal.
+    record Range(String start, String end) {
     }
 
     static Call call() {
@@ -40,20 +31,12 @@ record OwnRights(boolean root, List<Grant> grants) {
         }
         Rights rights = new AccessReader(visit.cluster())
                 .rights(visit.user(), KeyRange.prefix(ByteString.EMPTY));
-        return new OwnRights(
-                rights.root(), rights.grants().stream().map(OwnRights::grant).toList());
+        return new OwnRights(rights.root(), rights.grants().stream()
+                .filter(grant -> grant.type() != Permission.Type.READ).map(Rights.Grant::keys)
+                .map(keys -> new Range(hex(keys.start()), hex(keys.end()))).toList());
     }
 
-    private static Grant grant(Rights.Grant grant) {
-        KeyRange keys = grant.keys();
-        byte[] start = keys.start().toByteArray();
-        byte[] end = keys.end().toByteArray();
-        ByteString name = Arrays.equals(start, end) ? ByteString.EMPTY : keys.start();
-        return new Grant(grant.type() != Permission.Type.WRITE,
-                grant.type() != Permission.Type.READ, HexFormat.of().formatHex(start),
-                HexFormat.of().formatHex(end), Blob.of(name),
-                end.length == 0 ? "key"
-                        : KeyRange.prefix(name).end().equals(keys.end()) ? "prefix" : "range",
-                keys.inWords());
+    private static String hex(ByteString key) {
+        return HexFormat.of().formatHex(key.toByteArray());
     }
 }

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 /// A file that the browser saves.
 ///
 /// @param name its name
-/// @param bytes its size
+/// @param bytes its size; -1 if it is not known in advance
 /// @param content writes the file; may block. If it fails, the browser reports an incomplete file
 public record Download(String name, long bytes, Content content) {
 

@@ -13,6 +13,8 @@ import kv.admin.frame.Visit;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.access.AccessReader;
+import kv.client.access.ReadableKeys;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
@@ -69,7 +71,7 @@ record KeyTree(Masks masks) {
         if (separator.isEmpty()) {
             throw Refusal.invalid("The separator must have at least one character.");
         }
-        var levels = new Levels(KeySpace.of(visit.cluster()), values.bytes("prefix"),
+        var levels = new Levels(readable(visit), values.bytes("prefix"),
                 new Separator(ByteString.copyFromUtf8(separator)), values.number("revision", 0));
         if (values.has("after")) {
             levels.skipTo(values.bytes("after"));
@@ -90,7 +92,7 @@ record KeyTree(Masks masks) {
     }
 
     Names names(Visit visit) {
-        var levels = new Levels(KeySpace.of(visit.cluster()), visit.values().bytes("prefix"),
+        var levels = new Levels(readable(visit), visit.values().bytes("prefix"),
                 Separator.SLASH, 0);
         List<String> names = new ArrayList<>();
         while (names.size() < MAX_OLD_NAMES && levels.hasNext()) {
@@ -103,7 +105,7 @@ record KeyTree(Masks masks) {
     }
 
     Count count(Visit visit) {
-        RangeResponse counted = KeySpace.of(visit.cluster()).range(
+        RangeResponse counted = readable(visit).range(
                 KeyRange.prefix(visit.values().bytes("prefix")).request().setCountOnly(true)
                         .build());
         return new Count(counted.getCount(), counted.getHeader().getRevision());
@@ -121,8 +123,9 @@ record KeyTree(Masks masks) {
         long startNs = System.nanoTime();
         List<Blob> found = new ArrayList<>();
         long searched = 0;
+        KeySpace keys = readable(visit);
         while (true) {
-            RangeResponse page = KeySpace.of(visit.cluster()).range(request.build());
+            RangeResponse page = keys.range(request.build());
             for (KeyValue pair : page.getKvsList()) {
                 searched++;
                 if (contains(pair, text, inValues)) {
@@ -141,6 +144,12 @@ record KeyTree(Masks masks) {
             }
             request.setKey(following(last));
         }
+    }
+
+    /// An ordinary user gets the folders that lead to the keys of the user's roles.
+    private static KeySpace readable(Visit visit) {
+        return new ReadableKeys(KeySpace.of(visit.cluster()),
+                () -> new AccessReader(visit.cluster()).readable(visit.user()));
     }
 
     private boolean contains(KeyValue pair, String text, boolean inValues) {

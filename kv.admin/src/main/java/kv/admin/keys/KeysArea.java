@@ -26,7 +26,7 @@ public final class KeysArea {
     public Area area() {
         return Area.of("keys", "Keys", level(), names(), count(), search(), value(), reveal(),
                 history(), compare(), save(), restore(), delete(), deleteAll(),
-                Editing.merge(), Editing.checkYaml());
+                Editing.merge(), Editing.checkYaml(), Folders.export(), Folders.copy());
     }
 
     private Call level() {

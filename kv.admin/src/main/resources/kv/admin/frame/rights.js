@@ -5,20 +5,11 @@ import { ask } from "./api.js";
 import { whoIsThere } from "./login.js";
 
 /** @typedef {import("./key.js").Blob} Blob */
-/**
- * @typedef {object} Grant
- * @property {boolean} read
- * @property {boolean} write
- * @property {string} start in hexadecimal, so that keys compare as texts
- * @property {string} end
- * @property {Blob} name
- * @property {"key" | "prefix" | "range"} kind
- * @property {string} keys in words
- */
-/** @typedef {{root: boolean, grants: Grant[]}} Rights */
+/** @typedef {{start: string, end: string}} Range in hexadecimal, so that keys compare as texts */
+/** @typedef {{root: boolean, writable: Range[]}} Rights */
 
 /** @type {Rights} */
-const ALL = { root: true, grants: [] };
+const ALL = { root: true, writable: [] };
 /** @type {Promise<Rights> | undefined} */
 let rights;
 
@@ -45,21 +36,12 @@ function hex({ text, base64 }) {
 
 /** Whether the user may change a key. @param {Blob} key */
 export async function mayWrite(key) {
-  const { root, grants } = await ownRights();
+  const { root, writable } = await ownRights();
   const wanted = hex(key);
-  return root || grants.some(({ write, start, end }) => write
-    && (end === "" ? wanted === start : wanted >= start && (end === "00" || wanted < end)));
+  return root || writable.some(({ start, end }) => end === "" ? wanted === start : wanted >= start && (end === "00" || wanted < end));
 }
 
 /** Hides the controls in a place that change a key, if the user may not. @param {HTMLElement} place @param {Blob} key */
 export async function markWritable(place, key) {
   place.classList.toggle("unwritable", !await mayWrite(key));
-}
-
-/** The permissions to read keys with a prefix, without those inside others. @param {Blob} prefix */
-export async function readable(prefix) {
-  const sorted = (await ownRights()).grants.filter(grant => grant.read && grant.start.startsWith(hex(prefix)))
-    .sort((a, b) => a.start.localeCompare(b.start) || b.end.localeCompare(a.end));
-  return sorted.filter((grant, i) => !sorted.slice(0, i).some(other => other.kind === "prefix"
-    ? grant.start.startsWith(other.start) : other.start === grant.start && other.end === grant.end));
 }

@@ -2,11 +2,16 @@
 // changes are shown.
 
 import { change } from "../frame/api.js";
+import { askUser } from "../frame/dialog.js";
 import { difference } from "../frame/difference.js";
 import { at, button, element, report } from "../frame/dom.js";
+import { Fault } from "../frame/http.js";
 import { parameter } from "../frame/key.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
+
+/** The HTTP status for a deleted key whose lease has ended. */
+const LEASE_ENDED = 410;
 
 /** The key that was deleted last, and the revision before that. @type {{key: Blob, revision: number} | undefined} */
 export let deleted;
@@ -24,7 +29,16 @@ export function announce(key) {
  * @param {number} modified the revision that the user has seen
  */
 export async function save(path, key, parameters, modified) {
-  const result = await change(path, { ...parameter("key", key), ...parameters, modified });
+  let result;
+  try {
+    result = await change(path, { ...parameter("key", key), ...parameters, modified });
+  } catch (error) {
+    if (!(error instanceof Fault && error.status === LEASE_ENDED)) throw error;
+    if (await askUser("Restore it without a lease?", [element("p", {}, error.message)], { accept: "Restore" })) {
+      await save(path, key, { ...parameters, permanent: true }, modified);
+    }
+    return;
+  }
   if (!result.done) {
     showConflict(result, () => save(path, key, parameters, result.current?.modified ?? 0), () => announce(key));
     return;

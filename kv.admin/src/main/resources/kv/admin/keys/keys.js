@@ -1,7 +1,7 @@
 // The page of keys. The fragment of the URL is the key that is shown, so that the browser's back
 // button works and a key can be linked.
 
-import { at, element, explain, fill, input, onSubmit, run } from "../frame/dom.js";
+import { at, element, explain, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { isDenied } from "../frame/http.js";
 import { fragment, fromFragment } from "../frame/key.js";
 import { ownRights } from "../frame/rights.js";
@@ -25,11 +25,12 @@ async function refresh() {
   } catch (error) {
     const denied = isDenied(error);
     fill("names", element("li", { class: "empty" },
-      denied ? "Your user may not read all of these keys. Type the beginning of those that it may read." : "not read"));
+      denied ? "Your user may not read any of these keys." : "not read"));
     if (!denied) throw error;
   }
-  const { root, grants } = await ownRights();
-  at("tree").classList.toggle("unwritable", !root && !grants.some(grant => grant.write));
+  const { root, writable } = await ownRights();
+  at("tree").classList.toggle("unwritable", !root && writable.length === 0);
+  say("narrowed", root ? "" : "These are the keys that your user may read.");
 }
 
 /** Shows the key in the fragment. */

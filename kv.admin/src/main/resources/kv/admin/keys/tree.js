@@ -4,9 +4,7 @@
 import { ask } from "../frame/api.js";
 import { at, button, element, explain, input } from "../frame/dom.js";
 import { number } from "../frame/format.js";
-import { isDenied } from "../frame/http.js";
 import { fragment, fromFragment, parameter, same, shown } from "../frame/key.js";
-import { readable } from "../frame/rights.js";
 import { offerActions } from "./folder.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
@@ -50,19 +48,10 @@ async function countNext() {
 /** Reads the tree again. @param {Blob} prefix the beginning of all keys */
 export async function drawTree(prefix) {
   const mine = ++turn;
-  const lines = await branch(prefix, {}).catch(error => permitted(prefix, error));
+  const lines = await branch(prefix, {});
   if (mine !== turn) return;
   at("names").replaceChildren(...lines.length > 0 ? lines
     : [element("li", { class: "empty" }, "There are no such keys.")]);
-}
-
-/** The lines for a user who may not read all keys with a prefix. @param {Blob} prefix @param {unknown} error */
-async function permitted(prefix, error) {
-  const grants = isDenied(error) ? await readable(prefix) : [];
-  if (grants.length === 0) throw error;
-  if (grants.length === 1) open.add(shown(grants[0].name));
-  return [element("li", { class: "empty" }, "Your user may read:"), ...grants.map(({ kind, name, keys }) =>
-    kind === "range" ? element("li", { class: "empty" }, keys) : kind === "key" ? leaf(name, {}) : folder(name, {}))];
 }
 
 /** @param {Blob} prefix @param {Record<string, string>} after @returns {Promise<HTMLElement[]>} */

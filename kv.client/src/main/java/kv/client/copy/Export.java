@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.pb.mvccpb.KeyValue;
@@ -37,14 +38,14 @@ public final class Export {
     static final String END = "{\"end\":true}";
 
     private final Appendable out;
-    private final Leases leases;
+    private final LongUnaryOperator ttls;
     private final Set<Long> written = new HashSet<>();
 
     /// @param out receives the text
-    /// @param leases finds out how long leases last
-    public Export(Appendable out, Leases leases) {
+    /// @param ttls finds out how long a lease lasts, as [Leases#ttl] does
+    public Export(Appendable out, LongUnaryOperator ttls) {
         this.out = out;
-        this.leases = leases;
+        this.ttls = ttls;
     }
 
     /// Writes the first object.
@@ -81,7 +82,7 @@ public final class Export {
     }
 
     private void lease(long id) throws IOException {
-        long ttl = leases.ttl(id);
+        long ttl = ttls.applyAsLong(id);
         if (ttl != Leases.UNKNOWN) {
             JsonObject lease = new JsonObject();
             lease.addProperty("lease", Long.toHexString(id));

@@ -58,6 +58,14 @@ public record LeaseReader(Caller caller) {
         return ask(id, false).reply().await().getTTL() >= 0;
     }
 
+    /// The seconds that a renewal gives a lease; 0 if it has ended.
+    ///
+    /// @throws KvException if that cannot be read
+    public long grantedSeconds(long id) {
+        LeaseTimeToLiveResponse lease = ask(id, false).reply().await();
+        return lease.getTTL() > 0 ? lease.getGrantedTTL() : 0;
+    }
+
     private Asked ask(long id, boolean keys) {
         return new Asked(id, caller.start(LeaseService.class, LeaseService::leaseTimeToLive,
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build()));

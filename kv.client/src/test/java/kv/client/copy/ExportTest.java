@@ -67,7 +67,7 @@ class ExportTest {
     @Test
     void writesTextThatPeopleCanCompare() throws IOException {
         StringBuilder text = new StringBuilder();
-        Export export = new Export(text, leases);
+        Export export = new Export(text, leases::ttl);
         export.begin(ByteString.copyFromUtf8("a/"), 3, 7);
         export.add(pair("a/1", ByteString.copyFromUtf8("x"), 0x1f));
         export.add(pair("a/2", ByteString.copyFromUtf8("<\"y\">"), 0x20));
@@ -84,7 +84,7 @@ class ExportTest {
         Random random = new Random(17);
         List<KeyValue> pairs = new ArrayList<>();
         StringBuilder text = new StringBuilder();
-        Export export = new Export(text, leases);
+        Export export = new Export(text, leases::ttl);
         export.begin(ByteString.EMPTY, 3, -7);
         for (int i = 0; i < 1_000; i++) {
             byte[] value = new byte[random.nextInt(6)];
@@ -192,7 +192,7 @@ class ExportTest {
     void deeplyNestedValuesSurvive(int depth) throws IOException {
         ByteString value = ByteString.copyFromUtf8("[".repeat(depth) + "]".repeat(depth));
         StringBuilder text = new StringBuilder();
-        new Export(text, leases).add(pair("a", value, 0));
+        new Export(text, leases::ttl).add(pair("a", value, 0));
         load(text.toString(), DEFAULT);
         assertEquals(value, keys.get("a").getValue());
     }
@@ -235,7 +235,7 @@ class ExportTest {
     @Test
     void doesNotCallALeaseEndedIfItsTimeIsUnknown() throws IOException {
         StringBuilder text = new StringBuilder();
-        new Export(text, leases).add(pair("a", ByteString.EMPTY, 0x21));
+        new Export(text, leases::ttl).add(pair("a", ByteString.EMPTY, 0x21));
         assertEquals("{\"key\":\"a\",\"lease\":\"21\",\"value\":\"\"}\n", text.toString());
     }
 }

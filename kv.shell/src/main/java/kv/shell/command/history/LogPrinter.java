@@ -13,6 +13,7 @@ import kv.client.history.FolderHistory.Step;
 import kv.client.history.KeyHistory;
 import kv.client.history.RevisionTimes;
 import kv.client.history.TimeSpan;
+import kv.client.values.ValueForms;
 import kv.shell.command.access.Invocation;
 import kv.shell.render.GoText;
 import kv.shell.render.Listing;
@@ -58,7 +59,8 @@ final class LogPrinter {
     }
 
     private static String shortened(ByteString value) {
-        String text = GoText.quoted(value);
+        String text = GoText.quoted(
+                ValueForms.kubernetesTitle(value).map(ByteString::copyFromUtf8).orElse(value));
         return text.length() <= VALUE_WIDTH ? text
                 : text.substring(0, VALUE_WIDTH) + "... (" + value.size() + " bytes)";
     }

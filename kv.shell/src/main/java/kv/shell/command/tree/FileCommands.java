@@ -112,8 +112,8 @@ public final class FileCommands {
                 throws IOException {
             PagedRange range = new PagedRange(keys, prefix, revision);
             Leases leases = new ConnectedLeases(kvsh.connection());
-            Export export = new Export(out, consistency.serializable()
-                    ? new LeaderlessLeases(leases, kvsh.err()) : leases);
+            Export export = new Export(out, (consistency.serializable()
+                    ? new LeaderlessLeases(leases, kvsh.err()) : leases)::ttl);
             export.begin(prefix, range.revision(), range.cluster());
             long written = 0;
             try (Progress progress = kvsh.progress()) {

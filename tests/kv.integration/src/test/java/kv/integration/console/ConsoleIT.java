@@ -197,6 +197,28 @@ class ConsoleIT {
     }
 
     @Test
+    void exportsCopiesAndDeletesOnlyTheFolderOfARow() throws IOException {
+        api.put("/row/a/1", "one");
+        api.put("/row/b", "stays");
+        open("keys#/row/b");
+        assertThat(at("#delete-all")).isHidden();
+        tab.click("Actions for /row/a/");
+        String export = Files.readString(
+                tab.page().waitForDownload(() -> at("a[download]").click()).path());
+        assertTrue(export.contains("{\"key\":\"/row/a/1\",\"value\":\"one\"}"), export);
+        tab.click("Actions for /row/a/");
+        tab.click("Copy to another folder");
+        tab.enter("dialog input", "/row/c/");
+        assertThat(at("#names summary:has-text('c/')")).isVisible();
+        tab.click("Actions for /row/a/");
+        tab.click("Delete its keys");
+        confirm("begin with /row/a/", "1");
+        tab.shows("#undo", "Undo it");
+        assertTrue(api.value("/row/a/1").isEmpty());
+        assertEquals("one", api.value("/row/c/1").get("text").getAsString());
+    }
+
+    @Test
     void showsMarkupAsTextAndAuditsARevealedValue() {
         String key = "/registry/secrets/" + MARKUP;
         api.put(key, MARKUP);
