@@ -237,6 +237,34 @@ class ConsoleIT {
     }
 
     @Test
+    void undoesAChangeOfAFolderAndShowsItsSpace() {
+        api.put("/undo/x/a", "good");
+        api.put("/undo/x/b", "good");
+        long first = api.put("/undo/x/a", "bad");
+        api.put("/undo/x/b", "bad");
+        open("history#/undo/");
+        tab.shows("#steps [data-key='" + first + "']", "changed /undo/x/a");
+        tab.click("Undo with later ones from revision " + first);
+        tab.shows("#sums", "2 set back");
+        at("#effects button").first().click();
+        tab.shows("#comparison .removed", "good");
+        tab.assertAdapts();
+        api.put("/undo/x/b", "later");
+        tab.click("Revert 2 keys");
+        tab.click("Confirm");
+        tab.shows("#sums", "1 changed later, left alone · 1 set back");
+        assertEquals("good", api.value("/undo/x/a").get("text").getAsString());
+        assertEquals("later", api.value("/undo/x/b").get("text").getAsString());
+        tab.enter("#from", "0s");
+        tab.shows("#preview-title", "Preview");
+
+        open("space#/undo/");
+        tab.shows("#summary", "2 keys with 27 B of current values and 50 B of history");
+        tab.shows("#folders", "/undo/x/");
+        tab.assertAdapts();
+    }
+
+    @Test
     void triesAndRunsATransaction() {
         api.put("txn", "old");
         open("transactions");
