@@ -18,16 +18,16 @@ export function rate(value) {
   return value >= 100 ? whole.format(value) : String(Math.round(value * 10) / 10);
 }
 
-/** @param {number | undefined} value */
+/** In decimal units, as kvsh and etcdctl print sizes. @param {number | undefined} value */
 export function bytes(value) {
   if (value === undefined) return "–";
-  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
+  const units = ["B", "kB", "MB", "GB", "TB"];
   let unit = 0;
-  while (value >= 1024 && unit < units.length - 1) {
-    value /= 1024;
+  while (value >= 1000 && unit < units.length - 1) {
+    value /= 1000;
     unit += 1;
   }
-  return (unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)) + " " + units[unit];
+  return (unit === 0 || value >= 10 ? Math.round(value) : value.toFixed(1)) + " " + units[unit];
 }
 
 /** @param {number} seconds */

@@ -15,13 +15,13 @@ const SHORT_MS = 3000;
 let turn = 0;
 
 /** @param {string} time */
-const local = time => new Date(time).toLocaleString("sv");
+const local = time => element("time", { datetime: time }, new Date(time).toLocaleString("sv"));
 
 /** @param {{earliest?: string, latest?: string}} step */
 function when({ earliest, latest }) {
   if (latest === undefined) return element("span", { class: "quiet" }, "unknown");
-  if (earliest === undefined) return "before " + local(latest);
-  return Date.parse(latest) - Date.parse(earliest) <= SHORT_MS ? local(latest) : local(earliest) + " to " + local(latest);
+  if (earliest === undefined) return ["before ", local(latest)];
+  return Date.parse(latest) - Date.parse(earliest) <= SHORT_MS ? local(latest) : [local(earliest), " to ", local(latest)];
 }
 
 /** @param {any} step */

@@ -51,7 +51,7 @@ public final class SizeText {
                 UNITS.get(unit));
     }
 
-    /// Formats a size in binary units, as the console does: `4.0 KiB`, `28 KiB`.
+    /// Formats a size in binary units, as for memory: `4.0 KiB`, `28 KiB`.
     public static String binary(long bytes) {
         double value = bytes;
         int unit = 0;

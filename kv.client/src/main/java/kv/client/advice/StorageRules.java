@@ -77,7 +77,7 @@ final class StorageRules {
         return evidence.view().members().stream().flatMap(member ->
                 member.status().filter(StorageRules::isMostlyUnused).stream().map(status ->
                         new Advice(Level.TIP, "The database of " + member.shownName() + " has "
-                                + SizeText.binary(status.getDbSize() - status.getDbSizeInUse())
+                                + SizeText.of(status.getDbSize() - status.getDbSizeInUse())
                                 + " of unused space.", "Release it; etcd stops for this time.",
                                 List.of("defrag --endpoints " + member.clientUrls().stream()
                                         .findFirst().orElse("URL")), Advice.MAINTENANCE)));

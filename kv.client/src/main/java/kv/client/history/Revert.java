@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -22,6 +23,7 @@ import kv.client.diff.TreeDiff.Tree;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
+import kv.client.keys.WriteCheck;
 
 /// Undoes what a period has done to a range of keys. A key that was changed after the period is
 /// left as it is: each write compares the key's revision.
@@ -98,17 +100,25 @@ public final class Revert {
     ///
     /// @param outcomes receives them in the order of the keys
     public void preview(Consumer<Outcome> outcomes) {
-        each(false, outcomes);
+        each(_ -> true, outcomes);
+    }
+
+    /// Like [#preview], but fails where the server would refuse the writes.
+    public void rehearse(Consumer<Outcome> outcomes) {
+        each(request -> {
+            WriteCheck.run(request.getSuccessList(), keys::txn);
+            return true;
+        }, outcomes);
     }
 
     /// Reverts the keys.
     ///
     /// @param outcomes receives them after their transaction
     public void run(Consumer<Outcome> outcomes) {
-        each(true, outcomes);
+        each(this::commit, outcomes);
     }
 
-    private void each(boolean write, Consumer<Outcome> outcomes) {
+    private void each(Predicate<TxnRequest> write, Consumer<Outcome> outcomes) {
         TreeDiff.compare(tree(period.from()), tree(period.to()), Revert::same, difference -> {
             long bytes = difference.name().size() + difference.from().getSerializedSize()
                     + difference.to().getSerializedSize();
@@ -129,7 +139,7 @@ public final class Revert {
         return one.getValue().equals(other.getValue()) && one.getLease() == other.getLease();
     }
 
-    private void endBatch(boolean write, Consumer<Outcome> outcomes) {
+    private void endBatch(Predicate<TxnRequest> write, Consumer<Outcome> outcomes) {
         for (int attempt = 0; !batch.isEmpty(); attempt++) {
             if (attempt == MAX_ATTEMPTS) {
                 throw new KvException(StatusCode.ABORTED, "other clients change these keys too"
@@ -137,7 +147,7 @@ public final class Revert {
             }
             TxnRequest.Builder request = TxnRequest.newBuilder();
             List<Outcome> planned = plan(request);
-            if (!write || request.getSuccessCount() == 0 || commit(request.build())) {
+            if (request.getSuccessCount() == 0 || write.test(request.build())) {
                 batch.clear();
                 batchBytes = 0;
                 planned.forEach(outcomes);

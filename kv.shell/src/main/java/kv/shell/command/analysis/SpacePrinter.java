@@ -20,7 +20,7 @@ record SpacePrinter(Invocation kvsh) {
             }
             space.folders().forEach(folder -> print(folder, listing));
             print(space.total(), listing);
-            if (listing.simple()) {
+            if (listing.simple() && space.total().valueBytes() + space.total().historyBytes() > 0) {
                 explain(space);
             }
         }

@@ -141,7 +141,7 @@ public final class RevertCommand implements Callable<Integer> {
                 new RevertReport(kvsh, dryRun || verbose ? Detail.ALL : Detail.LEFT_OUT, dryRun);
         try (report) {
             if (dryRun) {
-                revert.preview(report);
+                revert.rehearse(report);
             } else {
                 revert.run(report);
             }

@@ -146,7 +146,7 @@ class UndoIT {
 
     @Test
     void ordinaryUsersListTheWayToTheirKeys() {
-        put("/own/ann/a 1");
+        long created = put("/own/ann/a 1");
         put("/own/bob/a 1");
         List.of("user add root:secret", "user grant-role root root", "user add ann:secret",
                 "role add ann", "role grant-permission ann read /own/ann/ --prefix",
@@ -156,6 +156,8 @@ class UndoIT {
                     ok("tree --user ann:secret").replaceAll("[^\\p{Graph}\n]", ""));
             assertMatches("[0-9]+ +\"1\"" + TIME,
                     ok("log /own/ann/a --user ann:secret").replaceFirst("Changes .*\n", ""));
+            assertTrue(run(script, "revert /own/ann/ --dry-run --user ann:secret @" + (created - 1),
+                    "").err().contains("permission denied"));
         } finally {
             ok("auth disable --user root:secret");
         }
