@@ -1,5 +1,6 @@
 package kv.bench;
 
+import kv.bench.backup.BackupCommand;
 import kv.bench.compare.BudgetCommand;
 import kv.bench.compare.ClusterCommand;
 import kv.bench.compare.CompareCommand;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Command;
             LoadCommand.class, LeaseCommand.class, WatchCommand.class, BudgetCommand.class,
             CompareCommand.class, ClusterCommand.class, CompareLeasesCommand.class,
             LargeCommand.class, SecureCommand.class, FloodCommand.class, MicroCommand.class,
-            IndexCommand.class})
+            BackupCommand.class, IndexCommand.class})
 public final class Main {
 
     private Main() {

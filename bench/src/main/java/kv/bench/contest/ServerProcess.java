@@ -68,6 +68,11 @@ public final class ServerProcess implements AutoCloseable {
                 "--listen-metrics-urls", status));
     }
 
+    /// Adds flags to those of every server. Must be called before the start.
+    public void addFlags(String... more) {
+        flags.addAll(List.of(more));
+    }
+
     /// Starts the server and waits until `/health` reports that it is healthy.
     ///
     /// @return seconds since the start of the process
