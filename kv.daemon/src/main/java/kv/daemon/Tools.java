@@ -13,6 +13,7 @@ import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.text.Terminal;
 import kv.api.text.TerminalText;
+import kv.daemon.backup.BackupProgram;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.SnapshotProgram;
 import kv.daemon.manual.ProgramModel;
@@ -57,6 +58,9 @@ final class Tools {
         if (name.equals("snapshot")) {
             return OptionalInt.of(snapshot(arguments.subList(1, arguments.size())));
         }
+        if (name.equals("backup")) {
+            return OptionalInt.of(backup(arguments.subList(1, arguments.size())));
+        }
         if (name.equals(CheckCommand.NAME)) {
             return OptionalInt.of(check(arguments.subList(1, arguments.size())));
         }
@@ -84,6 +88,11 @@ final class Tools {
         return new SnapshotProgram(new ToolPlugins(), OUT, ERR).run(arguments);
     }
 
+    private static int backup(List<String> arguments) {
+        Logging.install(QUIET_LOG, Terminal.onStandardError());
+        return new BackupProgram(new ToolPlugins(), OUT, ERR).run(arguments);
+    }
+
     /// Runs `kvd check`. It logs the warnings that a start would log.
     private static int check(List<String> arguments) {
         Logging.install(QUIET_LOG, Terminal.onStandardError());
@@ -108,6 +117,7 @@ final class Tools {
         var plugins = new ToolPlugins();
         commands.put("snapshot",
                 new SnapshotProgram(plugins, OUT, ERR).commands());
+        commands.put("backup", new BackupProgram(plugins, OUT, ERR).commands());
         commands.put(CheckCommand.NAME, CheckCommand.model());
         commands.put(PluginsCommand.NAME, PluginsCommand.model());
         commands.putAll(new OfflineProgram(plugins, OUT, ERR).commands());

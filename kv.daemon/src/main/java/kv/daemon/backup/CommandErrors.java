@@ -7,6 +7,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import kv.api.KvException;
 import kv.api.spi.storage.StorageException;
+import kv.member.archive.DamagedPiece;
 import kv.member.config.RefusedStart;
 import kv.store.bolt.BoltDamage;
 import kv.store.file.StoreRefusal;
@@ -50,11 +51,12 @@ public final class CommandErrors {
         return code;
     }
 
-    private static String text(IOException failure) {
+    static String text(IOException failure) {
         return switch (failure) {
             case NoSuchFileException missing ->
                     "open " + missing.getFile() + ": no such file or directory";
             case AccessDeniedException denied -> "open " + denied.getFile() + ": permission denied";
+            case DamagedPiece damaged -> damaged.getMessage();
             default -> failure.toString();
         };
     }

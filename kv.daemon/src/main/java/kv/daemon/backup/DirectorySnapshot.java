@@ -1,21 +1,13 @@
 package kv.daemon.backup;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
-import kv.client.file.PrivateFile;
 import kv.member.stopped.StoppedState;
 import kv.member.storage.ReadOnlyEngine;
-import kv.store.bolt.BoltStream;
-import kv.store.bolt.SnapshotTrailer;
-import kv.store.lease.RowsWithoutCheckpoints;
 import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;
 import kv.store.wal.ReadableLog;
@@ -27,8 +19,6 @@ import kv.store.wal.WalPosition;
 /// @param err receives progress, and what the snapshot lacks
 record DirectorySnapshot(
         Providers providers, EngineOptions engine, StateOptions state, PrintStream err) {
-
-    private static final int BLOCK_BYTES = 1 << 20;
 
     /// Writes the file.
     ///
@@ -69,25 +59,9 @@ record DirectorySnapshot(
             throw SnapshotFailure.because("neither the storage engine nor the log has readable"
                     + " data. Next: use another member, or a backup.");
         }
-        PrivateFile.write(target, file -> write(BoltStream.of(
-                new RowsWithoutCheckpoints(reached.rows()), () -> false).orElseThrow(), file));
+        SnapshotWriter.write(reached.rows(), target, err);
         err.println("the snapshot contains all entries up to " + index);
         byte[] version = reached.rows().get(Table.META, MetaRows.key(MetaRows.STORAGE_VERSION));
         return version == null ? "" : ClusterRows.version(version);
-    }
-
-    private long write(BoltStream database, FileChannel file) throws IOException {
-        OutputStream out = Channels.newOutputStream(file);
-        MessageDigest digest = SnapshotTrailer.digest();
-        ProgressLines progress = new ProgressLines(err, "saved");
-        byte[] block = new byte[BLOCK_BYTES];
-        while (database.remainingBytes() > 0) {
-            int read = database.read(block, 0, block.length);
-            digest.update(block, 0, read);
-            out.write(block, 0, read);
-            progress.reached(file.position(), database.sizeBytes());
-        }
-        out.write(digest.digest());
-        return file.position();
     }
 }

@@ -18,6 +18,14 @@ public final class ProgressLines {
         this.done = done;
     }
 
+    /// Prints a line if it is due, for work of unknown size.
+    public void reached(long bytes) {
+        if (bytes - shownBytes >= STEP_BYTES) {
+            shownBytes = bytes;
+            err.println(done + " " + SizeText.of(bytes));
+        }
+    }
+
     /// Prints a line if it is due.
     public void reached(long bytes, long totalBytes) {
         if (bytes - shownBytes >= STEP_BYTES) {

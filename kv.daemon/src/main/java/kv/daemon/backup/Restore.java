@@ -72,6 +72,11 @@ public final class Restore {
             ClusterBootstrap founding, boolean skipHashCheck, long revisionBump) {
     }
 
+    /// The steps after the check of the directories; they return warnings.
+    private interface Steps {
+        List<String> run() throws IOException;
+    }
+
     /// Prepares a restore into a storage engine without settings.
     public Restore(FileAccess files, StorageProvider provider, Plan plan) {
         this(files, provider, StorageOptions.small(), plan);
@@ -95,23 +100,57 @@ public final class Restore {
     /// @throws kv.store.bolt.BoltDamage when the file is damaged
     /// @return warnings for the operator
     public List<String> run(LongConsumer progress) {
+        return inUnusedDirectory(() -> load(progress));
+    }
+
+    /// Creates the data directory from a file that does not exist yet.
+    ///
+    /// @param maker writes the file of the plan, which must be in [#workDirectory]
+    List<String> run(Runnable maker, LongConsumer progress) {
+        return inUnusedDirectory(() -> {
+            try {
+                files.createDurably(workDirectory(plan.dataDirectory()));
+                maker.run();
+                return load(progress);
+            } finally {
+                files.deleteTree(staging);
+            }
+        });
+    }
+
+    /// A directory for temporary files, which is deleted at the end of the restore. It is in the
+    /// data directory, which may be the only place with enough room.
+    static Path workDirectory(Path dataDirectory) {
+        return DataDirectory.restoring(dataDirectory.toAbsolutePath()).resolve("work");
+    }
+
+    /// @throws SnapshotFailure if the engine keeps its data in memory
+    static void requireDurable(StorageProvider provider) {
         if (!provider.capabilities().contains(Capability.DURABLE)) {
             throw SnapshotFailure.because("storage engine " + provider.name()
                     + " does not store its data on disk");
         }
+    }
+
+    private List<String> inUnusedDirectory(Steps steps) {
+        requireDurable(provider);
         // A server may still run although its files were moved away.
         try (DataDirectory _ = DataDirectory.openReadOnly(files, plan.dataDirectory())) {
             refuseUsedDirectories();
-            refuseWrongHash();
-            try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
-                file.check();
-                List<String> warnings = Contents.check(file);
-                stage(file, progress);
-                finish();
-                return warnings;
-            }
+            return steps.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<String> load(LongConsumer progress) throws IOException {
+        refuseWrongHash();
+        try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
+            file.check();
+            List<String> warnings = Contents.check(file);
+            stage(file, progress);
+            finish();
+            return warnings;
         }
     }
 

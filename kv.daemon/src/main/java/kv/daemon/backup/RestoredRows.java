@@ -43,7 +43,11 @@ final class RestoredRows {
                     newest[0] = Math.max(newest[0], RevisionKey.main(key));
                     return true;
                 }));
-        long bumped = Math.addExact(newest[0], amount);
+        return bumpedTo(Math.addExact(newest[0], amount));
+    }
+
+    /// The rows that raise the revision to this one.
+    static List<Row> bumpedTo(long bumped) {
         return List.of(new Row(Table.KEY, RevisionKey.of(bumped, 0), new byte[0]),
                 meta(MetaRows.SCHEDULED_COMPACT_REVISION, MetaRows.revision(bumped)));
     }

@@ -1,8 +1,11 @@
-/// The command `kvd snapshot`: saves a snapshot of a running member, shows the status of a file,
-/// and restores a file into a new data directory.
+/// The commands `kvd snapshot` and `kvd backup`. The first saves a snapshot of a member, shows the
+/// status of a file, and restores a file into a new data directory. The second lists, checks and
+/// restores a continuous backup.
 ///
 /// Read [SnapshotProgram] (the command line), then [Restore] (its steps, and the state after a
-/// crash between them). kv.store.bolt defines the file format.
+/// crash between them). kv.store.bolt defines the file format. For [BackupProgram], read `Goal`
+/// (which history, which index) and `BackupReplay` (from there to a snapshot file).
 ///
-/// Not here: sending snapshots to clients (kv.member.snapshot) and to peers.
+/// Not here: sending snapshots to clients (kv.member.snapshot) and to peers, and the format of a
+/// continuous backup (kv.member.archive).
 package kv.daemon.backup;

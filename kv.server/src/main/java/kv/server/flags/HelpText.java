@@ -32,6 +32,10 @@ final class HelpText {
                 Save the data of a running or stopped member, inspect a saved file, or create a
                 new cluster from it.
 
+              kvd backup list | verify | restore URL
+                Show or check the continuous backup at a --backup-url, or create a new cluster
+                from any of its moments.
+
               kvd inspect | verify
                 Show the ids, members and log positions of a stopped member of kvd or etcd, or
                 check every checksum of it or of a snapshot.

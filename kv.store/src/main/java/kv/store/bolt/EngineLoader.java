@@ -68,6 +68,14 @@ public final class EngineLoader {
         engine.sync();
     }
 
+    /// Adds rows to a loaded engine, whose consistent index stays the same.
+    public static void addRows(StorageEngine engine, List<Row> rows) {
+        LoadBatch batch = new LoadBatch(engine.lastCommit().sequence() + 1);
+        rows.forEach(batch::add);
+        batch.reach(engine.lastCommit().consistentIndex());
+        engine.commit(batch);
+    }
+
     private void buckets(BoltFile file) {
         BoltBucket root = file.root();
         Set<Table> present = EnumSet.noneOf(Table.class);

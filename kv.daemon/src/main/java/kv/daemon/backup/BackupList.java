@@ -1,0 +1,59 @@
+package kv.daemon.backup;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.concurrent.Callable;
+import kv.api.spi.backup.BackupTarget;
+import kv.member.archive.Archive;
+import kv.member.archive.History;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// The command `backup list`. It reads the names of the objects, and one header of each history.
+@Command(name = "list", description = "Shows the histories and the moments that can be restored.")
+final class BackupList implements Callable<Integer> {
+
+    private final Providers providers;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    @Mixin
+    private final TargetOptions source = new TargetOptions();
+
+    BackupList(Providers providers, PrintStream out, PrintStream err) {
+        this.providers = providers;
+        this.out = out;
+        this.err = err;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        try (BackupTarget target = source.open(providers)) {
+            Archive archive = new Archive(target);
+            source.select(archive.histories()).forEach(history -> print(archive, history));
+        }
+        return 0;
+    }
+
+    private void print(Archive archive, History history) {
+        out.println("history " + history.id() + cluster(archive, history));
+        out.println("  snapshots: " + history.snapshots().size() + ", pieces of the log: "
+                + history.logs().size());
+        for (History.Span span : history.spans()) {
+            out.println("  from " + span.from());
+            out.println("  to   " + span.to());
+        }
+        history.gaps().forEach(gap ->
+                out.println("  missing: entries " + gap.first() + " to " + gap.last()));
+    }
+
+    private String cluster(Archive archive, History history) {
+        try {
+            return " of cluster " + Long.toHexString(archive
+                    .header(history.pieces().findFirst().orElseThrow()).origin().clusterId());
+        } catch (IOException unreadable) {
+            err.println("warning: " + CommandErrors.text(unreadable));
+            return "";
+        }
+    }
+}

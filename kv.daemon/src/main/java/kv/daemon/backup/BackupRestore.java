@@ -1,0 +1,132 @@
+package kv.daemon.backup;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.storage.StorageProvider;
+import kv.client.file.PrivateFile;
+import kv.member.archive.Archive;
+import kv.member.archive.History;
+import kv.store.file.BrokenStore;
+import kv.store.file.DiskFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The command `backup restore`. It always makes a snapshot file first; a data directory is then
+/// restored from that file, as by `snapshot restore`.
+@Command(name = "restore", description = "Restores a moment into a new data directory or a snapshot"
+        + " file. Every member of the cluster restores the same index.")
+final class BackupRestore implements Callable<Integer> {
+
+    /// Leaves room for later revisions.
+    private static final long MAX_BUMP = Long.MAX_VALUE / 2;
+
+    private final Providers providers;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    @Mixin
+    private final TargetOptions source = new TargetOptions();
+
+    @Mixin
+    private final GoalOptions moment = new GoalOptions();
+
+    @Mixin
+    private final DirectoryOptions member = new DirectoryOptions();
+
+    @Option(names = "--snapshot-file", paramLabel = "FILE",
+            description = "write a snapshot file instead of a data directory")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(names = "--bump-revision", defaultValue = "1000000000", paramLabel = "N",
+            description = "add this number to the revision; 0 keeps the revision and the history"
+                    + " (default: ${DEFAULT-VALUE})")
+    private long bump;
+
+    @Option(names = "--mark-compacted", description = "mark revisions up to the new one as"
+            + " compacted; implied by a bump")
+    private Optional<Boolean> markCompacted = Optional.empty();
+
+    BackupRestore(Providers providers, PrintStream out, PrintStream err) {
+        this.providers = providers;
+        this.out = out;
+        this.err = err;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        checkFlags();
+        Goal goal = moment.goal();
+        StorageProvider provider = member.provider(source.settings(), providers);
+        Restore.requireDurable(provider);
+        try (BackupTarget target = source.open(providers)) {
+            Archive archive = new Archive(target);
+            List<History> all = archive.histories();
+            RestorePoint point = goal.find(archive, source.select(all), err);
+            var replay =
+                    new BackupReplay(archive, point, provider, source.settings().options(), err);
+            String next = file.isPresent() ? toFile(replay) : toDirectory(replay, provider);
+            report(point.history(), replay.reached(), all);
+            out.println(next);
+        } catch (BrokenStore broken) {
+            throw SnapshotFailure.because(broken.getMessage());
+        }
+        return 0;
+    }
+
+    private void checkFlags() {
+        if (bump < 0 || bump > MAX_BUMP) {
+            throw SnapshotFailure.arguments("--bump-revision must be from 0 to " + MAX_BUMP);
+        }
+        if (markCompacted.filter(mark -> mark != bump > 0).isPresent()) {
+            throw SnapshotFailure.arguments(
+                    "revisions are marked as compacted exactly if --bump-revision is not 0");
+        }
+        if (file.isPresent() && member.given()) {
+            throw SnapshotFailure.arguments("give either --snapshot-file or directories");
+        }
+    }
+
+    private String toFile(BackupReplay replay) throws IOException {
+        Path path = file.orElseThrow();
+        PrivateFile.requireRegular(path);
+        Path work = Files.createTempDirectory(
+                path.toAbsolutePath().getParent(), path.getFileName() + ".work");
+        try {
+            replay.write(path, work, bump);
+        } finally {
+            DiskFiles.INSTANCE.deleteTree(work);
+        }
+        return "Snapshot saved at " + path;
+    }
+
+    private String toDirectory(BackupReplay replay, StorageProvider provider) {
+        Path work = Restore.workDirectory(member.directory());
+        Restore.Plan plan =
+                member.plan(work.resolve("restored.db"), true, 0, source.settings(), providers);
+        new Restore(DiskFiles.INSTANCE, provider, source.settings().options(), plan)
+                .run(() -> replay.write(plan.snapshot(), work, bump),
+                        new ProgressLines(err, "loaded")::reached)
+                .forEach(warning -> err.println("warning: " + warning));
+        return member.howToStart();
+    }
+
+    private void report(History history, BackupReplay.Reached reached, List<History> all) {
+        long bumped = reached.revision() + bump;
+        long used = all.stream().mapToLong(one -> Goal.last(one).revision()).max().orElse(0);
+        if (bump > 0 && bumped <= used) {
+            err.println("warning: the backup has revisions up to " + used + ", which clients may"
+                    + " remember; restore again with a larger --bump-revision");
+        }
+        out.println("restored index " + reached.index() + ", revision " + reached.revision()
+                + (bump > 0 ? ", bumped to " + bumped : ""));
+        out.println("other members must restore with "
+                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump);
+    }
+}

@@ -1,0 +1,56 @@
+package kv.daemon.backup;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import kv.api.spi.storage.StorageProvider;
+import kv.member.config.StorageConfig;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The flags that describe the data directory of a restore, its member and its cluster.
+final class DirectoryOptions {
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "--storage-engine", defaultValue = StorageConfig.DEFAULT_ENGINE,
+            paramLabel = "NAME", description = "storage engine (default: ${DEFAULT-VALUE})")
+    private String engine = "";
+
+    @Option(names = "--initial-memory-map-size", hidden = true, description = "no effect")
+    private String memoryMapSize = "";
+
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "directory to create"
+            + " (default: NAME.etcd)")
+    private Optional<Path> dataDirectory = Optional.empty();
+
+    @Option(names = "--wal-dir", paramLabel = "DIR", description = "directory of the log"
+            + " (default: in the data directory)")
+    private Optional<Path> walDirectory = Optional.empty();
+
+    /// Whether a flag names a directory.
+    boolean given() {
+        return dataDirectory.isPresent() || walDirectory.isPresent();
+    }
+
+    Path directory() {
+        return dataDirectory.orElseGet(() -> Path.of(cluster.name() + ".etcd"));
+    }
+
+    StorageProvider provider(EngineOptions settings, Providers providers) {
+        return settings.provider(engine, providers);
+    }
+
+    /// Checks the flags of the cluster, and plans the restore of a file.
+    Restore.Plan plan(Path file, boolean skipHashCheck, long revisionBump, EngineOptions settings,
+            Providers providers) {
+        return new Restore.Plan(file, directory(), walDirectory,
+                cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins())),
+                skipHashCheck, revisionBump);
+    }
+
+    /// The next step after the restore.
+    String howToStart() {
+        return "start the member with --data-dir " + directory() + " --name " + cluster.name();
+    }
+}

@@ -1,0 +1,131 @@
+package kv.daemon.backup;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import kv.member.archive.Archive;
+import kv.member.archive.History;
+import kv.member.archive.Moment;
+import kv.member.archive.Piece;
+
+/// The moment that an operator asks for. It is found by the names of the pieces, so a restore that
+/// cannot reach it fails before it copies anything.
+///
+/// @param value an index, a revision, or a time in milliseconds
+record Goal(Scale scale, long value) {
+
+    /// The newest moment.
+    static final Goal END = new Goal(Scale.TIME, Long.MAX_VALUE);
+
+    /// The ways to name a moment.
+    enum Scale {
+        INDEX, REVISION, TIME;
+
+        long of(Moment moment) {
+            return switch (this) {
+                case INDEX -> moment.index();
+                case REVISION -> moment.revision();
+                case TIME -> moment.timeMs();
+            };
+        }
+    }
+
+    /// Finds the moment in one of the histories.
+    ///
+    /// @param err receives warnings
+    /// @throws SnapshotFailure if none has it, or if several could be meant
+    RestorePoint find(Archive archive, List<History> histories, PrintStream err)
+            throws IOException {
+        History history = scale == Scale.TIME ? newestBegun(histories) : only(histories.stream()
+                .filter(one -> !one.snapshots().isEmpty() && scale.of(first(one)) <= value
+                        && value <= scale.of(last(one))).toList());
+        if (history.snapshots().isEmpty()) {
+            throw withoutSnapshot(history, histories);
+        }
+        Moment last = last(history);
+        if (scale != Scale.TIME || value < last.timeMs()) {
+            requireNoGap(history, scale, value);
+            return switch (scale) {
+                case INDEX -> new RestorePoint(history, value, Long.MAX_VALUE);
+                case REVISION -> new RestorePoint(history, Long.MAX_VALUE, value);
+                case TIME -> new RestorePoint(history,
+                        archive.momentAt(history, value).orElseThrow().index(), Long.MAX_VALUE);
+            };
+        }
+        requireNoGap(history, Scale.INDEX, last.index());
+        if (!equals(END) && value > last.timeMs()) {
+            err.println("warning: the backup has nothing between " + last + " and " + this);
+        }
+        return new RestorePoint(history, last.index(), Long.MAX_VALUE);
+    }
+
+    /// The history that began last before the time, unless another one was still written then.
+    private History newestBegun(List<History> histories) {
+        List<History> begun =
+                histories.stream().filter(one -> first(one).timeMs() <= value).toList();
+        History newest = begun.stream().max(Comparator.comparingLong(one -> first(one).timeMs()))
+                .orElseThrow(this::absent);
+        long beginMs = first(newest).timeMs();
+        return only(begun.stream().filter(one -> one == newest
+                || !one.snapshots().isEmpty() && last(one).timeMs() > beginMs).toList());
+    }
+
+    private History only(List<History> candidates) {
+        if (candidates.isEmpty()) {
+            throw absent();
+        }
+        if (candidates.size() > 1) {
+            throw SnapshotFailure.because("several histories have " + this + ": "
+                    + candidates.stream().map(History::id).collect(Collectors.joining(", "))
+                    + ". Next: compare them with kvd backup list, and choose with --history.");
+        }
+        return candidates.getFirst();
+    }
+
+    private SnapshotFailure absent() {
+        return SnapshotFailure.because("the backup does not have " + this
+                + ". Next: see kvd backup list for what it has.");
+    }
+
+    private static SnapshotFailure withoutSnapshot(History history, List<History> histories) {
+        String damage = "the snapshot of history " + history.id() + " is missing or not complete";
+        return histories.stream().takeWhile(one -> one != history)
+                .filter(one -> !one.snapshots().isEmpty()).reduce((_, later) -> later)
+                .map(one -> RestorePoint.unreachable(damage, one, one.spans().getLast().to()))
+                .orElseGet(() -> SnapshotFailure.because(damage + ". Next: see kvd backup list."));
+    }
+
+    private static void requireNoGap(History history, Scale scale, long value) {
+        Moment reached = history.spans().reversed().stream()
+                .filter(span -> scale.of(span.from()) <= value).findFirst().orElseThrow().to();
+        if (scale.of(reached) < value) {
+            History.Gap gap = history.gaps().stream()
+                    .filter(one -> one.last() > reached.index()).findFirst().orElseThrow();
+            throw RestorePoint.unreachable("the entries " + gap.first() + " to " + gap.last()
+                    + " of history " + history.id() + " are missing", history, reached);
+        }
+    }
+
+    /// The moment of the oldest snapshot, or of the oldest piece if there is no snapshot.
+    private static Moment first(History history) {
+        return history.pieces().findFirst().orElseThrow().end();
+    }
+
+    /// The end of the newest piece, whether or not it can be reached.
+    static Moment last(History history) {
+        return history.pieces().map(Piece::end).max(Comparator.comparingLong(Moment::index)
+                .thenComparingLong(Moment::timeMs)).orElseThrow();
+    }
+
+    @Override
+    public String toString() {
+        return switch (scale) {
+            case INDEX -> "index " + value;
+            case REVISION -> "revision " + value;
+            case TIME -> equals(END) ? "an end" : "the time " + Instant.ofEpochMilli(value);
+        };
+    }
+}

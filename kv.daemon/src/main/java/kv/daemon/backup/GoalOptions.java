@@ -1,0 +1,45 @@
+package kv.daemon.backup;
+
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/// The flags that say up to which moment a backup is restored.
+final class GoalOptions {
+
+    @Option(names = "--to-time", paramLabel = "TIME", description = "restore the state at this"
+            + " time, such as 2026-01-31T09:30:00Z (default: the end of the backup)")
+    private Optional<String> time = Optional.empty();
+
+    @Option(names = "--to-revision", paramLabel = "N", description = "restore this revision")
+    private Optional<Long> revision = Optional.empty();
+
+    @Option(names = "--to-index", paramLabel = "N", description = "restore the entries up to this"
+            + " one, as printed by the restore of the first member")
+    private Optional<Long> index = Optional.empty();
+
+    Goal goal() {
+        List<Goal> goals = Stream.of(time.map(text -> new Goal(Goal.Scale.TIME, millis(text))),
+                        revision.map(value -> new Goal(Goal.Scale.REVISION, value)),
+                        index.map(value -> new Goal(Goal.Scale.INDEX, value)))
+                .flatMap(Optional::stream).toList();
+        if (goals.size() > 1) {
+            throw SnapshotFailure.arguments(
+                    "give only one of --to-time, --to-revision and --to-index");
+        }
+        return goals.isEmpty() ? Goal.END : goals.getFirst();
+    }
+
+    /// A time needs a zone, because members in different zones must restore the same.
+    private static long millis(String text) {
+        try {
+            return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli();
+        } catch (DateTimeParseException | ArithmeticException invalid) {
+            throw SnapshotFailure.arguments("--to-time needs a date, a time and a zone, such as"
+                    + " 2026-01-31T09:30:00Z or 2026-01-31T10:30:00+01:00");
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package kv.daemon.backup;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kv.api.spi.backup.BackupTarget;
+import kv.member.archive.History;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The argument and the flags that select a continuous backup.
+final class TargetOptions {
+
+    @Parameters(paramLabel = "URL", description = "the --backup-url of the members")
+    private URI url;
+
+    @Option(names = "--backup-key-file", paramLabel = "FILE",
+            description = "the keys of an encrypted backup, as for the server")
+    private Optional<Path> keyFile = Optional.empty();
+
+    @Option(names = "--history", paramLabel = "ID", description = "use only this history")
+    private Optional<String> history = Optional.empty();
+
+    @Mixin
+    private final EngineOptions settings = new EngineOptions();
+
+    EngineOptions settings() {
+        return settings;
+    }
+
+    BackupTarget open(Providers providers) {
+        return providers.backupTarget(url, keyFile, settings.plugins());
+    }
+
+    /// Those of the histories at the target that the flags select.
+    ///
+    /// @throws SnapshotFailure if there is none
+    List<History> select(List<History> all) {
+        if (all.isEmpty()) {
+            throw SnapshotFailure.because("there is no backup at this URL. Next: compare it with"
+                    + " the --backup-url of the members.");
+        }
+        List<History> selected = all.stream()
+                .filter(one -> history.map(one.id()::equals).orElse(true)).toList();
+        if (selected.isEmpty()) {
+            throw SnapshotFailure.because("there is no history " + history.orElseThrow()
+                    + ". Next: see kvd backup list.");
+        }
+        return selected;
+    }
+}

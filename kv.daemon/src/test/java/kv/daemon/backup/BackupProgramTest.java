@@ -1,0 +1,226 @@
+package kv.daemon.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import kv.api.spi.client.ClientProvider;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.StorageProvider;
+import kv.api.spi.storage.Table;
+import kv.daemon.Fixtures;
+import kv.member.config.PluginConfig;
+import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
+import kv.store.engine.KvHash;
+import kv.store.file.DiskFiles;
+import kv.store.mvcc.StateSnapshot;
+import kv.store.schema.LeaseRow;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs `kvd backup` on a history with snapshots at the indexes 5 and 25, and the log up to 40.
+class BackupProgramTest {
+
+    private static final long BEGIN_MS = Instant.parse("2026-01-31T09:00:00Z").toEpochMilli();
+
+    @TempDir
+    Path temp;
+
+    private WrittenHistory history;
+    private Path oldSnapshot;
+    private Path newSnapshot;
+    private Path middleLog;
+    private Path laterLog;
+
+    @BeforeEach
+    void write() throws IOException {
+        history = new WrittenHistory(Files.createDirectory(temp.resolve("backup")), "a", BEGIN_MS);
+        oldSnapshot = history.snapshot(5);
+        history.log(6, 10);
+        middleLog = history.log(11, 20);
+        history.log(21, 30);
+        newSnapshot = history.snapshot(25);
+        laterLog = history.log(31, 35);
+        history.log(36, 40);
+    }
+
+    private String run(int exitCode, String command, String... flags) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        int code = new BackupProgram(new Engines(), out, out).run(Stream.concat(
+                Stream.of(command, history.directory().toUri().toString()), Stream.of(flags))
+                .toList());
+        String output = bytes.toString(StandardCharsets.UTF_8);
+        assertEquals(exitCode, code, output);
+        return output;
+    }
+
+    private String restoreFile(int exitCode, String... flags) {
+        return run(exitCode, "restore", Stream.concat(Stream.of(flags), Stream.of(
+                "--snapshot-file", temp.resolve("out.db").toString(), "--bump-revision", "0"))
+                .toArray(String[]::new));
+    }
+
+    private String assertRestores(WrittenHistory from, long index, String... flags)
+            throws IOException {
+        String output = restoreFile(0, flags);
+        assertHas(output, "--history " + from.id() + " --to-index " + index + " ");
+        try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, temp.resolve("out.db"))) {
+            assertEquals(from.hash(index), StateSnapshot.hashKv(new BoltRows(file), 0));
+        }
+        return output;
+    }
+
+    private static void assertHas(String output, String... texts) {
+        Stream.of(texts).forEach(text -> assertTrue(output.contains(text), text + "\n" + output));
+    }
+
+    private static void damage(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 12] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @Test
+    void restoresTheEndARevisionAnIndexAndATime() throws IOException {
+        assertRestores(history, 40);
+        assertRestores(history, 17, "--to-revision", "18");
+        assertRestores(history, 25, "--to-index", "25");
+        assertRestores(history, 33, "--to-time", "2026-01-31T10:00:33.9+01:00");
+        assertHas(assertRestores(history, 40, "--to-time", "2026-02-01 00:00:00Z"),
+                "warning: the backup has nothing between " + history.moment(40));
+        assertEquals(List.of("backup", "out.db"), names(temp));
+    }
+
+    @Test
+    void aDirectoryGetsTheBumpAndTheRecordedSettings() throws IOException {
+        history.log(41, WrittenHistory.GRANT);
+        Path data = temp.resolve("data");
+        assertHas(run(0, "restore", "--data-dir", data.toString()),
+                "restored index 100, revision 100, bumped to 1000000100");
+        assertEquals(List.of("member"), names(data));
+        try (StorageEngine engine = Fixtures.engine("rocksdb")
+                .open(data.resolve("member/rocksdb"), StorageOptions.small())) {
+            KvHash hash = StateSnapshot.hashKv(engine, 0);
+            assertEquals(1_000_000_100, hash.revision());
+            assertEquals(1_000_000_100, hash.compactRevision());
+            assertEquals(WrittenHistory.MIN_TTL_SECONDS, LeaseRow.decode(
+                    engine.get(Table.LEASE, LeaseRow.key(WrittenHistory.GRANT))).ttlSeconds());
+        }
+        assertHas(run(1, "restore", "--data-dir", data.toString()), "not empty");
+        assertEquals(List.of("member"), names(data));
+    }
+
+    @Test
+    void warnsOfABumpToRevisionsThatWereUsed() {
+        assertHas(run(0, "restore", "--snapshot-file", temp.resolve("out.db").toString(),
+                "--to-index", "10", "--bump-revision", "30", "--storage-engine", "mapdb"),
+                "warning: the backup has revisions up to 41", "bumped to 41");
+    }
+
+    @Test
+    void listsAndVerifies() {
+        assertEquals("""
+                history a of cluster c1
+                  snapshots: 2, pieces of the log: 5
+                  from 2026-01-31T09:00:05Z (revision 6, index 5)
+                  to   2026-01-31T09:00:40Z (revision 41, index 40)
+                """, run(0, "list"));
+        assertHas(run(0, "verify"), "ok from " + history.moment(5), "to   " + history.moment(40));
+    }
+
+    @Test
+    void namesAMissingPieceAndTheMomentBeforeIt() throws IOException {
+        Files.delete(middleLog);
+        assertHas(run(0, "list"), "missing: entries 11 to 20");
+        assertHas(run(1, "verify"), "entries 11 to 20", "to   " + history.moment(10),
+                "ok from " + history.moment(25));
+        for (String goal : List.of(
+                "--to-index=22", "--to-revision=15", "--to-time=2026-01-31T09:00:15Z")) {
+            assertHas(restoreFile(1, goal), "entries 11 to 20", history.moment(10).toString(),
+                    "--history a --to-index 10.");
+        }
+        assertRestores(history, 40);
+        Files.delete(laterLog);
+        assertHas(restoreFile(1), "entries 31 to 35", "--to-index 30.");
+    }
+
+    @Test
+    void namesADamagedPieceAndLeavesNoFiles() throws IOException {
+        damage(laterLog);
+        String name = laterLog.getFileName().toString();
+        assertHas(run(1, "verify"), name, "to   " + history.moment(30));
+        assertHas(run(1, "restore", "--data-dir", temp.resolve("data").toString()), name,
+                "--to-index 30.");
+        assertEquals(List.of(), names(temp.resolve("data")));
+        assertRestores(history, 30, "--to-index", "30");
+    }
+
+    @Test
+    void anOlderSnapshotReplacesADamagedOne() throws IOException {
+        damage(newSnapshot);
+        assertHas(run(1, "verify"), newSnapshot.getFileName().toString());
+        assertHas(assertRestores(history, 40), newSnapshot.getFileName().toString());
+        damage(oldSnapshot);
+        assertHas(restoreFile(1), "no readable snapshot");
+    }
+
+    @Test
+    void takesTheNewestHistoryUnlessTwoOverlap() throws IOException {
+        WrittenHistory next = new WrittenHistory(history.directory(), "b", BEGIN_MS + 60_000);
+        next.log(3, 8);
+        assertHas(restoreFile(1), "snapshot of history b is missing", "--history a --to-index 40");
+        assertHas(run(1, "verify"), "cannot be restored");
+        next.snapshot(2);
+        assertRestores(next, 8);
+        assertRestores(history, 7, "--to-time", "2026-01-31T09:00:07Z");
+        assertHas(restoreFile(1, "--to-revision", "7"), "several histories have revision 7: a, b");
+
+        history.log(41, 70);
+        assertHas(restoreFile(1), "several histories", "--history");
+        assertRestores(history, 70, "--history", "a");
+    }
+
+    @Test
+    void refusesWhatItCannotDo() {
+        assertHas(restoreFile(1, "--to-revision", "5"), "does not have revision 5");
+        assertHas(restoreFile(1, "--to-index", "41"), "does not have index 41");
+        assertHas(restoreFile(1, "--to-time", "2026-01-31T09:00:04Z"), "does not have the time");
+        assertHas(restoreFile(1, "--history", "x"), "no history x");
+        assertHas(restoreFile(1, "--storage-engine", "heap"), "does not store");
+        assertHas(restoreFile(128, "--to-time", "2026-01-31T09:00:30"), "a zone");
+        assertHas(restoreFile(128, "--to-index=7", "--to-revision=7"), "only one");
+        assertHas(restoreFile(128, "--mark-compacted"), "--bump-revision");
+        assertHas(restoreFile(128, "--data-dir", temp.resolve("data").toString()), "either");
+    }
+
+    private static final class Engines implements Providers {
+
+        @Override
+        public StorageProvider storage(String engine, PluginConfig plugins) {
+            return Fixtures.engine(engine);
+        }
+
+        @Override
+        public ClientProvider client() {
+            throw new AssertionError("a backup is read without a member");
+        }
+    }
+}
