@@ -36,7 +36,6 @@ final class BackupReplay {
     private final StorageProvider provider;
     private final StorageOptions options;
     private final PrintStream err;
-    private long copiedBytes;
     private long unshownBytes;
     private Reached reached;
 
@@ -91,11 +90,7 @@ final class BackupReplay {
         for (Piece snapshot : point.snapshots()) {
             err.println("starting from the snapshot of " + snapshot.end());
             ProgressLines progress = new ProgressLines(err, "copied");
-            copiedBytes = 0;
-            try (OutputStream out = new CountedOutput(Files.newOutputStream(copy), bytes -> {
-                copiedBytes += bytes;
-                progress.reached(copiedBytes);
-            })) {
+            try (OutputStream out = progress.counting(Files.newOutputStream(copy))) {
                 archive.readSnapshot(snapshot, out);
                 return snapshot;
             } catch (DamagedPiece damaged) {

@@ -24,7 +24,6 @@ final class BackupVerify implements Callable<Integer> {
     private final Providers providers;
     private final PrintStream out;
     private final ProgressLines progress;
-    private long readBytes;
     private boolean damaged;
 
     @Mixin
@@ -53,7 +52,7 @@ final class BackupVerify implements Callable<Integer> {
         }
         if (damaged) {
             throw SnapshotFailure.because("only the moments marked ok can be restored. Next: if"
-                    + " the cluster still runs, see Damage in docs/backup.md.");
+                    + " the cluster still runs, save a snapshot of it.");
         }
         return 0;
     }
@@ -70,8 +69,7 @@ final class BackupVerify implements Callable<Integer> {
 
     private boolean intact(Archive archive, Piece snapshot) {
         try {
-            archive.readSnapshot(snapshot,
-                    new CountedOutput(OutputStream.nullOutputStream(), this::count));
+            archive.readSnapshot(snapshot, progress.counting(OutputStream.nullOutputStream()));
             return true;
         } catch (IOException failed) {
             report(failed);
@@ -84,7 +82,8 @@ final class BackupVerify implements Callable<Integer> {
         Optional<IOException> failure = Optional.empty();
         try {
             for (var piece = chain.next(); piece.isPresent(); piece = chain.next()) {
-                count(piece.get().entries().stream().mapToLong(EncodedEntry::sizeBytes).sum());
+                progress.add(
+                        piece.get().entries().stream().mapToLong(EncodedEntry::sizeBytes).sum());
             }
         } catch (IOException failed) {
             failure = Optional.of(failed);
@@ -93,11 +92,6 @@ final class BackupVerify implements Callable<Integer> {
         out.println("     to   " + chain.reached());
         failure.ifPresent(this::report);
         return chain.reached();
-    }
-
-    private void count(long bytes) {
-        readBytes += bytes;
-        progress.reached(readBytes);
     }
 
     private void report(IOException failure) {

@@ -1,5 +1,8 @@
 package kv.daemon.backup;
 
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import kv.api.text.SizeText;
 
@@ -11,11 +14,29 @@ public final class ProgressLines {
     private final PrintStream err;
     private final String done;
     private long shownBytes;
+    private long addedBytes;
 
     /// @param done the beginning of each line, such as `saved`
     public ProgressLines(PrintStream err, String done) {
         this.err = err;
         this.done = done;
+    }
+
+    /// Counts more bytes, and prints a line if it is due.
+    void add(long bytes) {
+        addedBytes += bytes;
+        reached(addedBytes);
+    }
+
+    /// Returns a stream that counts the blocks that pass through it.
+    OutputStream counting(OutputStream target) {
+        return new FilterOutputStream(target) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                target.write(bytes, offset, length);
+                add(length);
+            }
+        };
     }
 
     /// Prints a line if it is due, for work of unknown size.
