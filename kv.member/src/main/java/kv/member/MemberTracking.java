@@ -36,7 +36,7 @@ final class MemberTracking {
         localCalls.add(LocalCall.forUsers("members", (_, _) -> members()));
         localCalls.add(LocalCall.forRoot("clients", (_, _) -> traffic.clients(watch.count())));
         localCalls.add(LocalCall.forRoot("slow", (_, _) -> traffic.slow()));
-        var limits = new ClientLimits(world.clock());
+        var limits = new ClientLimits(world.clock(), () -> context.view().get().users());
         new LimitCalls(world.files(),
                 DataDirectory.clientLimits(member.config().member().dataDirectory()), limits)
                 .calls().forEach(localCalls::add);

@@ -42,6 +42,8 @@ class ClientLimitsTest {
             expect("'TTL':'600'", server.ask("/v3/lease/keepalive", "{'ID':1}"));
             expect(OK, server.ask("/v3/maintenance/status", "{}"));
             expect(OK, server.ask("/v3/cluster/member/list", "{}"));
+            expect(OK, server.ask("/v3/maintenance/alarm", "{}"));
+            expect(OK, server.ask("/v3/kv/range", "{'key':'aGVhbHRo'}"));
             expect("'health':'true'", server.ask("/health", ""));
             expect("'refused':1}", server.ask("/kvd/limits", ""));
         }
@@ -67,6 +69,8 @@ class ClientLimitsTest {
             server.ask("/v3/auth/user/add", "{'name':'root','password':'pw'}");
             server.ask("/v3/auth/user/add", "{'name':'app','password':'pw'}");
             server.ask("/v3/auth/user/grant", "{'user':'root','role':'root'}");
+            server.ask("/v3/auth/user/add", "{'name':'operator','password':'pw'}");
+            server.ask("/v3/auth/user/grant", "{'user':'operator','role':'root'}");
             expect(OK, server.ask("/v3/auth/enable", "{}"));
             String app = logIn(server, "app");
             String oneByte = "{'user':'app','bytes_per_second':1}";
@@ -82,7 +86,9 @@ class ClientLimitsTest {
             server.ask("/kvd/set-limit", BLOCK_HOST, JSON, ROOT);
             String root = logIn(server, "root");
             expect("user root is limited", server.ask("/v3/kv/range", KEY, root));
-            expect("'limits':[]", server.ask("/kvd/lift-all-limits", "{}", JSON, root));
+            expect("'code':8", server.ask("/v3/auth/authenticate", "{'name':'app'}"));
+            expect("'limits':[]",
+                    server.ask("/kvd/lift-all-limits", "{}", JSON, logIn(server, "operator")));
             expect(OK, server.ask("/v3/kv/range", KEY, root));
         }
     }

@@ -1,25 +1,38 @@
 package kv.member.limit;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.member.call.Admission;
 import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.store.auth.Account;
+import kv.store.auth.AuthState;
 
 /// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
 /// Any thread; callers without a limit touch no shared state.
 public final class ClientLimits implements Admission {
 
+    /// The key that `endpoint health` reads.
+    private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
+
     private final Clock clock;
+    private final Supplier<AuthState> accounts;
     private volatile Map<String, Allowance> users = Map.of();
     private volatile Map<String, Allowance> addresses = Map.of();
 
-    public ClientLimits(Clock clock) {
+    /// @param accounts returns the latest users
+    public ClientLimits(Clock clock, Supplier<AuthState> accounts) {
         this.clock = clock;
+        this.accounts = accounts;
     }
 
     /// Creates an allowance that is full now.
@@ -93,13 +106,15 @@ public final class ClientLimits implements Admission {
     }
 
     /// A limit must not end leases, make a member look dead, or keep the operator from lifting it.
-    private static boolean exempt(TrackedCall call) {
-        return switch (call.method()) {
-            case "etcdserverpb.Lease/LeaseKeepAlive", "etcdserverpb.Maintenance/Status",
-                    "etcdserverpb.Cluster/MemberList" -> true;
-            default -> call.method().startsWith("grpc.health.")
-                    || call.request() instanceof AuthenticateRequest login
-                            && login.getName().equals(Account.ROOT);
+    private boolean exempt(TrackedCall call) {
+        return switch (call.request()) {
+            case StatusRequest _, MemberListRequest _, AlarmRequest _ -> true;
+            case RangeRequest range ->
+                    range.getKey().equals(HEALTH_KEY) && range.getRangeEnd().isEmpty();
+            case AuthenticateRequest login ->
+                    accounts.get().account(login.getName()).filter(Account::root).isPresent();
+            case null, default -> call.method().equals("etcdserverpb.Lease/LeaseKeepAlive")
+                    || call.method().startsWith("grpc.health.");
         };
     }
 }
