@@ -29,6 +29,9 @@
       --add-exports kv.store/kv.store.auth=kv.simulation
       --add-exports kv.store/kv.store.range=kv.simulation
       --add-exports kv.member/kv.member=kv.simulation
+      --add-exports kv.member/kv.member.archive=kv.simulation
+      --add-exports kv.member/kv.member.backup=kv.simulation
+      --add-exports kv.member/kv.member.stopped=kv.simulation
       --add-exports kv.member/kv.member.apply=kv.simulation
       --add-exports kv.member/kv.member.auth.token=kv.simulation
       --add-exports kv.daemon/kv.daemon.backup=kv.simulation
@@ -121,6 +124,12 @@
             <arg>kv.store/kv.store.range=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.archive=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.backup=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.stopped=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.apply=kv.simulation</arg>
             <arg>--add-exports</arg>

@@ -16,6 +16,7 @@ import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
+import kv.api.spi.backup.BackupTarget;
 import kv.member.apply.Alarms;
 import kv.member.audit.Audit;
 import kv.member.cluster.ClusterBootstrap;
@@ -26,6 +27,7 @@ import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
 import kv.member.local.LocalCalls;
+import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.loop.LoopCall;
 import kv.member.loop.LoopThread;
@@ -48,7 +50,6 @@ public final class KvServer implements RunningMember {
     private static final long REMOVAL_DELAY_MS = 1_000;
 
     private final Member member;
-    private final MemberServices services;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final ReadThreads reads;
     private final LoopThread raftThread;
@@ -59,6 +60,7 @@ public final class KvServer implements RunningMember {
     private final LoopCall applyCall;
     private final AtomicBoolean separated = new AtomicBoolean();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private volatile Optional<BackupThreads> backup = Optional.empty();
 
     private KvServer(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
@@ -71,7 +73,6 @@ public final class KvServer implements RunningMember {
         applyCall = new LoopCall(raftThread);
         member = Member.check(config, bootstrap, engines, world,
                 new MemberLoops.Wakeups(raftThread, walCall, applyCall, engine), reads);
-        services = member.services();
         member.state().store().awaitEngineBy(engine::await);
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
@@ -102,9 +103,9 @@ public final class KvServer implements RunningMember {
     /// @throws kv.member.config.RefusedStart if it cannot
     public void requireCompatiblePeers(ClusterBootstrap bootstrap) {
         if (bootstrap.joins()) {
-            services.versions().agreement().join(bootstrap.others());
+            member.services().versions().agreement().join(bootstrap.others());
         }
-        services.versions().agreement().requireCompatible();
+        member.services().versions().agreement().requireCompatible();
     }
 
     /// Compares this member's data with that of the other members. Called before [#start()].
@@ -120,17 +121,25 @@ public final class KvServer implements RunningMember {
         member.beginWriting();
     }
 
+    /// Makes this member write the continuous backup while it leads. Called before [#start()].
+    ///
+    /// @param target the caller closes it after [#close()]
+    public void backUpTo(BackupTarget target, Clock clock) {
+        backup = Optional.of(new BackupThreads(member, target, clock, failure::complete));
+    }
+
     @Override
     public void start() {
         MemberLoops loops = member.loops();
         List<Loop> behind = new ArrayList<>(List.of(
-                loops.engine(), services.snapshots(), loops.retired()));
+                loops.engine(), member.services().snapshots(), loops.retired()));
         behind.addAll(member.tasks().loops());
         behind.add(member.tasks().sampler());
         engine.start(behind);
         separateThreads(membership()); // before the first round, which may apply a large entry
         raftThread.start(
-                List.of(loops.raft(), loops.wal(), loops.apply(), services.leases()));
+                List.of(loops.raft(), loops.wal(), loops.apply(), member.services().leases()));
+        backup.ifPresent(BackupThreads::start);
         member.tasks().publication().begin(ready);
     }
 
@@ -155,17 +164,17 @@ public final class KvServer implements RunningMember {
 
     @Override
     public Services services() {
-        return services.gated();
+        return member.services().gated();
     }
 
     @Override
     public Services measuredServices(UnaryOperator<Services> measure) {
-        return services.measured(measure);
+        return member.services().measured(measure);
     }
 
     @Override
     public LocalCalls localCalls() {
-        return services.tracking().localCalls();
+        return member.services().tracking().localCalls();
     }
 
     /// The audit, which has no sinks until the caller adds them.
@@ -175,7 +184,7 @@ public final class KvServer implements RunningMember {
 
     /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
     public void forgetClients() {
-        services.tracking().traffic().clear();
+        member.services().tracking().traffic().clear();
     }
 
     @Override
@@ -195,12 +204,12 @@ public final class KvServer implements RunningMember {
 
     @Override
     public Program.Room room() {
-        return services.room().report();
+        return member.services().room().report();
     }
 
     @Override
     public String reportedVersion() {
-        PeerVersion own = services.versions().survey().own();
+        PeerVersion own = member.services().versions().survey().own();
         return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);
     }
 
@@ -244,12 +253,12 @@ public final class KvServer implements RunningMember {
             return CompletableFuture.failedFuture(failure.join());
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        Runnable read = () -> services.context().pool().run(
+        Runnable read = () -> member.services().context().pool().run(
                 () -> readOneKey(answered), answered::completeExceptionally);
         if (serializable) {
             read.run();
         } else {
-            services.context().reads().linearizable(
+            member.services().context().reads().linearizable(
                     ClientCall.unlimited(), read, answered::completeExceptionally);
         }
         return answered;
@@ -278,12 +287,12 @@ public final class KvServer implements RunningMember {
 
     @Override
     public CompletableFuture<List<MemberRow>> promote(long id) {
-        return services.promotion().promote(id, Optional.empty());
+        return member.services().promotion().promote(id, Optional.empty());
     }
 
     @Override
     public LeaderLeases leaderLeases() {
-        return services.leaseRouting();
+        return member.services().leaseRouting();
     }
 
     /// If the member has not failed, transfers the leadership first. Then stops the loops.
@@ -291,8 +300,9 @@ public final class KvServer implements RunningMember {
     @Override
     public void close() {
         if (!failure.isDone()) {
-            CompletableFuture.anyOf(services.leadership().handOver(), failure).join();
+            backup.ifPresentOrElse(threads -> threads.flushAround(this::handOver), this::handOver);
         }
+        backup.ifPresent(BackupThreads::close);
         raftThread.close();
         wal.close();
         apply.close();
@@ -305,5 +315,9 @@ public final class KvServer implements RunningMember {
             member.saveIndex();
         }
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
+    }
+
+    private void handOver() {
+        CompletableFuture.anyOf(member.services().leadership().handOver(), failure).join();
     }
 }

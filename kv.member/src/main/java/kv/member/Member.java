@@ -7,9 +7,11 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.apply.Alarms;
 import kv.member.auth.token.TokenOptions;
+import kv.member.backup.BackupWriter;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.LearnerLimit;
@@ -24,6 +26,7 @@ import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.consensus.RecoveredLog;
 import kv.member.log.Log;
+import kv.member.loop.Wakeup;
 import kv.member.service.Headers;
 import kv.member.service.ReadPool;
 import kv.member.storage.Engines;
@@ -44,6 +47,7 @@ public final class Member {
     private final IndexFile indexFile;
     private final MemberLoops.State state;
     private final MemberLoops loops;
+    private final OpenedMember opened;
     private final MemberServices services;
     private final BackgroundTasks tasks;
     private volatile boolean writing;
@@ -55,7 +59,7 @@ public final class Member {
         loops = new MemberLoops(state, config, new PeerIdentity(state.recoveredLog().clusterId(),
                 state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups);
         connect(bootstrap);
-        OpenedMember opened = new OpenedMember(config, world, state, loops);
+        opened = new OpenedMember(config, world, state, loops);
         services = new MemberServices(opened, pool, wakeups.apply());
         tasks = new BackgroundTasks(opened, services, wakeups.engine());
         MemberMetrics.bind(world.metrics(), state, loops);
@@ -161,6 +165,16 @@ public final class Member {
     void whenMembersChange(Consumer<Membership> others) {
         Consumer<Membership> links = loops.peers()::follow;
         state.cluster().listen(links.andThen(others));
+    }
+
+    /// Creates the loop of the continuous backup, which the caller runs. Called before the other
+    /// loops run, and only if the configuration has a backup.
+    ///
+    /// @param blocking runs the calls of the target
+    /// @param thread wakes the thread of the loop
+    public BackupWriter backUpTo(BackupTarget target, Executor blocking, Wakeup thread) {
+        return new MemberBackup(opened, services.context().reads())
+                .writer(target, blocking, thread);
     }
 
     /// Makes the next start faster. Called after all loops have ended without a failure.

@@ -253,6 +253,11 @@ public final class Cluster {
         assumed = ofEtcd;
     }
 
+    /// The rules that [#assume] has set. Any thread.
+    public ApplyRules assumedRules() {
+        return assumed;
+    }
+
     /// The rules that stay in effect after a snapshot of etcd, which contains none. Any thread.
     public ApplyRules lastingRules() {
         return membership.version().isEmpty() ? assumed : rules;

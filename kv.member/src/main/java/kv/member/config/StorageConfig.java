@@ -1,6 +1,7 @@
 package kv.member.config;
 
 import java.util.Map;
+import java.util.Optional;
 
 /// Settings of the storage engine.
 ///
@@ -13,6 +14,7 @@ import java.util.Map;
 /// @param startDefragBytes unused space that triggers a defragmentation at the start; 0 for never
 /// @param fsync whether to call fsync; false with `--unsafe-no-fsync`, for tests only
 /// @param plugins the plugins, among which the engine is
+/// @param backup the continuous backup; empty for none
 public record StorageConfig(
         String engine,
         Map<String, String> options,
@@ -22,7 +24,8 @@ public record StorageConfig(
         long compactionPauseNs,
         long startDefragBytes,
         boolean fsync,
-        PluginConfig plugins) {
+        PluginConfig plugins,
+        Optional<BackupConfig> backup) {
 
     /// The default engine.
     public static final String DEFAULT_ENGINE = "rocksdb";

@@ -39,6 +39,7 @@ public final class WalLoop implements Loop {
     private final ArrayList<EncodedEntry> encoded = new ArrayList<>();
     private boolean mustSync;
     private boolean reportsCommit;
+    private int spareSegments;
     private long sequence;
     private volatile long durableIndex;
 
@@ -52,7 +53,8 @@ public final class WalLoop implements Loop {
     private record SyncCommit(WalState state) implements WalTask {
     }
 
-    private record Read(LogTail.Missing missing) implements WalTask {
+    private record Read(long from, long to, long maxBytes, Consumer<List<EncodedEntry>> receiver)
+            implements WalTask {
     }
 
     private record Mark(WalSnapshot snapshot, long releaseBelow) implements WalTask {
@@ -97,7 +99,18 @@ public final class WalLoop implements Loop {
 
     /// Reads entries for a member that is behind. Any thread.
     public void read(LogTail.Missing missing) {
-        tasks.put(new Read(missing));
+        read(missing.from(), missing.to(), missing.maxBytes(),
+                entries -> raft.accept(new RaftEvent.Loaded(decode(entries))));
+    }
+
+    /// Reads entries as [Wal#read] does, and passes them on in a turn of this loop. Any thread.
+    public void read(long from, long to, long maxBytes, Consumer<List<EncodedEntry>> receiver) {
+        tasks.put(new Read(from, to, maxBytes, receiver));
+    }
+
+    /// Keeps so many segments beyond those that the member needs. Called before the loop runs.
+    public void keepSpareSegments(int count) {
+        spareSegments = count;
     }
 
     /// Number of bytes written since the start. Any thread.
@@ -140,12 +153,12 @@ public final class WalLoop implements Loop {
                 mustSync = true;
                 reportsCommit = true;
             }
-            case Read(LogTail.Missing missing) -> raft.accept(new RaftEvent.Loaded(decode(
-                    wal.read(missing.from(), missing.to(), missing.maxBytes()))));
+            case Read(long from, long to, long maxBytes, Consumer<List<EncodedEntry>> receiver) ->
+                    receiver.accept(wal.read(from, to, maxBytes));
             case Mark(WalSnapshot snapshot, long releaseBelow) -> {
                 finishBatch();
                 wal.saveSnapshot(snapshot);
-                wal.releaseBelow(releaseBelow);
+                wal.releaseBelow(releaseBelow, spareSegments);
                 LOG.info("saved snapshot to disk", "snapshot-index", snapshot.index());
             }
         }

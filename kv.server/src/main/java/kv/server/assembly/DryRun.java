@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.auth.token.TokenOptions;
+import kv.member.config.BackupConfig;
 import kv.member.config.MemberConfig;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
@@ -101,6 +102,8 @@ public final class DryRun {
                 findings.attempt("plugins", () -> PluginCatalog.open(config.storage().plugins()));
         Optional<StorageProvider> engine =
                 plugins.flatMap(found -> findings.attempt("plugins", () -> engine(found)));
+        plugins.ifPresent(found -> config.storage().backup().ifPresent(
+                backup -> findings.check("backup", () -> backup(found, backup))));
         running = inUse();
         Optional<TakeoverPreview> data =
                 engine.flatMap(provider -> findings.attempt("data", () -> data(provider)));
@@ -122,6 +125,11 @@ public final class DryRun {
                 .close();
         findings.ok("plugins", "storage engine " + provider.name());
         return provider;
+    }
+
+    private void backup(PluginCatalog plugins, BackupConfig backup) throws IOException {
+        plugins.backupTarget(backup.url(), backup.keyFile()).close();
+        findings.ok("backup", "a plugin takes the URL; the target was not contacted");
     }
 
     private boolean inUse() {

@@ -19,6 +19,8 @@ enum Part {
     CLIENT_LISTENERS,
     /// The plugins that check tokens and passwords.
     AUTHENTICATORS,
+    /// The target of the continuous backup.
+    BACKUP_TARGET,
     /// The data directory with its lock.
     DATA_DIRECTORY,
     /// The storage engine.

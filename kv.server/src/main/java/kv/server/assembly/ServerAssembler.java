@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import kv.api.service.Services;
+import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.http.Port;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
@@ -164,6 +165,8 @@ final class ServerAssembler {
         AuditStart.check(config.process().audit());
         var authenticators =
                 plugins.createAuthenticators(one -> assembly.add(Part.AUTHENTICATORS, one));
+        final Optional<BackupTarget> backup = config.storage().backup().map(given -> assembly.add(
+                Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
         ClusterBootstrap founding = new ClusterStart(files, ports.network()).check(config);
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
@@ -188,6 +191,7 @@ final class ServerAssembler {
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
                         ports.network(), ports.memory()).with(authenticators)));
+        backup.ifPresent(target -> server.backUpTo(target, Clock.SYSTEM));
         server.requireCompatiblePeers(founding);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();

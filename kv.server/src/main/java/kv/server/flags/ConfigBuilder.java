@@ -309,7 +309,8 @@ final class ConfigBuilder {
                 standing(values.durationNs("compaction-sleep-interval"), 0),
                 Math.min(defragMegabytes, MAX_MEGABYTES) << 20,
                 fsync(),
-                plugins());
+                plugins(),
+                new BackupReader(values).read());
     }
 
     private PluginConfig plugins() {

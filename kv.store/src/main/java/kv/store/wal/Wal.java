@@ -343,7 +343,12 @@ public final class Wal implements AutoCloseable {
     /// Deletes the segments that have no entry after this index. A snapshot record at or above it
     /// must have been saved.
     public void releaseBelow(long index) {
-        while (segments.size() > 1 && segments.get(1).firstIndex() <= index) {
+        releaseBelow(index, 0);
+    }
+
+    /// Like [#releaseBelow(long)], but keeps the newest `spare` of these segments.
+    public void releaseBelow(long index, int spare) {
+        while (segments.size() > spare + 1 && segments.get(spare + 1).firstIndex() <= index) {
             directory.delete(segments.removeFirst());
         }
         offsets.dropBefore(segments.getFirst());

@@ -115,6 +115,16 @@ final class OperationFlags {
                     "Keys whose values the console shows only after a click, which is logged; * is"
                             + " any text."));
 
+    static final List<Flag> BACKUP = List.of(
+            served("backup-url", TEXT, "", "Where the cluster keeps a continuous backup: "
+                    + "file:///DIRECTORY or s3://BUCKET/PATH; none if empty."),
+            served("backup-key-file", TEXT, "", "File with the key that encrypts the backup."),
+            served("backup-max-lag", DURATION, "5s", "How far the backup may be behind."),
+            served("backup-snapshot-interval", DURATION, "24h0m0s",
+                    "Time between two snapshots in the backup."),
+            served("backup-retention", DURATION, "168h0m0s",
+                    "How long a moment can be restored from the backup."));
+
     static final List<Flag> LEGACY = Stream.of("cluster-active-size", "cluster-remove-delay",
             "cluster-sync-interval", "config", "force", "max-result-buffer", "max-retry-attempts",
             "peer-heartbeat-interval", "peer-election-timeout", "retry-interval", "snapshot", "v",

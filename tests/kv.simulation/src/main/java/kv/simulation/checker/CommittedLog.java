@@ -76,6 +76,11 @@ public final class CommittedLog {
         return rows.size();
     }
 
+    /// The revision after a committed entry.
+    public long revisionAfter(long index) {
+        return row(index).revision();
+    }
+
     Row row(long index) {
         return rows.get((int) index - 1);
     }

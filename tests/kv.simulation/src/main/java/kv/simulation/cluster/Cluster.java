@@ -3,6 +3,7 @@ package kv.simulation.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -14,6 +15,7 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.raft.model.RaftConfig;
 import kv.server.flags.Flags;
+import kv.simulation.backup.FailingTarget;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
@@ -26,6 +28,7 @@ final class Cluster {
 
     /// In one of this many runs, the clocks of the members run at different speeds.
     private static final int UNEVEN = 3;
+    private static final long RETENTION_MS = 10_000;
 
     private final World world;
     private final Settings settings;
@@ -33,6 +36,7 @@ final class Cluster {
     private final Checkers checkers;
     private final PlantedBug plant;
     private final LogCorruption corruption;
+    private final Optional<FailingTarget> target;
     private final int snapshotCount;
     private final int catchUpEntries;
     private final List<Machine> machines = new ArrayList<>();
@@ -52,8 +56,10 @@ final class Cluster {
         int spread = world.random().nextInt(UNEVEN) == 0 ? MachineClock.SPREAD : 0;
         checkers = Checkers.of(world, spread);
         corruption = new LogCorruption(this);
+        target = settings.backup()
+                ? Optional.of(new FailingTarget(world, RETENTION_MS)) : Optional.empty();
         Machine.Shared shared = new Machine.Shared(network, checkers, plant,
-                limits(world.random().split()), corruption, spread);
+                limits(world.random().split()), corruption, spread, target);
         for (int number = 0; number < count; number++) {
             machines.add(new Machine(world, number, shared));
         }
@@ -104,6 +110,10 @@ final class Cluster {
         return corruption;
     }
 
+    Optional<FailingTarget> target() {
+        return target;
+    }
+
     List<Machine> machines() {
         return machines;
     }
@@ -133,6 +143,10 @@ final class Cluster {
                 "--snapshot-catchup-entries", Integer.toString(catchUpEntries)));
         flags.addAll(List.of(more));
         flags.addAll(plant.flags());
+        if (settings.backup()) {
+            flags.addAll(List.of("--backup-url=simulated:/", "--backup-max-lag=2s",
+                    "--backup-snapshot-interval=5s", "--backup-retention=" + RETENTION_MS + "ms"));
+        }
         return switch (Flags.read(flags, Map.of())) {
             case Flags.Request.Run run -> run.config();
             case Flags.Request.Print refusal -> throw new AssertionError(refusal.err());

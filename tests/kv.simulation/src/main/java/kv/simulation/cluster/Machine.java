@@ -16,6 +16,7 @@ import kv.member.InternalLimits;
 import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
+import kv.member.backup.BackupWriter;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
@@ -23,6 +24,7 @@ import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.storage.DirectoryEngines;
 import kv.member.storage.Engines;
+import kv.simulation.backup.FailingTarget;
 import kv.simulation.checker.MemberObserver;
 import kv.simulation.disk.PowerLoss;
 import kv.simulation.disk.SimulatedDisk;
@@ -64,15 +66,18 @@ final class Machine implements NetworkHost, Clock {
     /// @param limits internal limits of all members
     /// @param corruption corrupts logs
     /// @param clockSpread maximum deviation of the clocks, per mille
+    /// @param target where the members write their backup
     record Shared(SimulatedNetwork network, Checkers checkers, PlantedBug plant,
-            InternalLimits limits, LogCorruption corruption, int clockSpread) {
+            InternalLimits limits, LogCorruption corruption, int clockSpread,
+            Optional<FailingTarget> target) {
     }
 
     /// A running member.
     ///
-    /// @param threads the threads for its loops: raft, wal, apply, background loops, event loop
+    /// @param threads the threads for its loops: raft, wal, apply, background loops, event loop,
+    ///     and the backup if there is one
     record Running(Member member, MemberObserver observer, List<SimulatedThread> threads,
-            EventLoop loop, PeerRequestHandler peerHandler) {
+            EventLoop loop, PeerRequestHandler peerHandler, Optional<BackupWriter> backup) {
 
         SimulatedThread wal() {
             return threads.get(1);
@@ -228,15 +233,24 @@ final class Machine implements NetworkHost, Clock {
                 wakeups, this::read);
         observer.opened(member);
         EventLoop loop = new EventLoop();
-        List<SimulatedThread> created = threads(member, loop);
+        List<SimulatedThread> created = new ArrayList<>(threads(member, loop));
         for (int i = 0; i < threads.length; i++) {
             threads[i] = created.get(i);
         }
-        running = new Running(member, observer, created, loop, new PeerRequestHandler(member));
+        Optional<BackupWriter> backup = shared.target().map(target -> backUp(member, target));
+        backup.ifPresent(writer -> created.add(thread(List.of(writer))));
+        running = new Running(
+                member, observer, created, loop, new PeerRequestHandler(member), backup);
         member.loops().peers().expulsion().thenRun(() ->
                 world.trace().add("m" + number + " learns that it was removed"));
         created.forEach(SimulatedThread::start);
         member.tasks().publication().begin(new CompletableFuture<>());
+    }
+
+    private BackupWriter backUp(Member member, FailingTarget target) {
+        return member.backUpTo(target.connect(this),
+                job -> world.timeline().after(target.delayNs(), mine(() -> turn(job))),
+                () -> running.threads().getLast().wake());
     }
 
     private List<SimulatedThread> threads(Member member, EventLoop loop) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,9 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.MaintenanceService;
 import kv.member.Member;
 import kv.member.consensus.RaftEvent;
+import kv.simulation.backup.BackupChecker;
+import kv.simulation.backup.FailingTarget;
+import kv.simulation.backup.MapTarget;
 import kv.simulation.checker.Report;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.World;
@@ -38,6 +42,7 @@ public final class Simulation {
     private final Administrator administrator;
     private final LeaseClient leases;
     private final RightsClient rights;
+    private final Optional<BackupChecker> backups;
     private final List<Integer> hashes = new ArrayList<>();
 
     public Simulation(long seed, Settings settings) {
@@ -60,6 +65,8 @@ public final class Simulation {
         administrator = settings.spares() > 0 ? new Administrator(cluster, replaces) : null;
         faults = new FaultInjector(cluster, settings.spares() > 0 && !replaces);
         faults.restartMachines();
+        backups = cluster.target().map(target ->
+                new BackupChecker(world, cluster.checkers().committedLog(), target.stored()));
     }
 
     /// Runs a seed to its end.
@@ -86,6 +93,7 @@ public final class Simulation {
     public Report run() {
         runFor(TimeUnit.SECONDS.toNanos(settings.seconds()));
         faults.end();
+        cluster.target().ifPresent(FailingTarget::endFaults);
         runFor(CALM_NS);
         clients.forEach(KeyClient::stop);
         leases.stop();
@@ -108,7 +116,20 @@ public final class Simulation {
         await("a hash from each member", () -> hashes.size() == members().size());
         world.invariants().require(
                 Set.copyOf(hashes).size() == 1, "equal HashKV", hashes::toString);
+        backups.ifPresent(this::checkBackup);
         return report();
+    }
+
+    private void checkBackup(BackupChecker checker) {
+        long revision = cluster.checkers().committedLog().model().revision();
+        await("backup of revision " + revision, () -> members().stream().anyMatch(machine ->
+                machine.running().backup().orElseThrow().metrics().revision() == revision));
+        checker.checkAll(revision);
+    }
+
+    /// The backup that the members have written.
+    MapTarget backup() {
+        return cluster.target().orElseThrow().stored();
     }
 
     private Report report() {

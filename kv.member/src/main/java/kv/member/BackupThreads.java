@@ -1,0 +1,69 @@
+package kv.member;
+
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import kv.api.spi.backup.BackupTarget;
+import kv.member.backup.BackupWriter;
+import kv.member.local.LocalCall;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+import kv.member.loop.LoopThread;
+
+/// Runs the continuous backup of a [KvServer]: its loop on `kvd-backup`, and the calls of the
+/// target on `kvd-backup-target`. A stop does not wait for a call that hangs.
+final class BackupThreads implements AutoCloseable {
+
+    private static final Log LOG = Log.of(BackupThreads.class);
+
+    /// One for the log and one for snapshots, and the same for what an earlier term has left.
+    private static final int TARGET_THREADS = 4;
+    /// How long a stop waits for the target.
+    private static final long FLUSH_MS = 3_000;
+
+    private final LoopThread thread;
+    private final BackupWriter writer;
+    private volatile boolean started;
+
+    BackupThreads(Member member, BackupTarget target, Clock clock, Consumer<Throwable> onFailure) {
+        thread = new LoopThread("kvd-backup", clock, onFailure);
+        var calls = new ThreadPoolExecutor(TARGET_THREADS, TARGET_THREADS, 10, TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().name("kvd-backup-target").daemon().factory());
+        calls.allowCoreThreadTimeOut(true);
+        writer = member.backUpTo(target, calls, thread);
+        member.services().tracking().localCalls()
+                .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
+    }
+
+    void start() {
+        thread.start(List.of(writer));
+        started = true;
+    }
+
+    /// Stores what is applied, before and after a task during which more may be applied. The first
+    /// time is needed because the next leader may be stopping too.
+    void flushAround(Runnable task) {
+        boolean works = started && flush();
+        task.run();
+        if (works) {
+            flush();
+        }
+    }
+
+    private boolean flush() {
+        boolean stored =
+                writer.flush().completeOnTimeout(false, FLUSH_MS, TimeUnit.MILLISECONDS).join();
+        if (!stored) {
+            LOG.warn("stopping before the backup is complete; the next leader continues it");
+        }
+        return stored;
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

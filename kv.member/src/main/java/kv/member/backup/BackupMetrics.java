@@ -1,0 +1,105 @@
+package kv.member.backup;
+
+import com.google.gson.JsonObject;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.loop.Clock;
+
+/// The state of the backup for other threads. Written on the writer's loop.
+public final class BackupMetrics {
+
+    private static final double MS_PER_SECOND = 1000;
+
+    private final Clock clock;
+    private final long maxLagMs;
+    private final Map<String, String> errors = new ConcurrentSkipListMap<>();
+    private volatile boolean writing;
+    private volatile long restorableMs;
+    private volatile long revision;
+    private volatile long failures;
+    private volatile long gaps;
+
+    BackupMetrics(Clock clock, long maxLagMs) {
+        this.clock = clock;
+        this.maxLagMs = maxLagMs;
+    }
+
+    void bind(MetricRegistry registry, CountedTarget target) {
+        registry.gauge("kvd_backup_writing", "1 if this member writes the backup.", Map.of(),
+                () -> writing ? 1 : 0);
+        registry.gauge("kvd_backup_age_seconds",
+                "The age of the newest restorable moment; 0 if this member does not write.",
+                Map.of(), () -> ageMs() / MS_PER_SECOND);
+        registry.gauge("kvd_backup_max_lag_seconds", "The value of --backup-max-lag.", Map.of(),
+                () -> maxLagMs / MS_PER_SECOND);
+        registry.gauge("kvd_backup_revision",
+                "The newest restorable revision; 0 without a snapshot, or if this member does not"
+                        + " write.", Map.of(), this::revision);
+        registry.counter("kvd_backup_failures_total", "Steps of the backup that have failed.",
+                Map.of(), this::failures);
+        registry.counter("kvd_backup_gaps_total",
+                "Histories that were begun because no earlier one could be continued.", Map.of(),
+                this::gaps);
+        registry.counter("kvd_backup_written_bytes_total",
+                "Compressed bytes of the stored pieces.", Map.of(), target::writtenBytes);
+    }
+
+    /// The response to the call `/kvd/backup`. Its error is that of a step which still fails.
+    public JsonObject report() {
+        JsonObject report = new JsonObject();
+        report.addProperty("writing", writing);
+        report.addProperty("ageMs", ageMs());
+        report.addProperty("maxLagMs", maxLagMs);
+        report.addProperty("revision", revision());
+        report.addProperty("error", writing ? errors.values().stream().findFirst().orElse("") : "");
+        return report;
+    }
+
+    /// The age of the newest restorable moment; 0 if this member does not write.
+    public long ageMs() {
+        return writing ? Math.max(0, clock.unixMs() - restorableMs) : 0;
+    }
+
+    /// The newest restorable revision; 0 without a snapshot, or if this member does not write.
+    public long revision() {
+        return writing ? revision : 0;
+    }
+
+    /// How many steps have failed.
+    public long failures() {
+        return failures;
+    }
+
+    /// How many histories this member has begun because it could not continue an earlier one.
+    public long gaps() {
+        return gaps;
+    }
+
+    /// Until a new leader knows better, the age counts from its election.
+    void leads(boolean leads) {
+        if (leads && !writing) {
+            restorable(clock.unixMs(), 0);
+            errors.clear();
+        }
+        writing = leads;
+    }
+
+    void restorable(long timeMs, long newest) {
+        restorableMs = timeMs;
+        revision = newest;
+    }
+
+    void failed(String activity, String error) {
+        failures = failures + 1;
+        errors.put(activity, String.valueOf(error));
+    }
+
+    void works(String activity) {
+        errors.remove(activity);
+    }
+
+    void gap() {
+        gaps = gaps + 1;
+    }
+}

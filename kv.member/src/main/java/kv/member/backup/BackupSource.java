@@ -1,0 +1,35 @@
+package kv.member.backup;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import kv.member.archive.Origin;
+import kv.store.mvcc.ReadView;
+import kv.store.mvcc.StateSnapshot;
+import kv.store.wal.EncodedEntry;
+
+/// What the backup needs of its member. No method blocks; futures complete on any thread.
+public interface BackupSource {
+
+    /// The term in which this member leads and has applied an entry; 0 if there is none.
+    long leadingTerm();
+
+    /// The newest applied state.
+    ReadView view();
+
+    /// The newest entry in the member's own log. A quorum may have committed later ones.
+    long durableIndex();
+
+    /// The member and its settings.
+    Origin origin();
+
+    /// Completes when the view has all entries that were committed before the call.
+    CompletableFuture<Void> catchUp();
+
+    /// Reads consecutive entries, at least one; none if the log no longer has the first.
+    ///
+    /// @param to the index after the last one
+    CompletableFuture<List<EncodedEntry>> read(long from, long to, long maxBytes);
+
+    /// Takes a snapshot of the newest state. The caller closes it.
+    CompletableFuture<StateSnapshot> snapshot();
+}

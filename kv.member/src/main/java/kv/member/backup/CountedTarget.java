@@ -1,0 +1,71 @@
+package kv.member.backup;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+
+/// Counts the bytes that are stored at a target. Once it is closed, jobs that still run can change
+/// nothing there; the target itself is closed by its owner.
+final class CountedTarget implements BackupTarget {
+
+    private final BackupTarget target;
+    private final AtomicLong writtenBytes = new AtomicLong();
+    private volatile boolean closed;
+
+    CountedTarget(BackupTarget target) {
+        this.target = target;
+    }
+
+    long writtenBytes() {
+        return writtenBytes.get();
+    }
+
+    @Override
+    public void write(String name, Content content) throws IOException {
+        AtomicLong bytes = new AtomicLong();
+        open().write(name, out -> content.writeTo(counting(out, bytes)));
+        writtenBytes.addAndGet(bytes.get());
+    }
+
+    private static OutputStream counting(OutputStream stored, AtomicLong bytes) {
+        return new FilterOutputStream(stored) {
+            @Override
+            public void write(byte[] source, int offset, int length) throws IOException {
+                out.write(source, offset, length);
+                bytes.addAndGet(length);
+            }
+        };
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        return open().read(name);
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        return open().list(prefix, after, limit);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        open().delete(name);
+    }
+
+    private BackupTarget open() throws IOException {
+        if (closed) {
+            throw new IOException("the member has stopped");
+        }
+        return target;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

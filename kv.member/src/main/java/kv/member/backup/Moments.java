@@ -1,0 +1,69 @@
+package kv.member.backup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import kv.member.archive.Moment;
+
+/// The moments that are noted and not yet stored. During a long outage they get further apart, so
+/// that their number is bounded. Confined to the writer's loop.
+final class Moments {
+
+    /// The usual time between two moments, and so the precision of a restore to a time.
+    static final long STEP_MS = 100;
+    static final int MAX_COUNT = 4096;
+
+    private List<Moment> noted = new ArrayList<>();
+    private long stepMs = STEP_MS;
+    private long oldestIndex = Long.MAX_VALUE;
+    private long newestIndex;
+
+    /// Notes a moment, unless its index is known already. The newest one is always kept.
+    void note(Moment moment) {
+        if (moment.index() <= newestIndex) {
+            return;
+        }
+        oldestIndex = Math.min(oldestIndex, moment.index());
+        newestIndex = moment.index();
+        int size = noted.size();
+        if (size > 1 && noted.getLast().timeMs() - noted.get(size - 2).timeMs() < stepMs) {
+            noted.removeLast();
+        } else if (size == MAX_COUNT) {
+            noted = new ArrayList<>(
+                    IntStream.range(0, size / 2).mapToObj(i -> noted.get(2 * i)).toList());
+            stepMs *= 2;
+        }
+        noted.add(moment);
+    }
+
+    long newestIndex() {
+        return newestIndex;
+    }
+
+    /// Returns a stored moment and the noted ones after it, up to an index. Their times do not
+    /// decrease, although the stored one may be from another clock.
+    List<Moment> between(Moment stored, long lastIndex) {
+        List<Moment> found = new ArrayList<>(List.of(stored));
+        for (Moment moment : noted) {
+            if (moment.index() > stored.index() && moment.index() <= lastIndex) {
+                found.add(new Moment(moment.index(), moment.revision(),
+                        Math.max(moment.timeMs(), found.getLast().timeMs())));
+            }
+        }
+        return found;
+    }
+
+    /// The time up to which a stored moment was the newest one, as far as this member has seen.
+    long currentUntilMs(Moment stored) {
+        boolean seen = stored.index() >= oldestIndex && !noted.isEmpty();
+        return seen ? Math.max(stored.timeMs(), noted.getFirst().timeMs() - stepMs)
+                : stored.timeMs();
+    }
+
+    void forgetUpTo(long index) {
+        noted.removeIf(moment -> moment.index() <= index);
+        if (noted.size() < MAX_COUNT / 4) {
+            stepMs = STEP_MS;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package kv.member.backup;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import kv.member.archive.Fingerprint;
+import kv.store.wal.EncodedEntry;
+
+/// The committed entries of this member, as the backup stores them: without [Secrets]. Confined to
+/// the writer's loop.
+final class OwnLog {
+
+    /// The most that is read at once, because writes of the log wait meanwhile.
+    private static final long SLICE_BYTES = 512 << 10;
+    /// The heap that an entry needs besides its content.
+    private static final int ENTRY_BYTES = 64;
+    /// How far a fingerprint looks back for a command.
+    private static final int MAX_LOOK_BACK = 256;
+
+    private final BackupSource source;
+    private final Jobs jobs;
+
+    OwnLog(BackupSource source, Jobs jobs) {
+        this.source = source;
+        this.jobs = jobs;
+    }
+
+    /// Reads entries up to `last`, or until they take `maxBytes`; none if the first is gone.
+    CompletableFuture<List<EncodedEntry>> read(long first, long last, long maxBytes) {
+        return readInto(new ArrayList<>(), first, last, maxBytes);
+    }
+
+    private CompletableFuture<List<EncodedEntry>> readInto(
+            List<EncodedEntry> read, long next, long last, long leftBytes) {
+        if (next > last || leftBytes <= 0) {
+            return completedFuture(read);
+        }
+        return jobs.await(source.read(next, last + 1, Math.min(leftBytes, SLICE_BYTES)))
+                .thenCompose(slice -> {
+                    long bytes = 0;
+                    for (EncodedEntry entry : slice) {
+                        read.add(Secrets.removeFrom(entry));
+                        bytes += ENTRY_BYTES + entry.content().length;
+                    }
+                    return slice.isEmpty() ? completedFuture(read)
+                            : readInto(read, next + slice.size(), last, leftBytes - bytes);
+                });
+    }
+
+    /// Computes the fingerprint after an entry; [Fingerprint#UNKNOWN] if the log is too short.
+    CompletableFuture<Long> fingerprintAt(long index) {
+        return lookBack(index, new ArrayList<>());
+    }
+
+    private CompletableFuture<Long> lookBack(long index, List<EncodedEntry> later) {
+        if (index < 1 || later.size() == MAX_LOOK_BACK) {
+            return completedFuture(Fingerprint.UNKNOWN);
+        }
+        return read(index, index, 1).thenCompose(found -> {
+            later.addAll(0, found);
+            return found.isEmpty() || Fingerprint.beginsAt(found.getFirst())
+                    ? completedFuture(Fingerprint.after(Fingerprint.UNKNOWN, later))
+                    : lookBack(index - 1, later);
+        });
+    }
+}

@@ -1,0 +1,78 @@
+package kv.member.backup;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import kv.member.archive.Moment;
+import kv.member.archive.Origin;
+import kv.member.archive.Piece;
+import kv.member.snapshot.SnapshotStreams;
+import kv.store.bolt.BoltStream;
+import kv.store.lease.RowsWithoutCheckpoints;
+import kv.store.mvcc.StateSnapshot;
+
+/// A snapshot of the engine on its way to the target. It is closed if the target takes nothing for
+/// a minute, because the engine cannot free deleted data meanwhile. Any thread.
+final class SnapshotUpload implements AutoCloseable {
+
+    private static final long STALL_MS = TimeUnit.NANOSECONDS.toMillis(SnapshotStreams.STALL_NS);
+
+    private final Parts parts;
+    private final StateSnapshot snapshot;
+    private final BooleanSupplier canceled;
+    private final Moment moment;
+    private final Origin origin;
+    private final AtomicBoolean moved = new AtomicBoolean();
+    private volatile boolean closed;
+
+    SnapshotUpload(Parts parts, StateSnapshot snapshot, BooleanSupplier canceled) {
+        this.parts = parts;
+        this.snapshot = snapshot;
+        this.canceled = canceled;
+        moment = new Moment(
+                snapshot.position().appliedIndex(), snapshot.position().revision(), parts.nowMs());
+        origin = parts.source().origin();
+        parts.clock().after(STALL_MS, this::watch);
+    }
+
+    private void watch() {
+        if (!closed && moved.getAndSet(false)) {
+            parts.clock().after(STALL_MS, this::watch);
+        } else {
+            close();
+        }
+    }
+
+    long index() {
+        return moment.index();
+    }
+
+    /// Stores the snapshot. Blocks.
+    Piece store(String history, long fingerprint) throws IOException {
+        Piece piece = Piece.snapshot(history, moment, fingerprint);
+        proceed();
+        BoltStream file = BoltStream.of(new RowsWithoutCheckpoints(snapshot.rows()), () -> {
+            proceed();
+            return false;
+        }).orElseThrow();
+        parts.archive().writeSnapshot(piece, origin, file, this::proceed);
+        return piece;
+    }
+
+    private void proceed() {
+        moved.setRelease(true);
+        if (closed) {
+            throw new IllegalStateException("the target has taken no data for a minute");
+        }
+        if (canceled.getAsBoolean()) {
+            throw new IllegalStateException("this member no longer writes the history");
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        snapshot.close();
+    }
+}

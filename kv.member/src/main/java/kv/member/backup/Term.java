@@ -1,0 +1,141 @@
+package kv.member.backup;
+
+import java.util.random.RandomGenerator;
+import kv.member.archive.Moment;
+import kv.member.log.Log;
+import kv.store.mvcc.ReadView;
+
+/// The backup during one term that this member leads. Confined to the writer's loop.
+///
+/// It outlasts the leadership until the entries of the term are stored: if the other members are
+/// lost, nobody else will store them.
+final class Term {
+
+    private static final Log LOG = Log.of(Term.class);
+
+    private final Parts parts;
+    private final long number;
+    private final RandomGenerator random;
+    private final Moments moments = new Moments();
+    private final Retries retries;
+    private boolean mayContinue;
+    private boolean choosing;
+    private boolean reported;
+    /// The choice, until the history has a piece; else null.
+    private HistoryChoice.Chosen unreported;
+    /// Null while no history is chosen, like `upkeep`.
+    private LogShipping shipping;
+    private Upkeep upkeep;
+
+    /// @param mayContinue whether the first history may be one that exists
+    Term(Parts parts, long number, RandomGenerator random, boolean mayContinue) {
+        this.parts = parts;
+        this.number = number;
+        this.random = random;
+        this.mayContinue = mayContinue;
+        retries = new Retries(parts, "log", parts.settings().config().maxLagMs());
+    }
+
+    long number() {
+        return number;
+    }
+
+    /// Whether the next term may continue a history.
+    boolean mayContinue() {
+        return mayContinue;
+    }
+
+    /// Whether all that is applied in this term can be restored.
+    boolean complete() {
+        return shipping != null && shipping.complete() && upkeep.restorable();
+    }
+
+    /// Whether another leader has taken over, and nothing is left that can be stored now.
+    boolean over() {
+        return parts.source().view().term() != number
+                && (shipping == null || shipping.complete() || retries.failing());
+    }
+
+    void hurry() {
+        retries.hurry();
+        if (shipping != null) {
+            shipping.hurry();
+        }
+    }
+
+    void turn(long nowNs) {
+        boolean leads = parts.source().leadingTerm() == number;
+        ReadView view = parts.source().view();
+        if (view.term() == number) {
+            moments.note(new Moment(view.appliedIndex(), view.revision(), parts.nowMs()));
+        }
+        if (shipping != null && shipping.over()) {
+            stop();
+        }
+        if (shipping == null) {
+            if (leads && !choosing && retries.allowed(nowNs)) {
+                choose();
+            }
+            return;
+        }
+        shipping.turn(nowNs, leads);
+        HistoryEnd end = shipping.end();
+        if (end.isNew()) {
+            return;
+        }
+        report();
+        if (leads) {
+            upkeep.turn(nowNs);
+        }
+        if (upkeep.restorable()) {
+            parts.metrics().restorable(
+                    shipping.complete() ? parts.nowMs() : moments.currentUntilMs(end.moment()),
+                    end.moment().revision());
+        }
+    }
+
+    private void choose() {
+        choosing = true;
+        new HistoryChoice(parts, random, mayContinue).choose(number)
+                .whenComplete((chosen, failure) -> {
+                    choosing = false;
+                    if (failure == null) {
+                        unreported = chosen;
+                        moments.forgetUpTo(chosen.end().moment().index());
+                        shipping = new LogShipping(parts, chosen.end(), moments, retries);
+                        upkeep = new Upkeep(parts, shipping, chosen.restorable());
+                    } else if (parts.source().leadingTerm() == number) {
+                        retries.failed(failure);
+                    }
+                });
+    }
+
+    private void report() {
+        if (unreported == null) {
+            return;
+        }
+        HistoryEnd end = unreported.end();
+        if (!end.isNew() || unreported.reasons().isEmpty() && !reported) {
+            LOG.info(end.isNew() ? "began a history of the backup" : "continuing the backup",
+                    "history", end.history(), "index", end.index());
+        } else {
+            parts.metrics().gap();
+            LOG.warn("the backup has a gap: began a new history, which can be restored once its"
+                    + " first snapshot is stored", "history", end.history(), "index", end.index(),
+                    "earlier-histories", unreported.reasons());
+        }
+        unreported = null;
+        reported = true;
+        mayContinue = true;
+    }
+
+    /// Leaves the history. A piece that is on its way may still arrive.
+    void stop() {
+        if (shipping != null) {
+            upkeep.stop();
+            shipping.stop();
+            shipping = null;
+            upkeep = null;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package kv.member.backup;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import kv.member.archive.History;
+import kv.member.archive.Piece;
+import kv.member.log.Log;
+
+/// Looks after one history in rounds: lists the catalog, stores a snapshot if one is due, and
+/// deletes what is too old. Each round starts from what the target has, so it also notices that
+/// objects have vanished. Confined to the writer's loop.
+final class Upkeep {
+
+    private static final Log LOG = Log.of(Upkeep.class);
+    private static final long MAX_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
+    private static final long MAX_RETRY_MS = TimeUnit.MINUTES.toMillis(1);
+
+    private final Parts parts;
+    private final LogShipping shipping;
+    private final Retries retries;
+    private final long pauseMs;
+    private boolean restorable;
+    private boolean busy;
+    private long nextNs;
+    private volatile boolean stopped;
+
+    Upkeep(Parts parts, LogShipping shipping, boolean restorable) {
+        this.parts = parts;
+        this.shipping = shipping;
+        this.restorable = restorable;
+        pauseMs = Math.min(MAX_PAUSE_MS, parts.settings().config().snapshotIntervalMs() / 2);
+        retries = new Retries(parts, "snapshots and retention", Math.min(pauseMs, MAX_RETRY_MS));
+        nextNs = parts.clock().nowNs();
+    }
+
+    /// Whether the history has a snapshot.
+    boolean restorable() {
+        return restorable;
+    }
+
+    /// Cancels the snapshot that is being stored.
+    void stop() {
+        stopped = true;
+    }
+
+    void turn(long nowNs) {
+        if (busy || nowNs - nextNs < 0 || !retries.allowed(nowNs)) {
+            return;
+        }
+        busy = true;
+        parts.jobs().run(parts.archive()::catalog).thenCompose(this::round)
+                .whenComplete((_, failure) -> {
+                    busy = false;
+                    if (failure == null) {
+                        retries.succeeded();
+                        nextNs = parts.clock().nowNs() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+                    } else if (!stopped) {
+                        retries.failed(failure);
+                    }
+                });
+    }
+
+    private CompletableFuture<Void> round(List<History> catalog) {
+        Optional<History> own = catalog.stream().filter(history -> !history.logs().isEmpty()
+                && history.id().equals(shipping.end().history())).findFirst();
+        if (own.isEmpty()) {
+            shipping.stop();
+            throw new IllegalStateException(
+                    "history " + shipping.end().history() + " has vanished from the target");
+        }
+        List<Piece> snapshots = own.get().snapshots();
+        restorable = !snapshots.isEmpty();
+        var retention = new Retention(parts.archive(), parts.source().origin(), parts.nowMs());
+        CompletableFuture<Void> stored = !stopped && (!restorable || due(snapshots.getLast()))
+                ? storeSnapshot() : completedFuture(null);
+        // A full target needs the deletions all the more.
+        return stored.handle((_, _) -> null).thenCompose(_ -> parts.jobs().run(() -> {
+            retention.apply(catalog, own.get());
+            return null;
+        })).thenCompose(_ -> stored);
+    }
+
+    private boolean due(Piece newest) {
+        return parts.nowMs() - newest.timeMs() >= parts.settings().config().snapshotIntervalMs()
+                && parts.source().view().appliedIndex() > newest.last();
+    }
+
+    /// The log goes first, so that the end of a history is always a piece of the log.
+    private CompletableFuture<Void> storeSnapshot() {
+        String history = shipping.end().history();
+        return parts.jobs().await(parts.source().snapshot()).thenCompose(snapshot -> {
+            SnapshotUpload upload = new SnapshotUpload(parts, snapshot, () -> stopped);
+            return shipping.reach(upload.index())
+                    .thenCompose(_ -> parts.log().fingerprintAt(upload.index()))
+                    .thenCompose(print -> parts.jobs().run(() -> upload.store(history, print)))
+                    .whenComplete((_, _) -> upload.close());
+        }).thenAccept(piece -> {
+            restorable = true;
+            LOG.info("stored a snapshot in the backup", "history", history,
+                    "snapshot-index", piece.last(), "revision", piece.revision());
+        });
+    }
+}

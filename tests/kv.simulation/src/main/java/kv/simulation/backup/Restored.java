@@ -1,0 +1,74 @@
+package kv.simulation.backup;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.member.archive.ApplyInputs;
+import kv.member.archive.Archive;
+import kv.member.archive.EntryChain;
+import kv.member.archive.History;
+import kv.member.archive.LogPiece;
+import kv.member.archive.Piece;
+import kv.member.service.Headers;
+import kv.member.stopped.Replay;
+import kv.member.version.ApplyRules;
+import kv.simulation.disk.SimulatedDisk;
+import kv.simulation.engine.CrashingHeap;
+import kv.store.bolt.BoltFile;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.ReadView;
+
+/// Restores a state from a backup, with the reader and the replay of `kvd backup restore`.
+public final class Restored {
+
+    private static final Path FILE = Path.of("/snapshot.db");
+
+    private Restored() {
+    }
+
+    /// Applies the entries after a snapshot up to a revision, or to the end.
+    public static ReadView view(Archive archive, History history, Piece snapshot, long revision)
+            throws IOException {
+        MvccOptions options =
+                MvccOptions.defaults(new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)))
+                        .withValueCacheBytes(1 << 16);
+        StorageEngine engine = load(archive, snapshot);
+        Replay replay = new Replay(engine, options);
+        EntryChain chain = archive.entriesAfter(history, snapshot);
+        while (replay.revision() < revision) {
+            Optional<LogPiece> next = chain.next();
+            if (next.isEmpty()) {
+                break;
+            }
+            ApplyInputs inputs = next.get().origin().inputs();
+            replay.use(inputs.minLeaseTtlSeconds(), inputs.maxLearners(),
+                    ApplyRules.decode(inputs.assumedRules()));
+            replay.apply(next.get().entries(), revision);
+        }
+        replay.finish();
+        return MvccStore.open(engine, options, Headers.REVISION_ONLY).view();
+    }
+
+    private static StorageEngine load(Archive archive, Piece snapshot) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        archive.readSnapshot(snapshot, bytes);
+        SimulatedDisk disk = new SimulatedDisk(0);
+        try (StoreFile file = disk.open(FILE, OpenMode.CREATE_NEW)) {
+            file.write(ByteBuffer.wrap(bytes.toByteArray()), 0);
+        }
+        StorageEngine engine = new CrashingHeap(0).open(Path.of("/"), StorageOptions.small());
+        try (BoltFile file = BoltFile.open(disk, FILE)) {
+            Replay.load(file, engine, snapshot.last(), _ -> { });
+        }
+        return engine;
+    }
+}

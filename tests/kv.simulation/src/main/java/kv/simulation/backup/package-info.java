@@ -1,0 +1,2 @@
+/// The target of the continuous backup, its faults, and restores from it.
+package kv.simulation.backup;

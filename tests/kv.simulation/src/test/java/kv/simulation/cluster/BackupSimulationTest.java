@@ -1,0 +1,62 @@
+package kv.simulation.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import kv.member.archive.Archive;
+import kv.member.archive.DamagedPiece;
+import kv.member.archive.History;
+import kv.member.archive.Piece;
+import kv.simulation.backup.Restored;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Simulated clusters with faults write a backup to a failing target. Restores to random revisions
+/// must equal the model. `-Dkvd.seed=N` runs only one seed, `-Dkvd.backup.seeds=N` the seeds 1 to
+/// N.
+class BackupSimulationTest {
+
+    static LongStream seeds() {
+        Long one = Long.getLong("kvd.seed");
+        return one != null ? LongStream.of(one)
+                : LongStream.rangeClosed(1, Long.getLong("kvd.backup.seeds", 6));
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void restoresEqualTheModel(long seed) {
+        assertTrue(Simulation.run(seed, Settings.of(seed).withBackup()).entries() > 0);
+    }
+
+    @Test
+    void aPlantedGapIsFound() throws IOException {
+        Simulation simulation = new Simulation(1, Settings.of(1).withSeconds(15).withBackup());
+        simulation.run();
+        Archive archive = new Archive(simulation.backup());
+        History intact = archive.histories().stream()
+                .filter(history -> history.snapshots().size() > 1).findFirst().orElseThrow();
+        Piece snapshot = intact.snapshots().getFirst();
+        long lost = intact.snapshots().get(1).last();
+        assertEquals(List.of(), intact.gaps());
+
+        intact.logs().stream().filter(log -> log.first() <= lost && lost <= log.last())
+                .forEach(log -> simulation.backup().delete(log.name()));
+
+        History damaged = archive.histories().stream()
+                .filter(history -> history.id().equals(intact.id())).findFirst().orElseThrow();
+        History.Gap gap = damaged.gaps().getFirst();
+        assertTrue(gap.first() <= lost && lost <= gap.last(), gap::toString);
+        assertEquals("the entries " + gap.first() + " to " + gap.last() + " of history "
+                + intact.id() + " are missing", assertThrows(DamagedPiece.class, () ->
+                        Restored.view(archive, damaged, snapshot, Long.MAX_VALUE)).getMessage());
+        long reachable = gap.reachable().orElseThrow().revision();
+        assertEquals(reachable, Restored.view(archive, damaged, snapshot, reachable).revision());
+    }
+}
