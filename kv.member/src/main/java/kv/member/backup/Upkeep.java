@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import kv.api.spi.storage.StorageException;
 import kv.member.archive.History;
 import kv.member.archive.Piece;
 import kv.member.log.Log;
@@ -58,6 +59,10 @@ final class Upkeep {
                     if (failure == null) {
                         retries.succeeded();
                         nextNs = parts.clock().nowNs() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+                    } else if (failure.getCause() instanceof StorageException damaged) {
+                        parts.jobs().onLoop(() -> {
+                            throw damaged; // stops the member, which a future would not
+                        });
                     } else if (!stopped) {
                         retries.failed(failure);
                     }
