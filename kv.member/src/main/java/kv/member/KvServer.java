@@ -179,7 +179,7 @@ public final class KvServer implements RunningMember {
 
     /// The audit, which has no sinks until the caller adds them.
     public Audit audit() {
-        return services.tracking().audit();
+        return member.services().tracking().audit();
     }
 
     /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
