@@ -36,6 +36,8 @@ final class BackupReplay {
     private final StorageProvider provider;
     private final StorageOptions options;
     private final PrintStream err;
+    /// Those of the previous piece; null before the first.
+    private ApplyInputs inputs;
     private long unshownBytes;
     private Reached reached;
 
@@ -130,10 +132,12 @@ final class BackupReplay {
     private void apply(LogPiece piece, Replay replay) {
         List<EncodedEntry> entries = piece.entries().stream()
                 .takeWhile(entry -> entry.index() <= point.index()).toList();
-        ApplyInputs inputs = piece.origin().inputs();
         try {
-            replay.use(inputs.minLeaseTtlSeconds(), inputs.maxLearners(),
-                    ApplyRules.decode(inputs.assumedRules()));
+            if (!piece.origin().inputs().equals(inputs)) {
+                inputs = piece.origin().inputs();
+                replay.use(inputs.minLeaseTtlSeconds(), inputs.maxLearners(),
+                        ApplyRules.decode(inputs.assumedRules()));
+            }
             replay.apply(entries, point.revision());
         } catch (InvariantError unknown) {
             throw SnapshotFailure.because(piece.piece().name() + " has an entry that this release"

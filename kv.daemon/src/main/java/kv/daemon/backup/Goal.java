@@ -5,8 +5,10 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.member.archive.Archive;
+import kv.member.archive.DamagedPiece;
 import kv.member.archive.History;
 import kv.member.archive.Moment;
 import kv.member.archive.Piece;
@@ -45,21 +47,30 @@ record Goal(Scale scale, long value) {
         if (history.snapshots().isEmpty()) {
             throw withoutSnapshot(history, histories);
         }
+        requireNoGap(history);
+        return switch (scale) {
+            case INDEX -> new RestorePoint(history, value, Long.MAX_VALUE);
+            case REVISION -> new RestorePoint(history, Long.MAX_VALUE, value);
+            case TIME ->
+                    new RestorePoint(history, indexAtTime(archive, history, err), Long.MAX_VALUE);
+        };
+    }
+
+    private long indexAtTime(Archive archive, History history, PrintStream err) throws IOException {
         Moment last = last(history);
-        if (scale != Scale.TIME || value < last.timeMs()) {
-            requireNoGap(history, scale, value);
-            return switch (scale) {
-                case INDEX -> new RestorePoint(history, value, Long.MAX_VALUE);
-                case REVISION -> new RestorePoint(history, Long.MAX_VALUE, value);
-                case TIME -> new RestorePoint(history,
-                        archive.momentAt(history, value).orElseThrow().index(), Long.MAX_VALUE);
-            };
+        if (equals(END)) {
+            return last.index();
         }
-        requireNoGap(history, Scale.INDEX, last.index());
-        if (!equals(END) && value > last.timeMs()) {
+        if (value > last.timeMs()) {
             err.println("warning: the backup has nothing between " + last + " and " + this);
         }
-        return new RestorePoint(history, last.index(), Long.MAX_VALUE);
+        try {
+            return archive.momentAt(history, value).orElseThrow().index();
+        } catch (DamagedPiece damaged) {
+            throw RestorePoint.unreachable(damaged.getMessage(), history,
+                    history.pieces().map(Piece::end).filter(end -> end.timeMs() < value)
+                            .max(Comparator.comparingLong(Moment::index)).orElse(first(history)));
+        }
     }
 
     /// The history that began last before the time, unless another one was still written then.
@@ -98,14 +109,15 @@ record Goal(Scale scale, long value) {
                 .orElseGet(() -> SnapshotFailure.because(damage + ". Next: see kvd backup list."));
     }
 
-    private static void requireNoGap(History history, Scale scale, long value) {
+    private void requireNoGap(History history) {
         Moment reached = history.spans().reversed().stream()
                 .filter(span -> scale.of(span.from()) <= value).findFirst().orElseThrow().to();
-        if (scale.of(reached) < value) {
-            History.Gap gap = history.gaps().stream()
-                    .filter(one -> one.last() > reached.index()).findFirst().orElseThrow();
-            throw RestorePoint.unreachable("the entries " + gap.first() + " to " + gap.last()
-                    + " of history " + history.id() + " are missing", history, reached);
+        Optional<History.Gap> gap =
+                history.gaps().stream().filter(one -> one.last() > reached.index()).findFirst();
+        if (scale.of(reached) < value && gap.isPresent()) {
+            throw RestorePoint.unreachable("the entries " + gap.get().first() + " to "
+                    + gap.get().last() + " of history " + history.id() + " are missing", history,
+                    reached);
         }
     }
 

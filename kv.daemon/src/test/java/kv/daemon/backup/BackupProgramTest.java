@@ -170,6 +170,8 @@ class BackupProgramTest {
         assertHas(run(1, "restore", "--data-dir", temp.resolve("data").toString()), name,
                 "--to-index 30.");
         assertEquals(List.of(), names(temp.resolve("data")));
+        Files.write(laterLog, new byte[3]);
+        assertHas(restoreFile(1, "--to-time", "2026-01-31T09:00:33Z"), name, "--to-index 30.");
         assertRestores(history, 30, "--to-index", "30");
     }
 
