@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -166,6 +167,14 @@ class SafeguardsTest {
         assertEquals(2, run("status --user root:secret"));
         assertPrinted("There is no leader");
         assertEquals(1, sent.size());
+    }
+
+    @Test
+    void aWrongPasswordIsAskedForOnlyOnce() {
+        failure = new KvException(ErrorCode.AUTH_FAILED);
+        assertEquals(2, run("put a 1 --user root"));
+        assertEquals(List.of("Password: "), questions);
+        assertEquals(Optional.empty(), session.connection().login());
     }
 
     @Test

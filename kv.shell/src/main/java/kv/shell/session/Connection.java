@@ -324,13 +324,14 @@ public final class Connection implements AutoCloseable {
                                 + " login (" + refusal.getMessage() + "): try again", refusal)
                         : nobodyThere(refusal);
             }
-            if (refusal.status() != StatusCode.UNAVAILABLE
-                    && refusal.status() != StatusCode.DEADLINE_EXCEEDED) {
-                login = Optional.empty();
+            if (refusal.status() == StatusCode.UNAVAILABLE
+                    || refusal.status() == StatusCode.DEADLINE_EXCEEDED) {
+                throw new CommandFailure(ExitCode.BAD_CONNECTION, refusal.getMessage(), refusal);
             }
+            login = Optional.empty();
             throw new CommandFailure(ExitCode.BAD_CONNECTION,
                     (refusal.status() == StatusCode.UNKNOWN ? "rpc error: code = Unknown desc = "
-                            : "") + refusal.getMessage(), refusal);
+                            : "") + refusal.getMessage());
         }
     }
 
@@ -391,7 +392,8 @@ public final class Connection implements AutoCloseable {
         }
         return new CommandFailure(ExitCode.ERROR, "the connection was lost during the call ("
                 + failure.getMessage() + "). If it was a change, it may have been made: check"
-                + " that before you repeat it", failure);
+                + " that before you repeat it. If this happens every time, the server may expect"
+                + " TLS: use https://", failure);
     }
 
     private CommandFailure nobodyThere(KvException failure) {

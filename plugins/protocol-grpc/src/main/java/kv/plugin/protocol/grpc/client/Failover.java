@@ -10,11 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
-import kv.api.StatusCode;
 import kv.api.method.HealthMethods;
 import kv.api.pb.health.HealthCheckRequest;
 import kv.api.pb.health.HealthCheckResponse;
@@ -26,9 +24,6 @@ import kv.api.service.AwaitedReply;
 final class Failover extends Channel {
 
     private static final long PROBE_LIMIT_S = 3;
-    /// The ends of a probe that are no response. Others are, such as `Unimplemented`.
-    private static final Set<StatusCode> NO_RESPONSE = Set.of(StatusCode.UNAVAILABLE,
-            StatusCode.DEADLINE_EXCEEDED, StatusCode.CANCELED, StatusCode.INTERNAL);
 
     private final List<ManagedChannel> endpoints;
     private final Duration patience;
@@ -36,6 +31,25 @@ final class Failover extends Channel {
     /// Until when the last response of the current endpoint makes a probe unnecessary.
     private long trustedUntilNs = System.nanoTime();
     private CompletableFuture<ManagedChannel> search = CompletableFuture.completedFuture(null);
+
+    /// How a probe has ended, the most promising first.
+    private enum End {
+        /// Any response counts, also `Unimplemented`.
+        RESPONSE,
+        SILENCE,
+        /// Something is there, but has another certificate or protocol. The user must learn that.
+        MISMATCH,
+        NO_CONNECTION;
+
+        static End of(Throwable failure) {
+            return !(failure instanceof KvException error) ? RESPONSE : switch (error.status()) {
+                case DEADLINE_EXCEEDED -> SILENCE;
+                case UNAVAILABLE, CANCELED, INTERNAL -> error.getMessage()
+                        .startsWith("connection error") ? NO_CONNECTION : MISMATCH;
+                default -> RESPONSE;
+            };
+        }
+    }
 
     /// @param endpoints in the order in which they are tried
     /// @param patience how long silence is no reason to try the next endpoint
@@ -79,7 +93,7 @@ final class Failover extends Channel {
     }
 
     /// Finds an endpoint that responds. If none does, the result is one that may still do so, or
-    /// else the last one, whose error the call then gets.
+    /// else the one whose error says most, which the call then gets.
     CompletableFuture<ManagedChannel> responding() {
         CompletableFuture<ManagedChannel> found = new CompletableFuture<>();
         List<ManagedChannel> order = new ArrayList<>(endpoints);
@@ -108,22 +122,21 @@ final class Failover extends Channel {
     /// Probes the endpoints in their order, without giving up on the earlier ones.
     ///
     /// @param probes how the probes so far have ended, or will end
-    private void probeNext(List<ManagedChannel> order, List<CompletableFuture<StatusCode>> probes,
+    private void probeNext(List<ManagedChannel> order, List<CompletableFuture<End>> probes,
             CompletableFuture<ManagedChannel> found) {
         if (found.isDone()) {
             return;
         }
         if (probes.size() == order.size()) {
             CompletableFuture.allOf(probes.toArray(CompletableFuture[]::new)).thenRun(() -> {
-                int silent = probes.stream().map(CompletableFuture::join).toList()
-                        .indexOf(StatusCode.DEADLINE_EXCEEDED);
-                found.complete(silent < 0 ? order.getLast() : order.get(silent));
+                List<End> ends = probes.stream().map(CompletableFuture::join).toList();
+                found.complete(order.get(ends.indexOf(Collections.min(ends))));
             });
             return;
         }
         ManagedChannel endpoint = order.get(probes.size());
         probes.add(probe(endpoint).whenComplete((end, _) -> {
-            if (!NO_RESPONSE.contains(end)) {
+            if (end == End.RESPONSE) {
                 found.complete(endpoint);
             }
         }));
@@ -131,14 +144,13 @@ final class Failover extends Channel {
                 .thenRun(() -> probeNext(order, probes, found));
     }
 
-    private static CompletableFuture<StatusCode> probe(ManagedChannel endpoint) {
+    private static CompletableFuture<End> probe(ManagedChannel endpoint) {
         // After a long outage, gRPC would wait for up to two minutes before it dials again.
         endpoint.resetConnectBackoff();
         var reply = new AwaitedReply<HealthCheckResponse>();
         new Caller(endpoint).call(HealthMethods.CHECK,
                 kv.api.service.ClientCall.within(Duration.ofSeconds(PROBE_LIMIT_S)),
                 HealthCheckRequest.getDefaultInstance(), reply);
-        return reply.future().handle((_, failure) ->
-                failure instanceof KvException refusal ? refusal.status() : StatusCode.OK);
+        return reply.future().handle((_, failure) -> End.of(failure));
     }
 }

@@ -1,6 +1,7 @@
 package kv.plugin.protocol.grpc.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.MessageLite;
 import io.grpc.CallOptions;
@@ -11,6 +12,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.ByteArrayInputStream;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -119,12 +121,23 @@ class FailoverTest {
         assertEquals(List.of(), received);
     }
 
+    @Test
+    void aDeadEndpointDoesNotHideTheErrorOfAnother() {
+        first.habit = Habit.REFUSES;
+        second.habit = Habit.REFUSES;
+        first.refusal = Status.UNAVAILABLE.withDescription("tls: unknown authority");
+        AwaitedReply<?> reply = call(KvMethods.TXN, WRITE, kv.api.service.ClientCall.unlimited());
+        assertEquals("tls: unknown authority",
+                assertThrows(KvException.class, reply::await).getMessage());
+    }
+
     /// Responds on the caller's thread, so that only silence takes time.
     private final class Member extends ManagedChannel {
 
         private final String name;
         private final Semaphore probes = new Semaphore(0);
         private volatile Habit habit = Habit.RESPONDS;
+        private volatile Status refusal = Status.UNAVAILABLE.withCause(new ConnectException());
 
         Member(String name) {
             this.name = name;
@@ -172,7 +185,7 @@ class FailoverTest {
                         : habit == Habit.DIES_AT_A_CALL ? Habit.REFUSES : habit;
             }
             if (habit == Habit.REFUSES) {
-                listener.onClose(Status.UNAVAILABLE, new Metadata());
+                listener.onClose(refusal, new Metadata());
             } else if (habit != Habit.HANGS && (probe || habit != Habit.WORKS_LONG)) {
                 listener.onMessage(method.parseResponse(new ByteArrayInputStream(new byte[0])));
                 listener.onClose(Status.OK, new Metadata());
