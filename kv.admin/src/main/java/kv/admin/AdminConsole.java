@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import kv.admin.access.AccessArea;
 import kv.admin.advice.AdviceArea;
 import kv.admin.audit.AuditArea;
+import kv.admin.clients.ClientsArea;
 import kv.admin.cluster.Readings;
 import kv.admin.frame.Area;
 import kv.admin.frame.Masks;
@@ -65,7 +66,7 @@ final class AdminConsole implements ConsoleProvider.Console {
         var overview = new OverviewArea(options.metrics(), options.session());
         var readings = new Readings();
         List<Area> areas = List.of(overview.area(), new MembersArea(readings).area(),
-                new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
+                new ClientsArea().area(), new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
                 new TransactionsArea(masks).area(), new WatchArea(masks).area(),
                 new LeasesArea().area(), new AccessArea().area(),
                 new MaintenanceArea(options.own()).area(), new AdviceArea(readings).area(),

@@ -22,7 +22,8 @@ public record AuditArea(OwnMember own) {
         return Area.of("audit", "Slow and audit",
                 Call.read("audit", "Lists slow requests, changes through the console, and warnings,"
                         + " from the log of the member that runs it. Needs the role root.")
-                        .returns(Entries.class, this::list));
+                        .returns(Entries.class, this::list),
+                ClusterRecords.slow(), ClusterRecords.trail());
     }
 
     private Entries list(Visit visit) {

@@ -2,11 +2,13 @@ package kv.admin.frame;
 
 import com.google.protobuf.MessageLite;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import kv.api.KvException;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 import kv.client.call.Caller;
+import kv.client.local.MemberCalls;
 
 /// One request of a user. Its calls to the cluster have the rights of that user: the cluster
 /// refuses what the user may not do, and the page shows its response. Immutable.
@@ -40,6 +42,11 @@ public record Visit(
     /// Like [#cluster()], with enough time to read a long history.
     public Caller patientCluster() {
         return new Caller(session.services(), () -> signed(ClientCall.within(HISTORY_TIME_LIMIT)));
+    }
+
+    /// kvd's own calls at all members, with the user's rights.
+    public MemberCalls members() {
+        return new MemberCalls(session, List.of(), this::call);
     }
 
     /// The services of one member with the user's rights. Its calls may take long, as a

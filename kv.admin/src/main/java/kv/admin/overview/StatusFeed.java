@@ -1,5 +1,6 @@
 package kv.admin.overview;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,6 +22,8 @@ final class StatusFeed implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(StatusFeed.class.getName());
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(900);
+    /// Long, because the charts matter most for a member that is overloaded.
+    private static final Duration SAMPLE_LIMIT = Duration.ofSeconds(LastHour.EVERY_S - 2);
 
     private final AtomicLong ownReads = new AtomicLong();
     private final Supplier<String> metrics;
@@ -47,7 +50,8 @@ final class StatusFeed implements AutoCloseable {
     private void sample() {
         Scrape own = measurements().scrape();
         long id = ownId;
-        Map<Long, Scrape> all = new HashMap<>(others.read(history.wanted(id)));
+        Map<Long, Scrape> all = new HashMap<>(
+                new MemberMetrics(others.session(), SAMPLE_LIMIT).read(history.wanted(id)));
         all.put(id, own);
         history.add(all, id, ownReads.get());
     }

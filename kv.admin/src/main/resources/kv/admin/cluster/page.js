@@ -62,3 +62,6 @@ export function reporter(refresh) {
  * @param {T[]} members
  */
 export const byName = members => members.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+
+/** Says which members are missing in a page, and why; empty if none is. @param {string[]} unknown */
+export const missing = unknown => unknown.length === 0 ? "" : "Not known from " + unknown.join("; ") + ".";

@@ -40,5 +40,9 @@ export function duration(seconds) {
 
 /** @param {number} ms */
 export function millis(ms) {
+  if (ms >= 1000) return (ms / 1000).toFixed(1) + " s";
   return (ms >= 10 ? Math.round(ms) : ms.toFixed(ms >= 1 ? 1 : 2)) + " ms";
 }
+
+/** A date and time. @param {string} time as in ISO 8601 */
+export const moment = time => new Date(time).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "medium" });

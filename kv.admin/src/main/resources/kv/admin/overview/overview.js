@@ -6,6 +6,7 @@ import { at, element, explain, fill, input, say } from "../frame/dom.js";
 import { bytes, count, duration, millis, number, rate } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
 import { whoIsThere } from "../frame/login.js";
+import { ownRights } from "../frame/rights.js";
 import { drawTable } from "../frame/table.js";
 import { byName } from "../cluster/page.js";
 import { drawHour } from "./hour.js";
@@ -62,6 +63,8 @@ let earlier;
 let lastAnswer;
 let hourReadAt = 0;
 let adviceReadAt = 0;
+/** What the page Clients says about a flood; empty without one. */
+let flood = "";
 // The member that serves this page.
 let self = "";
 
@@ -216,7 +219,9 @@ function drawCalls({ members }, seconds) {
 function draw(now) {
   const seconds = earlier ? (now.atMs - earlier.atMs) / 1000 : 0;
   if (now.cluster) self = now.cluster.answeringName ?? "";
-  drawVerdict(now.verdict);
+  drawVerdict(flood && now.verdict.level === "healthy" ? { level: "concern", sentence: flood, advice: "" } : now.verdict);
+  at("full").hidden = !now.alarms?.some(alarm => alarm.kind === "NOSPACE");
+  at("flood").hidden = flood === "";
   document.body.dataset.state = now.cluster ? "live" : "silent";
   if (!now.cluster || earlier && seconds <= 0) return;
   drawCluster(now, seconds);
@@ -261,6 +266,13 @@ function refreshHour() {
   if (Date.now() - hourReadAt < HOUR_EVERY_MS) return;
   hourReadAt = Date.now();
   request(urlOf("status/hour")).then(drawHour, () => { /* lose() says so */ });
+  findFlood().then(sentence => { flood = sentence; }, () => { flood = ""; });
+}
+
+/** Only root may know who uses the cluster. @returns {Promise<string>} */
+async function findFlood() {
+  const allowed = document.body.dataset.state === "live" && !(await whoIsThere()).login && (await ownRights()).root;
+  return allowed ? (await request(urlOf("clients"))).flood?.sentence ?? "" : "";
 }
 
 /** Counts the findings of the page Advice, unless that needs a login. */

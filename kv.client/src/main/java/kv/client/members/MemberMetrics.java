@@ -1,5 +1,6 @@
 package kv.client.members;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +11,17 @@ import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
 
-/// Reads the metrics of members at their client ports, in parallel. The caller blocks, for two
-/// seconds if a member hangs. Thread-safe.
+/// Reads the metrics of members at their client ports, in parallel. The caller blocks.
+/// Thread-safe.
 ///
 /// @param session connects to the members
-public record MemberMetrics(ClientSession session) {
+/// @param limit how long to wait for a member
+public record MemberMetrics(ClientSession session, Duration limit) {
 
-    private static final long TIME_LIMIT_S = 2;
+    /// Waits two seconds, so that a hung member does not hold up a page.
+    public MemberMetrics(ClientSession session) {
+        this(session, Duration.ofSeconds(2));
+    }
 
     /// Returns the metrics of each member that responds, by its id.
     public Map<Long, Scrape> read(ClusterView view) {
@@ -38,6 +43,6 @@ public record MemberMetrics(ClientSession session) {
     public CompletableFuture<String> text(String endpoint) {
         return CompletableFuture
                 .supplyAsync(() -> session.page(endpoint, "/metrics"), Thread::startVirtualThread)
-                .orTimeout(TIME_LIMIT_S, TimeUnit.SECONDS).exceptionally(_ -> "");
+                .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> "");
     }
 }

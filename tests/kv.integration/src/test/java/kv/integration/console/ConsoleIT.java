@@ -194,6 +194,8 @@ class ConsoleIT {
         tab.click("Delete all of these");
         confirm("/tree/a/2", "2");
         tab.shows("#done", "Deleted 2 keys.");
+        open("audit");
+        tab.shows("#records", "/tree/*");
     }
 
     @Test
@@ -367,6 +369,20 @@ class ConsoleIT {
     }
 
     @Test
+    void showsClientsAndSetsAndLiftsALimit() {
+        api.put("/counted/a", "");
+        open("clients");
+        tab.shows("#traffic", "127.0.0.1");
+        tab.click("Add a limit");
+        tab.fill("dialog [name=name]", "192.0.2.1");
+        tab.enter("dialog [name=requests]", "0");
+        tab.shows("#limits", "blocked");
+        tab.assertAdapts();
+        tab.click("Lift the limit of 192.0.2.1");
+        tab.shows("#limits", "There are no limits.");
+    }
+
+    @Test
     void listsPlugins() {
         open("plugins");
         tab.shows("#plugins", "kv.plugin.storage.rocksdb");
@@ -395,7 +411,9 @@ class ConsoleIT {
         try (var first = RunningServer.start(
                 data, "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4")) {
             url = first.consoleUrl();
-            new ConsoleClient(http, url, "").enableUsers();
+            var guest = new ConsoleClient(http, url, "");
+            addUserAnn(guest);
+            guest.enableUsers();
             tab.open(url);
             logIn("wrong");
             tab.shows("dialog", "The name or the password is wrong.");
@@ -410,8 +428,33 @@ class ConsoleIT {
             at("nav [href=leases]").click();
             tab.shows(".environment", "read-only");
             assertThat(at("#grant")).isHidden();
-            leaveAfter("401|503|net::ERR_");
+            showsAnOrdinaryUserItsKeysAndNoFalseFacts(url);
+            leaveAfter("401|403|503|net::ERR_");
         }
+    }
+
+    private static void addUserAnn(ConsoleClient guest) {
+        guest.put("/ann/a", "");
+        String lease = guest.change("leases/grant", "{'seconds':600}").get("id").getAsString();
+        guest.change("keys/save", "{'key':'/b/c','value':'','modified':0,'lease':'" + lease + "'}");
+        guest.change("access/roles/add", "{'role':'r'}");
+        guest.change(
+                "access/roles/grant", "{'role':'r','type':'read','key':'/ann/','prefix':true}");
+        guest.change("access/users/add", "{'user':'ann','password':'x'}");
+        guest.change("access/users/grant", "{'user':'ann','role':'r'}");
+    }
+
+    private void showsAnOrdinaryUserItsKeysAndNoFalseFacts(URI url) {
+        tab.click("Log out");
+        tab.fill("dialog [name=username]", "ann");
+        tab.enter("dialog [name=password]", "x");
+        tab.shows("#fault", "Your user may not do this");
+        assertThat(at("#leases")).isHidden();
+        assertThat(at("nav [href=access]")).isHidden();
+        tab.open(url);
+        tab.shows("#read-note", "your user may not test it");
+        tab.open(url.resolve("/keys"));
+        assertThat(at("#names summary")).hasText(new String[] {"/ann/ 1"});
     }
 
     @Test

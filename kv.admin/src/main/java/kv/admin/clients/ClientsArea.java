@@ -1,0 +1,67 @@
+package kv.admin.clients;
+
+import java.util.List;
+import java.util.Optional;
+import kv.admin.frame.Area;
+import kv.admin.frame.Call;
+import kv.admin.frame.Visit;
+import kv.client.limit.Flood;
+import kv.client.local.Unknown;
+import kv.client.traffic.Clients;
+
+/// The page `clients`. Stateless.
+public final class ClientsArea {
+
+    /// Who uses the cluster.
+    ///
+    /// @param flood the client that causes most of a high load; missing if there is none
+    /// @param unknown the members whose requests are missing, each with the reason
+    record Traffic(Table users, Table addresses, Table prefixes, Optional<Flooding> flood,
+            List<String> unknown) {
+    }
+
+    /// The names with the most load.
+    ///
+    /// @param errorPerSecond the load that any name may lack, in requests plus KiB
+    record Table(List<Row> rows, double errorPerSecond) {
+    }
+
+    /// The numbers of a user, address or prefix. All but `watchers` are per second.
+    ///
+    /// @param busySeconds the time from request to response, of all its calls together
+    /// @param user that of the latest request
+    /// @param address that of the latest request
+    record Row(String name, double requests, double receivedBytes, double sentBytes,
+            double busySeconds, double errors, long watchers, String user, String address,
+            List<String> members) {
+    }
+
+    /// A flood in words, and a limit that would end it.
+    record Flooding(String sentence, LimitCalls.Rule suggested) {
+    }
+
+    /// The page with its calls.
+    public Area area() {
+        return Area.of("clients", "Clients",
+                Call.read("clients", "Returns requests, bytes, time, errors and watchers of all"
+                        + " members by user, address and key prefix. Needs the role root.")
+                        .returns(Traffic.class, ClientsArea::traffic),
+                LimitCalls.list(), LimitCalls.set(), LimitCalls.lift());
+    }
+
+    private static Traffic traffic(Visit visit) {
+        Clients clients = Clients.read(visit.members());
+        return new Traffic(table(clients.users()), table(clients.addresses()),
+                table(clients.prefixes()),
+                Flood.find(clients).map(flood -> new Flooding(
+                        flood.verdict().sentence(), LimitCalls.Rule.of(flood.suggested()))),
+                clients.unknown().stream().map(Unknown::toString).toList());
+    }
+
+    private static Table table(Clients.Table table) {
+        return new Table(table.rows().stream().map(row -> new Row(row.name(), row.requests(),
+                row.receivedBytes(), row.sentBytes(), row.busySeconds(), row.errors(),
+                row.watchers(), row.user(), row.address(), row.members())).toList(),
+                table.errorPerSecond());
+    }
+}

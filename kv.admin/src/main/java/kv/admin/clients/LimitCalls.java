@@ -1,0 +1,113 @@
+package kv.admin.clients;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import kv.admin.frame.Call;
+import kv.admin.frame.Inline;
+import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
+import kv.admin.frame.Values;
+import kv.client.limit.Limit;
+import kv.client.limit.Limits;
+import kv.client.local.Unknown;
+
+/// The calls that list, set and lift limits at all members. Stateless.
+final class LimitCalls {
+
+    private static final String KIND = "user or address.";
+    private static final String NAME = "The user's name, or the address.";
+
+    private LimitCalls() {
+    }
+
+    /// What a client may do each second at each member.
+    ///
+    /// @param kind `user` or `address`
+    /// @param requests missing if their number is not limited
+    /// @param bytes missing if their number is not limited
+    record Rule(String kind, String name, Optional<Long> requests, Optional<Long> bytes) {
+
+        static Rule of(Limit limit) {
+            return new Rule(limit.subject().kind().name().toLowerCase(Locale.ROOT),
+                    limit.subject().name(), limit.requestsPerSecond().stream().boxed().findFirst(),
+                    limit.bytesPerSecond().stream().boxed().findFirst());
+        }
+    }
+
+    /// @param members those that have the limit
+    /// @param refused the number of requests that it has refused
+    record Entry(@Inline Rule rule, List<String> members, long refused) {
+    }
+
+    /// @param members those that have responded
+    /// @param unknown the others, each with the reason
+    record Entries(List<Entry> limits, List<String> members, List<String> unknown) {
+    }
+
+    /// What was done, and at which members.
+    record Done(String sentence) {
+    }
+
+    static Call list() {
+        return Call.read("clients/limits", "Lists the limits of all members. Needs the role root.")
+                .returns(Entries.class, visit -> entries(Limits.read(visit.members())));
+    }
+
+    static Call set() {
+        return Call.change("clients/limit", "Limits a user or an address at all members.")
+                .needs("kind", Type.STRING, KIND)
+                .needs("name", Type.STRING, NAME)
+                .takes("requests", Type.INTEGER, "Requests per second at each member; 0 blocks.")
+                .takes("bytes", Type.INTEGER, "Bytes per second at each member.")
+                .returns(Done.class,
+                        visit -> done("set", Limits.set(visit.members(), limit(visit.values()))));
+    }
+
+    static Call lift() {
+        return Call.change("clients/lift", "Lifts a limit at all members.")
+                .needs("kind", Type.STRING, KIND)
+                .needs("name", Type.STRING, NAME)
+                .returns(Done.class, visit ->
+                        done("lifted", Limits.lift(visit.members(), subject(visit.values()))));
+    }
+
+    private static Entries entries(Limits limits) {
+        return new Entries(limits.entries().stream().map(entry ->
+                new Entry(Rule.of(entry.limit()), entry.members(), entry.refused())).toList(),
+                limits.members(), limits.unknown().stream().map(Unknown::toString).toList());
+    }
+
+    private static Limit limit(Values values) {
+        if (!values.has("requests") && !values.has("bytes")) {
+            throw Refusal.invalid("A limit needs a number of requests or of bytes.");
+        }
+        return new Limit(subject(values), rate(values, "requests"), rate(values, "bytes"));
+    }
+
+    private static OptionalLong rate(Values values, String name) {
+        return values.has(name) ? OptionalLong.of(values.number(name, 0)) : OptionalLong.empty();
+    }
+
+    private static Limit.Subject subject(Values values) {
+        return new Limit.Subject(switch (values.text("kind")) {
+            case "user" -> Limit.Kind.USER;
+            case "address" -> Limit.Kind.ADDRESS;
+            default -> throw Refusal.invalid("kind must be " + KIND);
+        }, values.text("name"));
+    }
+
+    /// A change that has reached only some members is an error, so that nobody overlooks it.
+    private static Done done(String verb, Limits limits) {
+        String sentence = "The limit is " + verb + " at "
+                + (limits.members().isEmpty() ? "no member" : String.join(", ", limits.members()))
+                + ".";
+        if (limits.unknown().isEmpty()) {
+            return new Done(sentence);
+        }
+        throw new Refusal(502, sentence + limits.unknown().stream().map(Unknown::toString)
+                .collect(Collectors.joining("; ", " Not at ", ". Repeat it when they can.")));
+    }
+}
