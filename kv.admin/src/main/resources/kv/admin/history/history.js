@@ -17,7 +17,7 @@ let turn = 0;
 /** @param {string} time */
 const local = time => element("time", { datetime: time }, new Date(time).toLocaleString("sv"));
 
-/** @param {{earliest?: string, latest?: string}} step */
+/** @param {{revision: number, earliest?: string, latest?: string}} step */
 function when({ earliest, latest }) {
   if (latest === undefined) return element("span", { class: "quiet" }, "unknown");
   if (earliest === undefined) return ["before ", local(latest)];

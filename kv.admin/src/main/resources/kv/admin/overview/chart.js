@@ -66,7 +66,7 @@ export class Chart {
   #options() {
     const paint = (/** @type {string} */ variable) => () => colour(this.#probe, variable);
     const axis = { font: FONT, stroke: paint("--quiet"), ticks: { show: false }, grid: { stroke: paint("--line"), width: 1 } };
-    const steps = { bytes: BINARY_STEPS, count: BINARY_STEPS, rate: undefined, latency: undefined }[this.#kind];
+    const steps = this.#kind === "count" ? BINARY_STEPS : undefined;
     return {
       ...this.#size(),
       padding: [8, 16, 0, 0],
