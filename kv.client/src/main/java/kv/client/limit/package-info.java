@@ -1,2 +1,5 @@
-/// Finds a client that floods the cluster ([Flood]), and limits it at all members ([Limits]).
+/// Finds a client that floods the cluster, and limits it at all members.
+///
+/// [Flood] judges the numbers of `kv.client.traffic` and suggests a [Limit]. [Limits] lists, sets
+/// and lifts limits. Each member stores and applies its own, so no call here needs a quorum.
 package kv.client.limit;
