@@ -41,6 +41,7 @@
     <module>plugins/proxy-tcp</module>
     <module>plugins/auth-oidc</module>
     <module>plugins/backup-file</module>
+    <module>plugins/backup-s3</module>
     <module>plugins/proxy-grpc</module>
     <module>plugins/sample-echo</module>
     <module>kv.member</module>
@@ -94,6 +95,7 @@
     <gson.version>2.15.0</gson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
+    <aws.version>2.59.7</aws.version>
     <tink.version>1.24.0</tink.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <mapdb.version>3.1.0</mapdb.version>
@@ -226,6 +228,7 @@
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.proxy.tcp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.auth.oidc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.backup.file</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.plugin.backup.s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.sample.echo</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
@@ -362,6 +365,26 @@
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- The AWS SDK with the smallest of its HTTP clients. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>

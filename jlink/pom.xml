@@ -19,8 +19,10 @@
     <mods>${project.build.directory}/mods</mods>
     <!-- With true, the build creates no AOT caches: it is faster, but the image starts more slowly. -->
     <image.untrained>false</image.untrained>
+    <!-- The thirty jars of the AWS SDK have no module descriptors. They become one module. -->
+    <aws.groups>software.amazon.awssdk,org.reactivestreams</aws.groups>
     <!-- Programs and plugins. jlink adds the modules that they require. -->
-    <roots.kvd>kv.daemon,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.auth.oidc,kv.plugin.proxy.grpc,kv.plugin.api.v2,kv.plugin.backup.file</roots.kvd>
+    <roots.kvd>kv.daemon,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.auth.oidc,kv.plugin.proxy.grpc,kv.plugin.api.v2,kv.plugin.backup.file,kv.plugin.backup.s3</roots.kvd>
     <!-- Loaded through ServiceLoader or reflection, so no module requires them. -->
     <roots.bound>org.slf4j.jul,org.jline.terminal.ffm,io.grpc.util</roots.bound>
     <!-- For operators (JMX, Flight Recorder, jcmd) and third-party plugins. -->
@@ -78,6 +80,10 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.plugin.backup.s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.plugin.proxy.grpc</artifactId>
     </dependency>
     <dependency>
@@ -125,6 +131,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>rocksdbjni,bcprov-jdk18on</excludeArtifactIds>
+              <excludeGroupIds>${aws.groups}</excludeGroupIds>
               <outputDirectory>${mods}</outputDirectory>
             </configuration>
           </execution>
@@ -135,12 +142,22 @@
             <goals><goal>unpack-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>kvd</excludeGroupIds>
+              <excludeGroupIds>kvd,${aws.groups}</excludeGroupIds>
               <includes>**/LICEN*,**/NOTICE*,**/COPYING*</includes>
               <excludes>**/*.class,**/LICENSE-EDL*,**/licenses/**</excludes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/licences</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>aws</id>
+            <phase>prepare-package</phase>
+            <goals><goal>unpack-dependencies</goal></goals>
+            <configuration>
+              <includeGroupIds>${aws.groups}</includeGroupIds>
+              <includes>software/**,org/**,META-INF/*LICENSE*,META-INF/NOTICE*</includes>
+              <outputDirectory>${project.build.directory}/native/aws</outputDirectory>
             </configuration>
           </execution>
           <!--
@@ -219,6 +236,22 @@
                 <argument>-C</argument>
                 <argument>${project.build.directory}/native/bcprov</argument>
                 <argument>org</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>aws</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>jar</executable>
+              <arguments>
+                <argument>--create</argument>
+                <argument>--no-compress</argument>
+                <argument>--file=${project.build.directory}/native/aws-sdk-${aws.version}.jar</argument>
+                <argument>-C</argument>
+                <argument>${project.build.directory}/native/aws</argument>
+                <argument>.</argument>
               </arguments>
             </configuration>
           </execution>
@@ -353,6 +386,10 @@
                 <module>
                   <file>${project.build.directory}/native/rocksdbjni-${rocksdb.version}.jar</file>
                   <moduleInfoFile>src/modules/rocksdbjni/module-info.java</moduleInfoFile>
+                </module>
+                <module>
+                  <file>${project.build.directory}/native/aws-sdk-${aws.version}.jar</file>
+                  <moduleInfoFile>src/modules/software.amazon.awssdk.services.s3/module-info.java</moduleInfoFile>
                 </module>
                 <module>
                   <artifact><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>${simpleclient.version}</version></artifact>

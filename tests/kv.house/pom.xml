@@ -114,6 +114,11 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.plugin.backup.s3</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.plugin.transport.memory</artifactId>
       <scope>test</scope>
     </dependency>

@@ -30,6 +30,8 @@ cp "$base/../LICENSE" "$image/LICENSE"
 wait $!
 
 # Licence texts: those in the jar, and those that licences.txt lists for the artifact.
+mkdir -p "$target/licences/aws-sdk-jar"
+cp "$target"/native/aws/META-INF/* "$target/licences/aws-sdk-jar/"
 missing=
 for jar in "$target"/mods/*.jar; do
     artifact=$(basename "$jar" .jar)

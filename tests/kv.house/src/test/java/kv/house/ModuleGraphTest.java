@@ -43,6 +43,7 @@ class ModuleGraphTest {
             "simpleclient", Set.of("kv.plugin.metrics.prometheus"),
             "rocksdbjni", Set.of("kv.plugin.storage.rocksdb"),
             "com.google.crypto.tink", Set.of("kv.server"),
+            "software.amazon.awssdk", Set.of("kv.plugin.backup.s3"),
             "org.dnsjava", Set.of("kv.net"),
             "mapdb", Set.of("kv.plugin.storage.mapdb"),
             "io.javalin", Set.of("kv.admin"),

@@ -1,0 +1,69 @@
+package kv.plugin.backup.s3;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+
+/// The objects below one path of a bucket. Any thread.
+record S3Target(Bucket bucket) implements BackupTarget {
+
+    private static final int PAGE = 1000;
+
+    @Override
+    public void write(String name, Content content) throws IOException {
+        var upload = new Upload(bucket, name);
+        try {
+            content.writeTo(upload);
+            upload.complete();
+        } finally {
+            upload.abortIfUnfinished();
+        }
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        return new Download(bucket, name);
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        var request = ListObjectsV2Request.builder().bucket(bucket.name())
+                .prefix(bucket.key(prefix))
+                .startAfter(after.compareTo(prefix) < 0 || after.isEmpty() ? null
+                        : bucket.key(after));
+        int folder = bucket.key("").length();
+        List<StoredObject> found = new ArrayList<>();
+        ListObjectsV2Response page;
+        do {
+            ListObjectsV2Request next =
+                    request.maxKeys(Math.min(PAGE, limit - found.size())).build();
+            page = bucket.call("list", prefix, s3 -> s3.listObjectsV2(next));
+            // Other tools mark folders with empty objects.
+            page.contents().stream().filter(object -> !object.key().endsWith("/")).forEach(object ->
+                    found.add(new StoredObject(object.key().substring(folder), object.size())));
+            request.continuationToken(page.nextContinuationToken());
+        } while (page.nextContinuationToken() != null && found.size() < limit);
+        return found;
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        try {
+            bucket.call("delete", name, s3 -> s3.deleteObject(
+                    request -> request.bucket(bucket.name()).key(bucket.key(name))));
+        } catch (NoSuchFileException _) {
+            // Amazon reports success for a missing object, and some others do not
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        bucket.close();
+    }
+}

@@ -1,0 +1,16 @@
+/// Keeps backups in a bucket of Amazon S3 or of a compatible server: `--backup-url s3://BUCKET`.
+module kv.plugin.backup.s3 {
+    requires kv.api;
+    requires kv.net;
+    requires software.amazon.awssdk.services.s3;
+
+    // In the image, the module above contains the whole SDK.
+    requires static software.amazon.awssdk.awscore;
+    requires static software.amazon.awssdk.core;
+    requires static software.amazon.awssdk.http;
+    requires static software.amazon.awssdk.http.urlconnection;
+    requires static software.amazon.awssdk.regions;
+    requires static software.amazon.awssdk.utils;
+
+    provides kv.api.spi.backup.BackupProvider with kv.plugin.backup.s3.S3Provider;
+}

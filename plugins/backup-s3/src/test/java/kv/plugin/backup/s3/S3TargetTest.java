@@ -1,0 +1,124 @@
+package kv.plugin.backup.s3;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+import kv.tck.backup.BackupTargetContract;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+class S3TargetTest extends BackupTargetContract {
+
+    private static final Duration AMPLE = Duration.ofMinutes(1);
+
+    private LoopbackS3 server;
+
+    /// With these, the SDK asks no other host.
+    @BeforeAll
+    static void giveCredentials() {
+        System.setProperty("aws.disableEc2Metadata", "true");
+        System.setProperty("aws.accessKeyId", "test");
+        System.setProperty("aws.secretAccessKey", "test");
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
+    @AfterEach
+    void stopServer() {
+        server.close();
+    }
+
+    @Override
+    protected BackupTarget open() throws IOException {
+        if (server == null) {
+            server = new LoopbackS3();
+        }
+        return open("b/kvd", server.port(), AMPLE);
+    }
+
+    private static BackupTarget open(String place, int port, Duration timeout) {
+        URI url = URI.create("s3://" + place + "?region=test&endpoint=http://127.0.0.1:" + port);
+        return new S3Target(new Bucket(S3Url.parse(url), timeout, Optional.empty()));
+    }
+
+    @Override
+    protected int largeSize() {
+        return Part.MAX_BYTES + 1;
+    }
+
+    @Test
+    void aFullPartIsSentAtOnceAndFreedAfterAFailure() throws IOException {
+        try (BackupTarget target = open()) {
+            assertThrows(IOException.class, () -> target.write("a", out -> {
+                out.write(new byte[largeSize()]);
+                assertEquals(Part.MAX_BYTES, server.uploads.get("kvd/a").size());
+                throw new IOException();
+            }));
+        }
+        assertEquals(Map.of(), server.uploads);
+    }
+
+    @Test
+    void onlyObjectsOfItsPathAreListed() throws IOException {
+        for (String key : List.of("kvd/", "kvd/a", "kvd2/b", "other")) {
+            server.objects.put(key, new byte[2]);
+        }
+        try (BackupTarget target = open()) {
+            assertEquals(List.of(new StoredObject("a", 2)), target.list("", "", 1));
+            assertEquals(1, target.list("").size());
+        }
+    }
+
+    @Test
+    void aBrokenResponseIsRepeatedAndTwoContentsAreNotMixed() throws IOException {
+        byte[] content = new byte[2 << 20];
+        new Random(1).nextBytes(content);
+        server.objects.put("kvd/a", content);
+        try (BackupTarget target = open(); InputStream first = target.read("a");
+                InputStream second = target.read("a")) {
+            server.breaks.set(1);
+            assertArrayEquals(content, first.readAllBytes());
+            server.objects.put("kvd/a", new byte[content.length]);
+            assertFails("Precondition", () -> second.transferTo(OutputStream.nullOutputStream()));
+        }
+    }
+
+    @Test
+    void aMissingBucketIsNoMissingObject() throws IOException {
+        try (BackupTarget target = open("absent", server.port(), AMPLE)) {
+            assertFails("cannot read s3://absent/a: status 404, NoSuchBucket",
+                    () -> target.read("a"));
+            assertFails("NoSuchBucket", () -> target.list(""));
+            assertFails("NoSuchBucket", () -> target.delete("a"));
+        }
+    }
+
+    @Test
+    void aServerThatDoesNotReadEndsAWriteInTime() throws IOException {
+        try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                BackupTarget target = open("b", silent.getLocalPort(), Duration.ofMillis(300))) {
+            assertFails("s3.timeout", () -> target.write("a", new byte[Part.MAX_BYTES]));
+        }
+    }
+
+    private static void assertFails(String reason, Executable call) {
+        String message = assertThrows(IOException.class, call).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+}
