@@ -244,7 +244,7 @@
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>jar</executable>
+              <executable>${kvd.jdk.bin}jar</executable>
               <arguments>
                 <argument>--create</argument>
                 <argument>--no-compress</argument>
