@@ -168,3 +168,54 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: A certificate expires within a week. Replace its files.
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_backup_age_seconds{job="kvd", instance="bad"}', values: 100x60}
+      - {series: 'kvd_backup_age_seconds{job="kvd", instance="good"}', values: 100x60}
+      - {series: 'kvd_backup_max_lag_seconds{job="kvd", instance="bad"}', values: 5x60}
+      - {series: 'kvd_backup_max_lag_seconds{job="kvd", instance="good"}', values: 300x60}
+    alert_rule_test:
+      - alertname: KvdBackupBehind
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: The backup is behind. kvsh status and the leader's log tell why.
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_backup_writing{job="kvd", zone="bad", instance="a"}', values: 0x60}
+      - {series: 'kvd_backup_writing{job="kvd", zone="good", instance="a"}', values: 0x60}
+      - {series: 'kvd_backup_writing{job="kvd", zone="good", instance="b"}', values: 1x60}
+    alert_rule_test:
+      - alertname: KvdNoBackupWriter
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, zone: bad, severity: critical}
+            exp_annotations:
+              summary: No member writes the backup. The leader needs kvd and --backup-url.
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_members_with_different_data{job="kvd", instance="bad"}', values: 1x60}
+      - {series: 'kvd_members_with_different_data{job="kvd", instance="good"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdMemberDataDiffers
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: A member's data differs from that of the others. kvsh status names it.
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_log_damaged{job="kvd", instance="bad"}', values: 1x60}
+      - {series: 'kvd_log_damaged{job="kvd", instance="good"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdLogDamaged
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: warning}
+            exp_annotations:
+              summary: The log of this member is damaged, so it may not start again. Replace it.

@@ -90,3 +90,29 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A certificate expires within a week. Replace its files.
+
+      - alert: KvdBackupBehind
+        expr: kvd_backup_age_seconds{job="kvd"} > kvd_backup_max_lag_seconds + 60
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The backup is behind. kvsh status and the leader's log tell why.
+
+      - alert: KvdNoBackupWriter
+        expr: max without (instance, pod) (kvd_backup_writing{job="kvd"}) == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: No member writes the backup. The leader needs kvd and --backup-url.
+
+      - alert: KvdMemberDataDiffers
+        expr: kvd_members_with_different_data{job="kvd"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A member's data differs from that of the others. kvsh status names it.
+
+      - alert: KvdLogDamaged
+        expr: kvd_log_damaged{job="kvd"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The log of this member is damaged, so it may not start again. Replace it.

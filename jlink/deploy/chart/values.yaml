@@ -25,6 +25,20 @@ tls:
   clientSecret: ""
   peerSecret: ""
 
+# A continuous backup. See docs/backup.md.
+backup:
+  # Such as s3://BUCKET/PATH?region=NAME, or file:///var/backups/kvd with claimName. Empty: none.
+  url: ""
+  # A secret whose entries become variables, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  credentialsSecret: ""
+  # A secret whose entry "key" is the key file for encryption.
+  keySecret: ""
+  # A ReadWriteMany claim, which all members mount at /var/backups/kvd.
+  claimName: ""
+
+# An existing service account, such as one with a role for the bucket. Empty: the default one.
+serviceAccountName: ""
+
 # More flags, such as --auto-compaction-retention=1h.
 extraArgs: []
 

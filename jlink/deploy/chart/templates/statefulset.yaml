@@ -6,6 +6,10 @@
 {{- fail (printf "the cluster has %v members, and the chart cannot change that: set members=%v"
     $running.spec.replicas $running.spec.replicas) }}
 {{- end }}
+{{- $backup := .Values.backup | default dict }}
+{{- if and (hasPrefix "file:" ($backup.url | default "")) (not $backup.claimName) }}
+{{- fail "a backup in a directory needs a volume: set backup.claimName" }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -23,6 +27,9 @@ spec:
       labels: {{- include "kvd.labels" . | nindent 8 }}
       annotations: {{- toYaml .Values.podAnnotations | nindent 8 }}
     spec:
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       automountServiceAccountToken: false
       # A service named etcd would add ETCD_* variables.
       enableServiceLinks: false
@@ -74,11 +81,20 @@ spec:
             - --peer-trusted-ca-file=/etc/kvd/peer/ca.crt
             - --peer-client-cert-auth
             {{- end }}
+            {{- with $backup.url }}
+            - {{ print "--backup-url=" . | quote }}
+            {{- if $backup.keySecret }}
+            - --backup-key-file=/etc/kvd/backup/key
+            {{- end }}
+            {{- end }}
             {{- range .Values.extraArgs }}
             - {{ quote . }}
             {{- end }}
           envFrom:
             - configMapRef: {name: {{ quote .Release.Name }}}
+            {{- with $backup.credentialsSecret }}
+            - secretRef: {name: {{ quote . }}}
+            {{- end }}
           env:
             - name: POD_NAME
               valueFrom:
@@ -127,6 +143,12 @@ spec:
             {{- if .Values.tls.peerSecret }}
             - {name: peer-tls, mountPath: /etc/kvd/peer, readOnly: true}
             {{- end }}
+            {{- if $backup.keySecret }}
+            - {name: backup-key, mountPath: /etc/kvd/backup, readOnly: true}
+            {{- end }}
+            {{- if $backup.claimName }}
+            - {name: backup, mountPath: /var/backups/kvd}
+            {{- end }}
       volumes:
         {{- with .Values.tls.clientSecret }}
         - name: client-tls
@@ -135,6 +157,14 @@ spec:
         {{- with .Values.tls.peerSecret }}
         - name: peer-tls
           secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
+        {{- with $backup.keySecret }}
+        - name: backup-key
+          secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
+        {{- with $backup.claimName }}
+        - name: backup
+          persistentVolumeClaim: {claimName: {{ quote . }}}
         {{- end }}
   volumeClaimTemplates:
     - metadata:

@@ -30,6 +30,7 @@ module kv.client {
     exports kv.client.local to kv.shell, kv.admin;
     exports kv.client.traffic to kv.shell, kv.admin;
     exports kv.client.limit to kv.shell, kv.admin;
+    exports kv.client.safety to kv.shell, kv.admin;
     exports kv.client.audit to kv.shell, kv.admin;
     // `kvsh snapshot save` and `kvd snapshot save`.
     exports kv.client.file to kv.shell, kv.daemon;

@@ -44,6 +44,10 @@ public final class BackgroundTasks {
                 () -> context.cluster().membership().version()));
         loops.add(checks.monitor(services.unchecked().find(MaintenanceService.class).orElseThrow(),
                 context.reads(), context.proposer()));
+        var integrity = new MemberIntegrity(member, context.pool());
+        loops.addAll(integrity.loops());
+        services.tracking().localCalls()
+                .add(LocalCall.forUsers("integrity", (_, _) -> integrity.report()));
         if (member.config().compaction().enabled()) {
             loops.add(compactor(member, context, services.tracking().audit(), thread));
         }

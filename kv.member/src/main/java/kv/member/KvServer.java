@@ -33,6 +33,7 @@ import kv.member.loop.LoopCall;
 import kv.member.loop.LoopThread;
 import kv.member.service.ReadThreads;
 import kv.member.storage.Engines;
+import kv.member.upkeep.HeldHashes;
 import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerVersion;
@@ -245,6 +246,11 @@ public final class KvServer implements RunningMember {
             names.add(Alarms.name(alarm));
         }
         return names;
+    }
+
+    @Override
+    public String compactionHashes() {
+        return HeldHashes.text(member.state().store().committer().hashes().newestFirst());
     }
 
     @Override

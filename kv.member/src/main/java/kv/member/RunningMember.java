@@ -1,5 +1,6 @@
 package kv.member;
 
+import kv.member.upkeep.HeldHashes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -17,6 +18,9 @@ import kv.store.schema.MemberRow;
 /// The creator calls [#start()] once, waits for [#ready()], opens the client port, and finally
 /// calls [#close()], also after [#failure()] has completed.
 public interface RunningMember extends AutoCloseable {
+
+    /// The path of [#compactionHashes()] on the peer port.
+    String HASHES_PATH = HeldHashes.PATH;
 
     /// Starts the loops. They replay the log, take part in an election and publish this member.
     void start();
@@ -80,6 +84,9 @@ public interface RunningMember extends AutoCloseable {
 
     /// Names of the alarms that any member has raised, such as `NOSPACE`.
     SortedSet<String> alarms();
+
+    /// The page [#HASHES_PATH], with the hashes that the latest compactions have computed.
+    String compactionHashes();
 
     /// Reads at most one key, without checking permissions, to test whether reads succeed.
     ///

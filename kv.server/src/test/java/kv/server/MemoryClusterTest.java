@@ -105,6 +105,20 @@ class MemoryClusterTest {
     }
 
     @Test
+    void membersCompareTheirCompactionsAndVerifyTheirFiles() throws IOException {
+        List.of("a", "b").forEach(name -> start(name, "memory://" + name,
+                "--initial-cluster=a=memory://a,b=memory://b", "--compact-hash-check-time=20ms",
+                "--verify-files-interval=1h", "--election-timeout=1000"));
+        await(members.getFirst(), "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+        await(members.getFirst(), "/v3/kv/compaction", "{'revision':2}", "'revision'");
+        await(members.get(awaitLeader()), "/kvd/integrity", "", "'revision':2,'different':[]");
+        while (TestServer.sum(members.getFirst().ask("/metrics", ""),
+                "kvd_files_verified_timestamp_seconds") == 0) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    @Test
     void aMemberJoinsOverTlsWithTheSchemeOfAPlugin() throws IOException {
         TestServer first = start("a", "memory+tls://a", "--peer-auto-tls");
         assertTrue(first.ask("/v3/cluster/member/add", "{'peerURLs':['other://b']}")

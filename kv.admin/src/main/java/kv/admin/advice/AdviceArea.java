@@ -47,7 +47,8 @@ public record AdviceArea(Readings readings) {
         Reading reading = readings.read(visit);
         Optional<Boolean> checksRights =
                 reading.view().leaderId() == 0 ? Optional.empty() : checksRights(visit);
-        var evidence = new Evidence(reading.view(), reading.metrics(), checksRights, Instant.now());
+        var evidence = new Evidence(reading.view(), reading.metrics(), checksRights, Instant.now(),
+                Readings.safety(visit, reading.view()));
         return new Findings(Advisor.rules(),
                 Advisor.advise(evidence).stream().map(AdviceArea::finding).toList(),
                 reading.view().members().stream()

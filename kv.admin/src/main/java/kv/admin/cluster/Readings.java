@@ -1,6 +1,7 @@
 package kv.admin.cluster;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kv.admin.frame.Visit;
@@ -9,8 +10,10 @@ import kv.api.StatusCode;
 import kv.api.service.ClientCall;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
+import kv.client.local.MemberCalls;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
+import kv.client.safety.Safety;
 
 /// Reads the state and the metrics of all members for several pages. Metrics are read at most once
 /// a second, however many pages are open. Thread-safe; callers may block on the cluster.
@@ -63,6 +66,11 @@ public final class Readings {
             throw new KvException(StatusCode.UNAVAILABLE, view.silence().get());
         }
         return view;
+    }
+
+    /// Reads what the members of a view say about the backup and about damage.
+    public static Safety safety(Visit visit, ClusterView view) {
+        return Safety.read(new MemberCalls(visit.session(), List.of(), visit::call), view);
     }
 
     /// Reads the state of the cluster and the metrics of all members.

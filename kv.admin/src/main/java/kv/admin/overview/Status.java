@@ -13,9 +13,17 @@ import kv.admin.frame.Inline;
 /// @param calls the number of calls by clients, by method
 /// @param rates the requests per second in the last hour, every ten seconds, the oldest first
 /// @param missing what the server does not report, in words
+/// @param backup only with `--backup-url`
 record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<List<Member>> members,
         Optional<List<Alarm>> alarms, Map<String, Double> figures, Map<String, Double> calls,
-        List<Double> rates, List<String> missing) {
+        List<Double> rates, List<String> missing, Optional<Backup> backup) {
+
+    /// The continuous backup.
+    ///
+    /// @param revision the newest that can be restored
+    /// @param ageMs the age of the newest moment that can be restored
+    record Backup(String sentence, Optional<Long> revision, Optional<Long> ageMs) {
+    }
 
     /// The state in a sentence, and the next step.
     record Summary(String level, String sentence, String advice, List<String> commands) {

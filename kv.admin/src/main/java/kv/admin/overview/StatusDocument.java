@@ -6,12 +6,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kv.admin.cluster.Ids;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
 import kv.client.metrics.Scrape;
+import kv.client.safety.Backup;
+import kv.client.safety.Safety;
 
 /// Creates the [Status] from what was read.
 ///
@@ -36,11 +39,11 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
             "fsyncSeconds", "etcd_disk_wal_fsync_duration_seconds_sum",
             "fsyncs", "etcd_disk_wal_fsync_duration_seconds_count");
 
-    Status document() {
-        return new Status(atMs, verdict(), ifResponded(cluster()),
+    Status document(Safety safety) {
+        return new Status(atMs, verdict(safety), ifResponded(cluster()),
                 ifResponded(view.members().stream().map(this::member).toList()),
                 ifResponded(view.alarms().stream().map(this::alarm).toList()),
-                figures(), calls(), rates, missing());
+                figures(), calls(), rates, missing(), safety.backup().map(StatusDocument::backup));
     }
 
     private <T> Optional<T> ifResponded(T part) {
@@ -65,8 +68,15 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
         return missing;
     }
 
-    private Status.Summary verdict() {
-        Verdict verdict = Verdict.of(view);
+    private static Status.Backup backup(Backup backup) {
+        Optional<Backup> stored = Optional.of(backup).filter(state -> state.revision() > 0);
+        return new Status.Backup(backup.verdict().sentence(), stored.map(Backup::revision),
+                stored.map(state -> state.age().toMillis()));
+    }
+
+    private Status.Summary verdict(Safety safety) {
+        Verdict verdict = Stream.concat(Verdict.faults(view).stream(), safety.concerns().stream())
+                .findFirst().orElseGet(() -> Verdict.of(view));
         return new Status.Summary(verdict.level().name().toLowerCase(Locale.ROOT),
                 verdict.sentence(), verdict.advice(), verdict.commands());
     }

@@ -15,6 +15,7 @@ import kv.admin.frame.Visit;
 import kv.client.cluster.ClusterView;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
+import kv.client.safety.Safety;
 
 /// Caches the status document for a second, so that many open pages cause little load. Guarded by
 /// its lock; callers may block on the cluster.
@@ -74,9 +75,10 @@ final class StatusFeed implements AutoCloseable {
             Measurements own = measurements();
             Map<Long, Scrape> rest = others.read(view.members().stream().filter(
                     member -> member.id() != ownId && member.status().isPresent()).toList());
+            Safety safety = Readings.safety(visit, view);
             madeNs = System.nanoTime();
             document = Optional.of(new StatusDocument(view, own, rest, history.rates(),
-                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document());
+                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document(safety));
         }
         return document.orElseThrow();
     }

@@ -44,6 +44,7 @@ import { drawHour } from "./hour.js";
  * @typedef {object} Status
  * @property {number} atMs
  * @property {Verdict} verdict
+ * @property {{sentence: string}} [backup]
  * @property {Cluster} cluster
  * @property {Member[]} members
  * @property {{kind: string, member: string}[]} alarms
@@ -228,6 +229,8 @@ function draw(now) {
   drawSize(now.members);
   drawTable(at("members"), memberColumns(seconds), byName(now.members), { key: member => member.id, none: "no members" });
   drawAlarms(now);
+  say("backup", now.backup?.sentence ?? "");
+  at("backup").hidden = !now.backup;
   drawFigures(now, seconds);
   drawSyncs(now, seconds);
   drawCalls(now, seconds);

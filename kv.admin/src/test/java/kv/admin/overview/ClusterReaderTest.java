@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.MessageLite;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import kv.api.spi.client.ClientSession;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.safety.Backup;
+import kv.client.safety.Safety;
 import org.junit.jupiter.api.Test;
 
 class ClusterReaderTest {
@@ -165,13 +168,26 @@ class ClusterReaderTest {
                 grpc_server_started_total{grpc_method="Range",grpc_service="etcdserverpb.KV"} 5
                 """);
         Status status = new StatusDocument(reader.read(), measured, Map.of(), List.of(), 3, 1)
-                .document();
+                .document(Safety.UNKNOWN);
         Status.Member first = status.members().orElseThrow().getFirst();
         assertEquals("886b03c4ae679a15", first.id());
         assertEquals("leader", first.role());
         assertEquals(Optional.empty(), first.report().quotaBytes());
         assertEquals(Optional.of(List.of(new Status.Alarm("NOSPACE", "b"))), status.alarms());
         assertEquals(2.0, status.calls().get("Range"));
+    }
+
+    @Test
+    void aLateBackupIsTheVerdictOfAHealthyCluster() {
+        ClusterView view = new ClusterView(Optional.empty(), 1, FIRST, FIRST, 2, 9,
+                List.of(member(FIRST, ScriptedCluster.status())), List.of(),
+                new ClusterView.Read(Optional.empty(), 1));
+        var late = new Backup(true, Duration.ofMinutes(2), Duration.ofSeconds(5), 7, "");
+        Status status = new StatusDocument(view, Measurements.of(""), Map.of(), List.of(), 0, 1)
+                .document(new Safety(Optional.of(late), List.of()));
+        assertEquals("concern", status.verdict().level());
+        assertEquals(Optional.of(new Status.Backup(status.verdict().sentence(), Optional.of(7L),
+                Optional.of(120_000L))), status.backup());
     }
 
     @Test
@@ -186,7 +202,8 @@ class ClusterReaderTest {
                 "etcd_network_peer_round_trip_time_seconds_sum" + peer + "0.5\n"
                 + "etcd_network_peer_round_trip_time_seconds_count" + peer + "10\n");
         List<Status.Member> members = new StatusDocument(
-                view, measured, Map.of(), List.of(2.0), 0, 1).document().members().orElseThrow();
+                view, measured, Map.of(), List.of(2.0), 0, 1).document(Safety.UNKNOWN)
+                .members().orElseThrow();
         assertEquals(Optional.of(0L), members.getFirst().lag());
         assertEquals(Optional.empty(), members.getFirst().trips());
         assertEquals(Optional.of(7L), members.getLast().lag());
@@ -206,7 +223,8 @@ class ClusterReaderTest {
                 grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV"} 5
                 """);
         List<Status.Member> members = new StatusDocument(view, measured,
-                Map.of(FIRST, other.scrape()), List.of(), 0, 1).document().members().orElseThrow();
+                Map.of(FIRST, other.scrape()), List.of(), 0, 1).document(Safety.UNKNOWN)
+                .members().orElseThrow();
         assertEquals(Optional.of(Map.of("Put", 5.0)), members.getFirst().calls());
         assertEquals(Optional.empty(), members.getLast().calls());
         assertEquals(Optional.empty(), members.getLast().trips());

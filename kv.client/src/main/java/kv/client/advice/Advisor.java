@@ -11,6 +11,7 @@ public final class Advisor {
     /// The rules; of equally urgent findings, those of the first rule come first.
     private static final List<Function<Evidence, Stream<Advice>>> RULES = List.of(
             ClusterRules::faults,
+            StorageRules::unsafeData,
             ClusterRules::evenVoters,
             ClusterRules::singleMember,
             ClusterRules::waitingLearners,

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
+import kv.client.safety.Safety;
 
 /// What is known about the cluster.
 ///
@@ -16,8 +17,9 @@ import kv.client.metrics.Scrape;
 /// @param metrics the metrics of the members that returned them, by member id
 /// @param checksRights whether users must log in; empty if unknown
 /// @param now the time of the reading
-public record Evidence(
-        ClusterView view, Map<Long, Scrape> metrics, Optional<Boolean> checksRights, Instant now) {
+/// @param safety what the members say about the backup and about damage
+public record Evidence(ClusterView view, Map<Long, Scrape> metrics, Optional<Boolean> checksRights,
+        Instant now, Safety safety) {
 
     /// Applies a rule to each member that has returned metrics.
     Stream<Advice> each(BiFunction<MemberView, Scrape, Optional<Advice>> rule) {

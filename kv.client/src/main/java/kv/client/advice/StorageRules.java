@@ -39,13 +39,20 @@ final class StorageRules {
         });
     }
 
+    /// Damage, and a continuous backup that is behind or fails.
+    static Stream<Advice> unsafeData(Evidence evidence) {
+        return evidence.safety().concerns().stream().map(concern -> new Advice(Level.WARNING,
+                concern.sentence(), concern.advice(), concern.commands(), Advice.MEMBERS));
+    }
+
     /// Counts calls of `Snapshot`, which `snapshot save` and backup tools make.
     static Stream<Advice> noBackup(Evidence evidence) {
         double shortest = Double.MAX_VALUE;
         double snapshots = 0;
         for (MemberView member : evidence.view().members()) {
             Scrape metrics = evidence.metrics().get(member.id());
-            if (metrics == null || metrics.value("grpc_server_started_total").isEmpty()) {
+            if (metrics == null || metrics.value("grpc_server_started_total").isEmpty()
+                    || metrics.value("kvd_backup_writing").isPresent()) {
                 return Stream.empty();
             }
             snapshots += metrics.value("grpc_server_started_total",
@@ -55,7 +62,8 @@ final class StorageRules {
         return snapshots > 0 || shortest < DAY_S || shortest == Double.MAX_VALUE ? Stream.empty()
                 : Stream.of(new Advice(Level.WARNING, "Nobody has saved a snapshot in the last "
                         + Text.duration(shortest) + ".",
-                        "Save one every day, and keep it on another machine.",
+                        "Save one every day, and keep it on another machine. kvd can also back up"
+                                + " continuously, with --backup-url.",
                         List.of("snapshot save backup.db"), Advice.MAINTENANCE));
     }
 

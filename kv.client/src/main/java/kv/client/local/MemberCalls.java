@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -57,8 +58,14 @@ public record MemberCalls(
     /// @throws KvException if the members cannot be listed, or if none answers and one refuses the
     ///     caller or the request
     public <T> Answers<T> askAll(String name, JsonObject request, Function<JsonObject, T> parse) {
+        return askSome(_ -> true, name, request, parse);
+    }
+
+    /// Like [#askAll], but asks only the members with certain ids.
+    public <T> Answers<T> askSome(
+            LongPredicate ids, String name, JsonObject request, Function<JsonObject, T> parse) {
         ClientCall call = context.get();
-        List<Member> members = members(call).stream()
+        List<Member> members = members(call).stream().filter(member -> ids.test(member.getID()))
                 .sorted(Comparator.comparing(MemberCalls::name)).toList();
         List<CompletableFuture<T>> asked = members.stream().map(member ->
                 start(() -> parse.apply(ask(member, name, request, call)))).toList();

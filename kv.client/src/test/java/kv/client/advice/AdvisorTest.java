@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,8 @@ import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
+import kv.client.safety.Backup;
+import kv.client.safety.Safety;
 import org.junit.jupiter.api.Test;
 
 class AdvisorTest {
@@ -40,7 +43,8 @@ class AdvisorTest {
             scrapes.put(i + 1L, Scrape.of(metrics[i]));
         }
         return new Evidence(new ClusterView(Optional.empty(), 7, 1, 1, 2, 3, members, List.of(),
-                new ClusterView.Read(Optional.empty(), 500)), scrapes, checksRights, NOW);
+                new ClusterView.Read(Optional.empty(), 500)), scrapes, checksRights, NOW,
+                Safety.UNKNOWN);
     }
 
     /// Evidence about one member on a loopback address.
@@ -110,6 +114,19 @@ class AdvisorTest {
                 "etcd_debugging_mvcc_slow_watcher_total 2\n"));
         assertAdvice(Level.WARNING, "900 open files", local(
                 "process_open_fds 900\nprocess_max_fds 1000\n"));
+    }
+
+    @Test
+    void aContinuousBackupReplacesSnapshotsAndIsWatched() {
+        Evidence old = local("""
+                grpc_server_started_total{grpc_method="Put"} 3
+                process_start_time_seconds 740800
+                kvd_backup_writing 1
+                """);
+        assertEquals(List.of(), Advisor.advise(old));
+        var failing = new Backup(true, Duration.ofSeconds(9), Duration.ofSeconds(5), 7, "full");
+        assertAdvice(Level.WARNING, "The backup fails", new Evidence(old.view(), old.metrics(),
+                old.checksRights(), NOW, new Safety(Optional.of(failing), List.of())));
     }
 
     @Test

@@ -14,5 +14,8 @@
 /// members' hashes ([MemberHash]). [PeerHashes] fetches those of other members, and
 /// [CorruptionMonitor] schedules the checks.
 ///
+/// kvd adds two that raise no alarm: [HashWatch] always compares the hashes that members already
+/// hold ([HeldHashes]), and [FileVerification] reads the member's own files.
+///
 /// Not here: how a hash is computed (kv.store), and what the alarm forbids (kv.member.apply).
 package kv.member.upkeep;

@@ -288,7 +288,8 @@ final class ConfigBuilder {
                 values.gates().get(FeatureGates.INITIAL_CORRUPT_CHECK),
                 values.durationNs("corrupt-check-time"),
                 values.gates().get(FeatureGates.COMPACT_HASH_CHECK),
-                values.durationNs("compact-hash-check-time"));
+                values.durationNs("compact-hash-check-time"),
+                values.durationNs("verify-files-interval"));
     }
 
     private LimitConfig.KeepAlive keepAlive() {

@@ -196,6 +196,9 @@ final class FlagRules {
             throw refused("--compact-hash-check-time must be >0 (set to "
                     + values.text("compact-hash-check-time") + ")");
         }
+        if (values.durationNs("verify-files-interval") < 0) {
+            throw refused("--verify-files-interval must not be negative");
+        }
         if (values.durationNs("corrupt-check-time") < 0) {
             // etcd panics with this message, and with the same exit code.
             throw new BadCommandLine("non-positive interval for NewTicker");

@@ -50,6 +50,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public String compactionHashes() {
+        return "[]";
+    }
+
+    @Override
     public boolean downgrading() {
         return false;
     }

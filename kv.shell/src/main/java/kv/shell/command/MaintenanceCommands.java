@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.AlarmRequest;
@@ -23,6 +24,7 @@ import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
+import kv.client.safety.Safety;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -54,13 +56,23 @@ final class MaintenanceCommands {
             Verdict verdict = Verdict.of(view);
             StatusText.print(view, kvsh.out());
             kvsh.out().println();
-            List<Verdict> load = LoadStatus.of(kvsh.connection(), view);
+            List<Verdict> more = Stream.concat(LoadStatus.of(kvsh.connection(), view).stream(),
+                    safety(view).verdicts().stream()).toList();
             if (verdict.level() != Level.HEALTHY
-                    || load.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
+                    || more.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
                 StatusText.print(verdict, kvsh.streams().program(), kvsh.out());
             }
-            load.forEach(one -> StatusText.print(one, kvsh.streams().program(), kvsh.out()));
+            more.forEach(one -> StatusText.print(one, kvsh.streams().program(), kvsh.out()));
             return verdict.level().compareTo(Level.DEGRADED) < 0 ? 0 : ExitCode.ERROR.number();
+        }
+
+        private Safety safety(ClusterView view) {
+            try {
+                return view.leaderId() == 0 ? Safety.UNKNOWN
+                        : kvsh.connection().atMembers(calls -> Safety.read(calls, view));
+            } catch (KvException | CommandFailure _) {
+                return Safety.UNKNOWN;
+            }
         }
     }
 

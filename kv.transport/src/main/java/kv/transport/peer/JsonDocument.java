@@ -9,7 +9,7 @@ import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.transport.http.PlainText;
 
-/// Serves a JSON document of the member at one path, `/version` or `/members`, for GET only. The
+/// Serves a JSON document of the member at one path, such as `/version`, for GET only. The
 /// document is built on the event loop, so its supplier must not block.
 public final class JsonDocument implements HttpHandler {
 
@@ -26,6 +26,11 @@ public final class JsonDocument implements HttpHandler {
     /// Creates the handler of `/version`, which serves the same document as on the client port.
     public static JsonDocument version(Supplier<String> json) {
         return new JsonDocument("/version", json);
+    }
+
+    /// Creates the handler of a path that etcd does not have.
+    public static JsonDocument at(String path, Supplier<String> json) {
+        return new JsonDocument(path, json);
     }
 
     /// Creates the handler of `/members`, which lists the members of the cluster.

@@ -43,13 +43,15 @@ class AlertRulesIT {
     }
 
     @Test
-    void useOnlyMetricsThatAMemberExports(@TempDir Path directory) throws IOException {
+    void useOnlyMetricsThatAMemberExports(@TempDir Path directory, @TempDir Path backups)
+            throws IOException {
         Set<String> used = new TreeSet<>();
         rules().forEach(rule -> METRIC.matcher(rule.text("expr")).results()
                 .map(MatchResult::group).forEach(used::add));
         assertFalse(used.isEmpty());
         try (var server = RunningServer.start(directory, "--peer-auto-tls",
-                "--listen-peer-urls", "https://127.0.0.1:0");
+                "--listen-peer-urls", "https://127.0.0.1:0", "--verify-files-interval=1h",
+                "--backup-url=" + backups.toUri());
                 InputStream page =
                         server.clientUrl().resolve("/metrics").toURL().openStream()) {
             new String(page.readAllBytes(), StandardCharsets.UTF_8).lines()

@@ -39,7 +39,8 @@ class ChartIT {
     @Test
     void refusesWrongValues() throws IOException {
         assertTrue(Release.helm("template", "members=3").output().contains("set image"));
-        for (String wrong : List.of("members=2", "memory=512", "tls.secret=x", "replicas=5")) {
+        for (String wrong : List.of("members=2", "memory=512", "tls.secret=x", "replicas=5",
+                "backup.url=bucket", "backup.url=file:///var/backups/kvd")) {
             assertNotEquals(0, Release.helm("template", "image=kvd," + wrong).exitCode(), wrong);
         }
     }
@@ -55,6 +56,18 @@ class ChartIT {
         assertEquals(selector,
                 release.object("PodDisruptionBudget", "kvd").map("spec.selector.matchLabels"));
         assertFalse(release.objects().toString().contains("https"));
+    }
+
+    @Test
+    void passesTheBackupWithItsSecrets() throws IOException {
+        String set = Release.render("image=kvd,backup.url=s3://b/c?region=r,backup.keySecret=k,"
+                + "backup.credentialsSecret=aws,backup.claimName=nfs,serviceAccountName=me")
+                .statefulSet().toString();
+        for (String part : List.of("--backup-url=s3://b/c?region=r", "secretRef={name=aws}",
+                "--backup-key-file=/etc/kvd/backup/key", "mountPath=/etc/kvd/backup",
+                "secretName=k", "claimName=nfs", "serviceAccountName=me")) {
+            assertTrue(set.contains(part), part + " in " + set);
+        }
     }
 
     @Test

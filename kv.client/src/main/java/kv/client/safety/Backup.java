@@ -1,0 +1,50 @@
+package kv.client.safety;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import kv.api.text.GoDuration;
+import kv.client.cluster.Verdict;
+import kv.client.cluster.Verdict.Level;
+
+/// The state of the continuous backup, as one member with `--backup-url` reports it.
+///
+/// @param writing whether the member writes the backup; if not, the other values say nothing
+/// @param age that of the newest moment that can be restored
+/// @param maxLag the age that the member aims to stay below
+/// @param revision the newest that can be restored; 0 before the first snapshot
+/// @param error why the target fails; empty if it works
+public record Backup(boolean writing, Duration age, Duration maxLag, long revision, String error) {
+
+    /// A change of the leader or one slow request stays below this.
+    private static final Duration TOLERATED = Duration.ofSeconds(30);
+
+    static Backup of(JsonObject json) {
+        return new Backup(json.get("writing").getAsBoolean(),
+                Duration.ofMillis(json.get("ageMs").getAsLong()),
+                Duration.ofMillis(json.get("maxLagMs").getAsLong()),
+                json.get("revision").getAsLong(), json.get("error").getAsString());
+    }
+
+    /// The state in a sentence.
+    public Verdict verdict() {
+        if (!writing) {
+            return concern("No member writes the continuous backup.", "Only a leader that runs"
+                    + " kvd with --backup-url does. Give all members the flag, or move-leader.");
+        }
+        String state = revision == 0 ? "its first snapshot is not stored yet"
+                : "it can be restored up to revision " + revision + ", "
+                        + GoDuration.format(Duration.ofSeconds(age.toSeconds())) + " ago";
+        if (!error.isEmpty()) {
+            return concern("The backup fails: " + state + ".", "Check the target: " + error);
+        }
+        return revision != 0 && age.compareTo(maxLag.plus(TOLERATED)) > 0
+                ? concern("The backup is behind: " + state + ".",
+                        "Check the speed of the target, and the leader's log.")
+                : new Verdict(Level.HEALTHY, "Backup: " + state + ".", "", List.of());
+    }
+
+    private static Verdict concern(String sentence, String advice) {
+        return new Verdict(Level.CONCERN, sentence, advice, List.of());
+    }
+}

@@ -1,0 +1,80 @@
+package kv.client.safety;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kv.api.KvException;
+import kv.client.cluster.ClusterView;
+import kv.client.cluster.MemberView;
+import kv.client.cluster.Verdict;
+import kv.client.cluster.Verdict.Level;
+import kv.client.local.Answers;
+import kv.client.local.MemberCalls;
+
+/// What the members say about the safety of the data. Immutable.
+///
+/// @param backup the report of the member that writes, or else of any that could; empty if none has
+///     `--backup-url`
+/// @param damage one verdict for each finding
+public record Safety(Optional<Backup> backup, List<Verdict> damage) {
+
+    /// For a cluster that says nothing about it.
+    public static final Safety UNKNOWN = new Safety(Optional.empty(), List.of());
+
+    /// Asks the members that have just returned their status, so that a hung one costs no further
+    /// time. Without a responding leader it asks none, because that is then the incident.
+    public static Safety read(MemberCalls calls, ClusterView view) {
+        LongPredicate responding = id -> view.member(id).flatMap(MemberView::status).isPresent();
+        if (!responding.test(view.leaderId())) {
+            return UNKNOWN;
+        }
+        try {
+            return of(calls.askSome(responding, "backup", new JsonObject(), Backup::of),
+                    calls.askSome(responding, "integrity", new JsonObject(), json -> json));
+        } catch (KvException _) {
+            return UNKNOWN;
+        }
+    }
+
+    static Safety of(Answers<Backup> backups, Answers<JsonObject> reports) {
+        List<Verdict> damage = new ArrayList<>();
+        reports.forEach((member, report) -> {
+            difference(report).ifPresent(damage::add);
+            if (report.get("logDamaged").getAsBoolean()) {
+                damage.add(new Verdict(Level.CONCERN, "The log of " + member + " is damaged, so it"
+                        + " may not start again.", "Replace it, or save a snapshot if it is the"
+                        + " only member.", List.of()));
+            }
+        });
+        return new Safety(backups.values().stream().max(Comparator.comparing(Backup::writing)),
+                List.copyOf(damage));
+    }
+
+    private static Optional<Verdict> difference(JsonObject report) {
+        String members = report.getAsJsonArray("different").asList().stream()
+                .map(JsonElement::getAsString).collect(Collectors.joining(", "));
+        String at = " at revision " + report.get("revision").getAsLong() + ".";
+        return Optional.of(report.get("majority").getAsBoolean()
+                ? new Verdict(Level.CONCERN, "The data of " + members + " differs from that of the"
+                        + " others" + at, "Remove it, and add it again without data.", List.of())
+                : new Verdict(Level.CONCERN, "The data of " + members + " differs" + at,
+                        "No majority agrees. Compare all members:",
+                        List.of("endpoint hashkv --cluster"))).filter(_ -> !members.isEmpty());
+    }
+
+    /// Damage, and then the state of the backup, also if that is healthy.
+    public List<Verdict> verdicts() {
+        return Stream.concat(damage.stream(), backup.map(Backup::verdict).stream()).toList();
+    }
+
+    /// What needs attention, the most urgent first.
+    public List<Verdict> concerns() {
+        return verdicts().stream().filter(verdict -> verdict.level() != Level.HEALTHY).toList();
+    }
+}

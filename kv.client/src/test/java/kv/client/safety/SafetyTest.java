@@ -1,0 +1,69 @@
+package kv.client.safety;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kv.client.cluster.Verdict;
+import kv.client.local.Answer;
+import kv.client.local.Answers;
+import org.junit.jupiter.api.Test;
+
+class SafetyTest {
+
+    private static final Backup FOLLOWER = backup(false, 0, 0, "");
+
+    private static Backup backup(boolean writing, long ageSeconds, long revision, String error) {
+        return new Backup(writing, Duration.ofMillis(ageSeconds * 1000 + 400),
+                Duration.ofSeconds(5), revision, error);
+    }
+
+    private static <T> Answers<T> answers(List<T> values) {
+        return new Answers<>(values.stream()
+                .map(value -> new Answer<>(1, "m1", Optional.of(value), Optional.empty()))
+                .toList());
+    }
+
+    private static List<String> said(Backup... backups) {
+        return Safety.of(answers(List.of(backups)), answers(List.of())).verdicts().stream()
+                .map(verdict -> verdict.level() + " " + verdict.sentence()).toList();
+    }
+
+    @Test
+    void theWriterSpeaksForTheBackup() {
+        assertEquals(List.of(), said());
+        assertEquals(List.of("HEALTHY Backup: it can be restored up to revision 7, 3s ago."),
+                said(FOLLOWER, backup(true, 3, 7, ""), FOLLOWER));
+        assertEquals(List.of("HEALTHY Backup: its first snapshot is not stored yet."),
+                said(backup(true, 100, 0, "")));
+        assertEquals(List.of("CONCERN No member writes the continuous backup."), said(FOLLOWER));
+    }
+
+    @Test
+    void aLateOrFailingBackupIsAConcern() {
+        assertEquals(List.of("CONCERN The backup is behind: it can be restored up to revision 7,"
+                + " 1m40s ago."), said(backup(true, 100, 7, "")));
+        Backup failing = backup(true, 1, 0, "disk full");
+        assertEquals(List.of("CONCERN The backup fails: its first snapshot is not stored yet."),
+                said(failing));
+        assertEquals("Check the target: disk full", failing.verdict().advice());
+    }
+
+    @Test
+    void damageNamesTheMember() {
+        List<JsonObject> reports = Stream.of(
+                        "{revision: 9, different: [], majority: true, logDamaged: false}",
+                        "{revision: 9, different: [m3], majority: true, logDamaged: true}",
+                        "{revision: 9, different: [m2, m3], majority: false, logDamaged: false}")
+                .map(text -> JsonParser.parseString(text).getAsJsonObject()).toList();
+        assertEquals(List.of("The data of m3 differs from that of the others at revision 9.",
+                "The log of m1 is damaged, so it may not start again.",
+                "The data of m2, m3 differs at revision 9."),
+                Safety.of(answers(List.of()), answers(reports)).concerns().stream()
+                        .map(Verdict::sentence).toList());
+    }
+}

@@ -1,0 +1,135 @@
+package kv.member.upkeep;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import kv.member.log.Log;
+import kv.member.loop.Loop;
+import kv.store.engine.KvHash;
+
+/// While this member leads, compares the hashes that the members hold from their compactions, and
+/// warns of a difference. It needs no flag, so it raises no alarm and makes nobody read data. The
+/// loop runs on one thread; the responses arrive on others.
+public final class HashWatch implements Loop {
+
+    private static final Log LOG = Log.of(HashWatch.class);
+
+    private final long intervalNs;
+    private final BooleanSupplier active;
+    private final Supplier<CompletableFuture<List<Held>>> members;
+    private final AtomicBoolean asking = new AtomicBoolean();
+    private long nextNs = Long.MAX_VALUE;
+    private volatile Result result = Result.NONE;
+
+    /// The hashes of one member; none if they are unknown.
+    public record Held(String member, List<KvHash> hashes) {
+    }
+
+    /// What the latest comparison has found.
+    ///
+    /// @param revision the newest at which two members were compared, or at which one differs
+    /// @param different the names of the members that differ from most others
+    /// @param majority false if most do not agree, so that all who were compared are named
+    public record Result(long revision, List<String> different, boolean majority) {
+
+        static final Result NONE = new Result(0, List.of(), true);
+    }
+
+    /// @param active whether this member leads and holds a hash
+    /// @param members asks all members, including this one
+    public HashWatch(long intervalNs, BooleanSupplier active,
+            Supplier<CompletableFuture<List<Held>>> members) {
+        this.intervalNs = intervalNs;
+        this.active = active;
+        this.members = members;
+    }
+
+    /// The result of the latest comparison. Any thread.
+    public Result result() {
+        return result;
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-hash-watch";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        if (nextNs != Long.MAX_VALUE && nextNs - nowNs > 0) {
+            return 0;
+        }
+        nextNs = nowNs + intervalNs;
+        if (!active.getAsBoolean()) {
+            result = Result.NONE;
+        } else if (asking.compareAndSet(false, true)) {
+            members.get().thenApply(HashWatch::compare).thenAccept(this::report)
+                    .whenComplete((_, _) -> asking.set(false));
+        }
+        return 0;
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return nextNs;
+    }
+
+    private void report(Result found) {
+        if (!found.different().isEmpty() && !found.equals(result)) {
+            LOG.warn(found.majority() ? "the data of a member differs from that of the others"
+                            : "the data of the members differs, and no majority agrees",
+                    "members", String.join(",", found.different()), "revision", found.revision(),
+                    "next-step", "see Corruption checks in docs/maintenance.md");
+        }
+        result = found;
+    }
+
+    /// A member is judged by the newest compaction that it shares with another one. So one that
+    /// lags is still compared, and damage that has been compacted away no longer counts.
+    static Result compare(List<Held> all) {
+        SortedSet<String> different = new TreeSet<>();
+        SortedSet<String> judged = new TreeSet<>();
+        long compared = 0;
+        long differing = 0;
+        boolean majority = true;
+        for (KvHash at : newestFirst(all)) {
+            Collection<List<String>> groups = sameHashes(all, at);
+            List<String> holders = groups.stream().flatMap(List::stream).toList();
+            List<String> most = groups.stream().filter(same -> 2 * same.size() > holders.size())
+                    .findAny().orElse(List.of());
+            for (String member : holders) {
+                if (holders.size() > 1 && judged.add(member) && !most.contains(member)) {
+                    different.add(member);
+                    differing = Math.max(differing, at.revision());
+                    majority &= !most.isEmpty();
+                }
+            }
+            compared = holders.size() > 1 ? Math.max(compared, at.revision()) : compared;
+        }
+        return new Result(different.isEmpty() ? compared : differing, List.copyOf(different),
+                majority);
+    }
+
+    private static List<KvHash> newestFirst(List<Held> all) {
+        return all.stream().flatMap(held -> held.hashes().stream())
+                .sorted(Comparator.comparingLong(KvHash::revision).reversed()).toList();
+    }
+
+    /// Groups the members that hold a hash of the same compaction by that hash.
+    private static Collection<List<String>> sameHashes(List<Held> all, KvHash at) {
+        Map<Integer, List<String>> groups = new HashMap<>();
+        all.forEach(held -> held.hashes().stream().filter(hash -> hash.revision() == at.revision()
+                && hash.compactRevision() == at.compactRevision()).forEach(hash ->
+                groups.computeIfAbsent(hash.hash(), _ -> new ArrayList<>()).add(held.member())));
+        return groups.values();
+    }
+}

@@ -1,0 +1,70 @@
+package kv.member.upkeep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import kv.member.upkeep.HashWatch.Held;
+import kv.member.upkeep.HashWatch.Result;
+import kv.store.engine.KvHash;
+import org.junit.jupiter.api.Test;
+
+class HashWatchTest {
+
+    private static final KvHash GOOD_10 = new KvHash(1, 10, -1);
+    private static final KvHash BAD_10 = new KvHash(2, 10, -1);
+    private static final KvHash GOOD_20 = new KvHash(3, 20, 10);
+
+    private static Held held(String member, KvHash... hashes) {
+        return new Held(member, List.of(hashes));
+    }
+
+    private static Result compare(Held... members) {
+        return HashWatch.compare(List.of(members));
+    }
+
+    @Test
+    void theMemberOutsideTheMajorityIsNamedEvenIfItLags() {
+        assertEquals(new Result(10, List.of("a"), true),
+                compare(held("a", BAD_10), held("b", GOOD_10), held("c", GOOD_10)));
+        assertEquals(new Result(10, List.of("c"), true), compare(held("a", GOOD_20, GOOD_10),
+                held("b", GOOD_20, GOOD_10), held("c", BAD_10)));
+    }
+
+    @Test
+    void withoutAMajorityAllAreNamed() {
+        assertEquals(new Result(10, List.of("a", "b"), false),
+                compare(held("a", BAD_10), held("b", GOOD_10), held("etcd")));
+    }
+
+    @Test
+    void onlyHashesOfTheSameRevisionsAreCompared() {
+        assertEquals(Result.NONE,
+                compare(held("a", GOOD_20), held("b", new KvHash(4, 20, 15)), held("c", BAD_10)));
+    }
+
+    @Test
+    void damageThatIsCompactedAwayNoLongerCounts() {
+        assertEquals(new Result(20, List.of(), true), compare(held("a", GOOD_20, BAD_10),
+                held("b", GOOD_20, GOOD_10), held("c", GOOD_20, GOOD_10)));
+    }
+
+    @Test
+    void onlyALeaderAsksAndOnlyOnceInAnInterval() {
+        var leads = new AtomicBoolean(true);
+        var asked = new AtomicInteger();
+        var watch = new HashWatch(100, leads::get, () -> {
+            asked.incrementAndGet();
+            return CompletableFuture.completedFuture(
+                    List.of(held("a", BAD_10), held("b", GOOD_10)));
+        });
+        List.of(0L, 99L, 100L).forEach(watch::doWork);
+        assertEquals(List.of("a", "b"), watch.result().different());
+        leads.set(false);
+        watch.doWork(watch.nextDeadlineNs());
+        assertEquals(Result.NONE, watch.result());
+        assertEquals(2, asked.get());
+    }
+}

@@ -1,0 +1,75 @@
+package kv.store.wal;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import kv.store.file.BrokenStore;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+
+/// Verifies the checksums of a log that is in use, in short steps. It leaves out the newest
+/// segment, whose end cannot be told from damage while it is written. One thread at a time.
+public final class SegmentCheck {
+
+    private final WalDirectory directory;
+    private long sequence;
+    private long offset;
+    private RunningChecksum checksum = new RunningChecksum(0);
+    private Optional<String> damage = Optional.empty();
+
+    /// Begins at the oldest segment.
+    public SegmentCheck(WalDirectory directory) {
+        this.directory = directory;
+    }
+
+    /// Checks about this many more bytes.
+    ///
+    /// @return false when nothing is left
+    public boolean step(int bytes) {
+        List<SegmentName> all = directory.segments();
+        Optional<SegmentName> next = all.stream().limit(Math.max(0, all.size() - 1))
+                .filter(segment -> segment.sequence() >= sequence).findFirst();
+        next.ifPresent(segment -> check(segment, bytes));
+        return next.isPresent();
+    }
+
+    /// The first damage that was found, with file and offset.
+    public Optional<String> damage() {
+        return damage;
+    }
+
+    private void check(SegmentName segment, int bytes) {
+        if (segment.sequence() != sequence) {
+            begin(segment.sequence());
+        }
+        try (StoreFile file = directory.files().open(directory.file(segment), OpenMode.READ)) {
+            var reader = new SegmentReader(file, offset, checksum);
+            SegmentReader.Step step = reader.next();
+            while (step == SegmentReader.Step.RECORD && reader.nextOffset() < offset + bytes) {
+                step = reader.next();
+            }
+            offset = reader.nextOffset();
+            if (step == SegmentReader.Step.DAMAGE) {
+                found(segment, reader.damage().problem() + " at offset " + reader.offset());
+            } else if (step == SegmentReader.Step.END) {
+                begin(sequence + 1);
+            }
+        } catch (IOException | BrokenStore unreadable) {
+            found(segment, "cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    /// A segment that has been released meanwhile does not count.
+    private void found(SegmentName segment, String problem) {
+        if (damage.isEmpty() && directory.segments().contains(segment)) {
+            damage = Optional.of(directory.file(segment) + " " + problem);
+        }
+        begin(sequence + 1);
+    }
+
+    private void begin(long next) {
+        sequence = next;
+        offset = 0;
+        checksum = new RunningChecksum(0);
+    }
+}
