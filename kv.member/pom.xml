@@ -53,6 +53,11 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.tck</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.heap</artifactId>
       <scope>test</scope>
     </dependency>

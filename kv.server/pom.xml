@@ -67,6 +67,11 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.plugin.backup.file</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.heap</artifactId>
       <scope>test</scope>
     </dependency>

@@ -57,7 +57,7 @@ final class BackupThreads implements AutoCloseable {
         boolean stored =
                 writer.flush().completeOnTimeout(false, FLUSH_MS, TimeUnit.MILLISECONDS).join();
         if (!stored) {
-            LOG.warn("stopping before the backup is complete; the next leader continues it");
+            LOG.warn("stopping before the backup has all entries; the next leader stores them");
         }
         return stored;
     }

@@ -85,14 +85,27 @@ public final class Archive {
     /// Finds the newest moment that is not after a time.
     ///
     /// @return empty if the history's oldest snapshot is later
+    /// @throws DamagedPiece if the moment may be among missing entries
     public Optional<Moment> momentAt(History history, long timeMs) throws IOException {
+        Optional<Moment> found = storedMomentAt(history, timeMs);
+        if (found.isPresent() && found.get().timeMs() < timeMs) {
+            for (History.Gap gap : history.gaps()) {
+                if (gap.first() - 1 == found.get().index()) {
+                    throw DamagedPiece.missing(history, gap.first(), gap.last());
+                }
+            }
+        }
+        return found;
+    }
+
+    private Optional<Moment> storedMomentAt(History history, long timeMs) throws IOException {
         List<Piece> logs = history.logs();
         Optional<Moment> snapshot = history.snapshotAtTime(timeMs).map(Piece::end);
         if (snapshot.isEmpty() || logs.isEmpty()) {
             return snapshot;
         }
         int at = 0;
-        while (at < logs.size() - 1 && logs.get(at).timeMs() < timeMs) {
+        while (at < logs.size() - 1 && logs.get(at).timeMs() <= timeMs) {
             at++;
         }
         for (; at >= 0 && logs.get(at).last() >= snapshot.get().index(); at--) {

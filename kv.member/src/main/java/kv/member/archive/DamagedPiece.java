@@ -15,6 +15,11 @@ public final class DamagedPiece extends IOException {
         super(piece.name() + " " + problem);
     }
 
+    static DamagedPiece missing(History history, long first, long last) {
+        return new DamagedPiece("the entries " + first + " to " + last + " of history "
+                + history.id() + " are missing");
+    }
+
     /// Converts an exception of a decoder.
     static DamagedPiece of(Piece piece, Exception cause) {
         return cause instanceof DamagedPiece damaged ? damaged

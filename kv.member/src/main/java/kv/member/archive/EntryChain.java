@@ -66,8 +66,7 @@ public final class EntryChain {
         long known = later.isEmpty() ? history.snapshots().getLast().last()
                 : later.peek().first() - 1;
         if (known > reached.index()) {
-            throw new DamagedPiece("the entries " + (reached.index() + 1) + " to " + known
-                    + " of history " + history.id() + " are missing");
+            throw DamagedPiece.missing(history, reached.index() + 1, known);
         }
     }
 

@@ -90,6 +90,11 @@ public final class BackupMetrics {
         revision = newest;
     }
 
+    /// The age goes on from the last moment that an earlier history has.
+    void noSnapshot() {
+        revision = 0;
+    }
+
     void failed(String activity, String error) {
         failures = failures + 1;
         errors.put(activity, String.valueOf(error));

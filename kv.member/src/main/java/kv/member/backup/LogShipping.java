@@ -20,6 +20,7 @@ final class LogShipping {
     private HistoryEnd end;
     private boolean busy;
     private boolean over;
+    private boolean urgent = true;
     private long nextNs;
     private long awaitedIndex;
     private CompletableFuture<Void> awaited = CompletableFuture.completedFuture(null);
@@ -29,7 +30,6 @@ final class LogShipping {
         this.end = end;
         this.moments = moments;
         this.retries = retries;
-        hurry();
     }
 
     HistoryEnd end() {
@@ -53,7 +53,7 @@ final class LogShipping {
 
     /// Makes the next piece due.
     void hurry() {
-        nextNs = parts.clock().nowNs();
+        urgent = true;
     }
 
     /// Completes when the entries up to an index are stored, and fails if a piece fails.
@@ -79,7 +79,8 @@ final class LogShipping {
             stop();
         } else if (end.isNew() || leads && complete() && needsSignOfLife()) {
             ship(CompletableFuture.completedFuture(idlePiece()));
-        } else if (last > end.index() && (nowNs - nextNs >= 0 || !awaited.isDone())) {
+        } else if (last > end.index() && (urgent || nowNs - nextNs >= 0 || !awaited.isDone())) {
+            urgent = false;
             // The rest of the lag is for storing the piece, or for an election.
             nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(
                     parts.settings().config().maxLagMs() * 2 / 5);

@@ -18,6 +18,7 @@ final class Retries {
     private final String activity;
     private final long maxDelayMs;
     private long failures;
+    private boolean waiting;
     private long nextNs;
 
     Retries(Parts parts, String activity, long maxDelayMs) {
@@ -27,7 +28,7 @@ final class Retries {
     }
 
     boolean allowed(long nowNs) {
-        return failures == 0 || nowNs - nextNs >= 0;
+        return !waiting || nowNs - nextNs >= 0;
     }
 
     boolean failing() {
@@ -36,6 +37,7 @@ final class Retries {
 
     void failed(Throwable failure) {
         long delayMs = Math.min(maxDelayMs, FIRST_DELAY_MS << Math.min(failures, MAX_DOUBLINGS));
+        waiting = true;
         nextNs = parts.clock().nowNs() + TimeUnit.MILLISECONDS.toNanos(delayMs);
         parts.metrics().failed(activity, text(failure));
         if (Long.bitCount(++failures) == 1) {
@@ -55,7 +57,7 @@ final class Retries {
 
     /// Allows the next try at once.
     void hurry() {
-        nextNs = parts.clock().nowNs();
+        waiting = false;
     }
 
     private static String text(Throwable failure) {

@@ -91,6 +91,8 @@ final class Term {
             parts.metrics().restorable(
                     shipping.complete() ? parts.nowMs() : moments.currentUntilMs(end.moment()),
                     end.moment().revision());
+        } else {
+            parts.metrics().noSnapshot();
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.random.RandomGenerator;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
+import kv.member.ConsensusInterceptor;
+import kv.member.InternalLimits;
 import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
@@ -23,6 +25,7 @@ import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeap;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
+import kv.store.wal.WalDirectory;
 
 /// A member in a simulated environment. The seed decides which of its loops runs next.
 final class SimulatedMember {
@@ -37,6 +40,7 @@ final class SimulatedMember {
     private final ManualClock clock = new ManualClock();
     private final ServerConfig config;
     private final ArrayDeque<Runnable> eventLoop = new ArrayDeque<>();
+    private long segmentBytes = WalDirectory.SEGMENT_BYTES;
     private Member member;
     private List<Loop> loops;
     private CompletableFuture<Void> ready;
@@ -89,8 +93,17 @@ final class SimulatedMember {
 
     private MemberEnvironment environment(MemberMemory memory) {
         RandomGenerator elections = new SplittableRandom(random.nextLong());
+        InternalLimits usual = InternalLimits.of(memory.plan());
         return new MemberEnvironment(disk, clock, elections::nextInt, MetricRegistry.none(),
-                Network.NONE, memory);
+                Network.NONE, ConsensusInterceptor.NONE,
+                new InternalLimits(segmentBytes, usual.tailBytes(), usual.backlogBytes(),
+                        usual.valueCacheBytes(), usual.batchBytes(), usual.consensus()),
+                memory, Map.of());
+    }
+
+    /// Sets the size of the log's segments for the next start.
+    void useSegmentsOf(long sizeBytes) {
+        segmentBytes = sizeBytes;
     }
 
     /// Creates the memory of a simulated member. A run must not depend on the heap of its JVM.

@@ -1,0 +1,137 @@
+package kv.simulation.member;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+import kv.member.backup.BackupWriter;
+import kv.member.loop.Wakeup;
+import kv.simulation.backup.MapTarget;
+
+/// A simulated member with a continuous backup, whose target does what a test says.
+final class BackedUpMember implements BackupTarget {
+
+    private static final int PATIENCE = 20_000;
+    private static final long SEGMENT_BYTES = 16_000;
+
+    final SimulatedMember world;
+    final MemberUsers users;
+    BackupWriter writer;
+    /// The names that cannot be written.
+    Predicate<String> refused = _ -> false;
+    boolean absent;
+    /// Runs while a snapshot is being stored.
+    Runnable duringSnapshot = () -> { };
+
+    private final MapTarget stored;
+    private final ArrayDeque<Runnable> jobs = new ArrayDeque<>();
+
+    /// @param startsAfter the time by its clock
+    BackedUpMember(MapTarget stored, Duration startsAfter, String... flags) throws Exception {
+        this.stored = stored;
+        List<String> all = new ArrayList<>(List.of(
+                "--backup-url=simulated:/", "--snapshot-count=5", "--snapshot-catchup-entries=5"));
+        all.addAll(List.of(flags));
+        world = new SimulatedMember(1, all.toArray(String[]::new));
+        world.useSegmentsOf(SEGMENT_BYTES);
+        world.rest(startsAfter.toNanos());
+        users = new MemberUsers(world);
+        start();
+    }
+
+    void start() throws Exception {
+        jobs.clear();
+        world.start();
+        writer = world.member().backUpTo(this, jobs::add, Wakeup.NONE);
+        users.connect();
+        world.awaitReady();
+    }
+
+    void turn() {
+        world.turn();
+        writer.doWork(world.nowNs());
+        if (!jobs.isEmpty()) {
+            jobs.poll().run();
+        }
+    }
+
+    void await(BooleanSupplier condition) {
+        for (int turn = 0; turn < PATIENCE && !condition.getAsBoolean(); turn++) {
+            turn();
+        }
+        assertTrue(condition.getAsBoolean(), () -> writer.metrics().report().toString());
+    }
+
+    void awaitBackup() {
+        await(() -> writer.metrics().revision() == revision());
+    }
+
+    /// Lets some time pass at once, and then ten seconds turn by turn.
+    void pass(Duration time) {
+        world.rest(time.toNanos());
+        long endNs = world.nowNs() + Duration.ofSeconds(10).toNanos();
+        await(() -> world.nowNs() >= endNs);
+    }
+
+    long revision() {
+        return world.member().state().store().view().revision();
+    }
+
+    void put(int count, int valueBytes) {
+        try {
+            for (int i = 0; i < count; i++) {
+                long before = revision();
+                users.call("etcdserverpb.KV/Put", PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + revision()))
+                        .setValue(ByteString.copyFrom(new byte[valueBytes])).build(), "");
+                turn();
+                await(() -> revision() > before); // the call may have timed out
+            }
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private MapTarget reach() throws IOException {
+        if (absent) {
+            throw new IOException("no route");
+        }
+        return stored;
+    }
+
+    @Override
+    public void write(String name, Content content) throws IOException {
+        if (refused.test(name)) {
+            throw new IOException("no space");
+        }
+        if (name.endsWith(".db.lz4")) {
+            duringSnapshot.run();
+        }
+        reach().write(name, content);
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        return reach().read(name);
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        return reach().list(prefix, after, limit);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        reach().delete(name);
+    }
+}

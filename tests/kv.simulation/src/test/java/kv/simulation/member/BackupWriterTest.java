@@ -1,0 +1,227 @@
+package kv.simulation.member;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import kv.member.archive.Archive;
+import kv.member.archive.History;
+import kv.member.archive.Piece;
+import kv.simulation.backup.MapTarget;
+import kv.simulation.backup.Restored;
+import kv.store.mvcc.ReadView;
+import kv.store.wal.EncodedEntry;
+import org.junit.jupiter.api.Test;
+
+/// One member writes a continuous backup, through restarts, outages and long times.
+class BackupWriterTest {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final MapTarget stored = new MapTarget(new TreeMap<>());
+    private final Archive archive = new Archive(stored);
+
+    private BackedUpMember start(Duration clock, String... flags) throws Exception {
+        BackedUpMember member = new BackedUpMember(stored, clock, flags);
+        member.put(2, 10);
+        member.awaitBackup();
+        return member;
+    }
+
+    private History only() throws IOException {
+        assertEquals(1, archive.histories().size());
+        return archive.histories().getFirst();
+    }
+
+    private ReadView restore(History history) throws IOException {
+        return Restored.view(archive, history, history.snapshots().getFirst(), Long.MAX_VALUE);
+    }
+
+    @Test
+    void continuesItsHistoryAfterACrash() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.absent = true;
+        member.put(3, 10);
+        member.world.loseAndRestorePower();
+        member.absent = false;
+        member.start();
+        member.awaitBackup();
+
+        assertEquals(1, only().snapshots().size());
+        assertEquals(5, restore(only()).keyCount());
+    }
+
+    /// The same ids, indexes, terms and commands, as after a restore; only the start differs.
+    @Test
+    void anotherClusterWithTheSameIdBeginsItsOwnHistory() throws Exception {
+        start(HOUR);
+        final Map<String, byte[]> before = Map.copyOf(stored.objects());
+
+        BackedUpMember other = start(HOUR.multipliedBy(2));
+
+        assertEquals(2, archive.histories().size());
+        assertEquals(1, other.writer.metrics().gaps());
+        assertTrue(stored.objects().entrySet().containsAll(before.entrySet()));
+        assertEquals(before.size(), archive.histories().getFirst().pieces().count());
+    }
+
+    @Test
+    void aForcedClusterBeginsItsOwnHistory() throws Exception {
+        BackedUpMember member = start(HOUR, "--force-new-cluster");
+        member.world.loseAndRestorePower();
+        member.start();
+        member.awaitBackup();
+
+        assertEquals(2, archive.histories().size());
+    }
+
+    @Test
+    void beginsAnotherHistoryIfItCannotReadTheEnd() throws Exception {
+        BackedUpMember member = start(HOUR);
+        stored.objects().replaceAll((_, _) -> new byte[100]);
+        member.world.loseAndRestorePower();
+        member.start();
+        member.awaitBackup();
+
+        assertEquals(2, restore(archive.histories().get(1)).keyCount());
+    }
+
+    @Test
+    void catchesUpAfterHoursWithoutATargetAndTellsTheAge() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.absent = true;
+        member.put(80, 1000);
+        member.pass(HOUR.multipliedBy(5));
+        assertEquals(5, Duration.ofMillis(member.writer.metrics().ageMs()).toHours());
+        assertEquals("no route", member.writer.metrics().report().get("error").getAsString());
+
+        member.absent = false;
+        member.awaitBackup();
+        member.pass(Duration.ofMinutes(1));
+
+        assertEquals(82, restore(only()).keyCount());
+        assertEquals(0, member.writer.metrics().ageMs());
+        assertEquals("", member.writer.metrics().report().get("error").getAsString());
+    }
+
+    @Test
+    void doesNotKeepTheLogForEverAndClosesTheGapWithASnapshot() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.absent = true;
+        member.put(100, 4000);
+        member.pass(Duration.ZERO);
+        assertTrue(member.world.member().state().recoveredLog().wal().sizeBytes() < 250_000);
+
+        member.absent = false;
+        member.awaitBackup();
+
+        assertEquals(1, member.writer.metrics().gaps());
+        assertEquals(2, restore(archive.histories().get(0)).keyCount());
+        assertEquals(102, restore(archive.histories().get(1)).keyCount());
+    }
+
+    @Test
+    void theLogIsStoredWhileASnapshotTakesLong() throws Exception {
+        BackedUpMember member = start(HOUR, "--backup-snapshot-interval=30m");
+        member.put(1, 10);
+        member.duringSnapshot = () -> {
+            member.put(5, 10);
+            member.awaitBackup();
+        };
+        member.pass(HOUR);
+
+        assertEquals(4, only().snapshots().get(1).revision());
+        assertEquals(9, only().spans().getLast().to().revision());
+    }
+
+    @Test
+    void anIdleClusterStoresOnePieceAnHourAndStaysCurrent() throws Exception {
+        BackedUpMember member = start(HOUR, "--backup-snapshot-interval=1h");
+        member.pass(HOUR);
+        int before = stored.objects().size();
+
+        for (int i = 0; i < 6; i++) {
+            member.pass(HOUR.dividedBy(2));
+        }
+
+        assertEquals(before + 3, stored.objects().size());
+        assertEquals(0, member.writer.metrics().ageMs());
+    }
+
+    @Test
+    void startsAgainWhenTheTargetWasEmptied() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.pass(Duration.ZERO);
+        stored.objects().clear();
+        member.pass(Duration.ofMinutes(10));
+        member.await(() -> member.writer.metrics().gaps() == 1);
+        member.awaitBackup();
+
+        assertEquals(2, restore(only()).keyCount());
+    }
+
+    @Test
+    void aFullTargetStillLosesWhatHasExpired() throws Exception {
+        BackedUpMember member =
+                start(HOUR, "--backup-snapshot-interval=30m", "--backup-retention=30m");
+        member.put(1, 10);
+        member.pass(HOUR);
+        assertEquals(2, only().snapshots().size());
+
+        member.refused = _ -> true;
+        member.put(1, 10);
+        member.pass(HOUR);
+
+        assertEquals(1, only().snapshots().size());
+        assertEquals(3, restore(only()).keyCount());
+    }
+
+    @Test
+    void aFlushStoresAtOnceAndEndsAtAFailure() throws Exception {
+        BackedUpMember member = start(HOUR, "--backup-max-lag=20m");
+        member.put(2, 10);
+        member.pass(Duration.ZERO);
+        member.put(1, 10);
+        member.pass(Duration.ZERO);
+        assertTrue(member.writer.metrics().revision() < member.revision());
+        long startNs = member.world.nowNs();
+
+        CompletableFuture<Boolean> flushed = member.writer.flush();
+        member.await(flushed::isDone);
+        assertTrue(member.world.nowNs() - startNs < Duration.ofMinutes(1).toNanos());
+        assertEquals(5, restore(only()).keyCount());
+
+        member.absent = true;
+        member.put(1, 10);
+        CompletableFuture<Boolean> failed = member.writer.flush();
+        member.await(failed::isDone);
+        assertEquals(List.of(true, false), List.of(flushed.join(), failed.join()));
+    }
+
+    @Test
+    void usersAreRestoredButTokensAreNotStored() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.users.add();
+        String token = member.users.logIn("ann").split("\\.")[0];
+        member.pass(Duration.ZERO);
+
+        for (Piece piece : only().logs()) {
+            for (EncodedEntry entry : archive.readLog(piece).entries()) {
+                assertFalse(new String(entry.content(), ISO_8859_1).contains(token));
+            }
+        }
+        ReadView running = member.world.member().state().store().view();
+        ReadView restored = restore(only());
+        assertEquals(running.appliedIndex(), restored.appliedIndex());
+        assertEquals(running.users().revision(), restored.users().revision());
+        assertEquals(running.users().account("ann").orElseThrow().roles(),
+                restored.users().account("ann").orElseThrow().roles());
+    }
+}
