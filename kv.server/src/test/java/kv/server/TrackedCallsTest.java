@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -115,9 +116,11 @@ class TrackedCallsTest {
                 .map(name -> json.get(name).getAsString()).toList());
     }
 
+    /// Waits for a row, because a call is counted after its response.
     private static JsonObject counted(String what, String table, String text) {
-        return find(ask(as(root), "clients", "{}").getAsJsonObject(what).getAsJsonObject(table)
-                .get("rows"), text).orElseThrow();
+        return Stream.generate(() -> ask(as(root), "clients", "{}"))
+                .flatMap(report -> find(report.getAsJsonObject(what).getAsJsonObject(table)
+                        .get("rows"), text).stream()).findFirst().orElseThrow();
     }
 
     private static void put(String key, int valueBytes) {
@@ -132,8 +135,8 @@ class TrackedCallsTest {
     void countsRequestsAndRefusalsByUserAndPrefix() throws IOException {
         put("/counted/a/1", 5_000);
         call(alice, "kv/range", "{'key':'</counted/a/2>'}");
-        JsonObject row = counted("requests", "prefixes", "/counted/a/");
-        assertEquals("2 1 127.0.0.1", fields(row, "count", "errors", "address"));
+        JsonObject row = counted("requests", "prefixes", "/counted/a/','count':2");
+        assertEquals("1 127.0.0.1", fields(row, "errors", "address"));
         assertEquals(5_000, row.get("received_bytes").getAsLong(), 100);
         assertTrue(counted("requests", "users", "'alice'").get("errors").getAsLong() > 0);
     }

@@ -6,7 +6,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import kv.api.KvException;
+import kv.client.audit.AuditEntry;
+import kv.client.audit.AuditTrail;
 import kv.client.history.Change;
 import kv.client.history.FolderHistory;
 import kv.client.history.FolderHistory.Step;
@@ -19,8 +23,10 @@ import kv.shell.render.GoText;
 import kv.shell.render.Listing;
 import kv.shell.report.Counted;
 import kv.shell.report.KeyText;
+import kv.shell.session.CommandFailure;
 
-/// Prints a history, the newest change first, with the time of each change where it is known.
+/// Prints a history, the newest change first, with the time and the author of each change where
+/// they are known.
 final class LogPrinter {
 
     /// Maximum length of a value, so that it fits on a line of 80 columns after the revision.
@@ -76,31 +82,61 @@ final class LogPrinter {
     }
 
     private void print(List<String> columns, List<Row> rows) {
+        // Both at once, so that a hung member is waited for once.
+        var asked = CompletableFuture.supplyAsync(() -> authors(rows), Thread::startVirtualThread);
         RevisionTimes times = rows.isEmpty() ? RevisionTimes.unknown("") : Moments.times(kvsh);
+        AuditTrail authors = asked.join();
         if (!isSimple()) {
-            kvsh.format().list(new Listing(
-                    Stream.of(List.of("revision"), columns, List.of("time", "earliest_time"))
-                            .flatMap(List::stream).toList(),
-                    rows.stream().map(row -> cells(row, times.timeOf(row.revision()))).toList()));
+            kvsh.format().list(new Listing(Stream.of(List.of("revision"), columns,
+                    List.of("time", "earliest_time", "user", "address")).flatMap(List::stream)
+                    .toList(), rows.stream().map(row -> cells(row, times, authors)).toList()));
             return;
         }
         int width = rows.stream().mapToInt(row -> row.text().length())
                 .filter(length -> length <= VALUE_WIDTH).max().orElse(1);
         for (Row row : rows) {
-            kvsh.out().println(String.format("%-10d%-" + width + "s  %s", row.revision(),
-                    row.text(), times.timeOf(row.revision())
-                            .map(time -> time.inWords(ZoneId.systemDefault())).orElse(""))
+            kvsh.out().println(String.format("%-10d%-" + width + "s  %s  %s", row.revision(),
+                    row.text(), time(row, times, authors)
+                            .map(time -> time.inWords(ZoneId.systemDefault())).orElse(""),
+                    authors.at(row.revision()).map(LogPrinter::author).orElse(""))
                     .stripTrailing());
         }
-        times.unknown().filter(_ -> !rows.isEmpty()).ifPresent(
-                reason -> kvsh.err().println("The times are unknown: " + reason + "."));
+        times.unknown().filter(_ -> !rows.isEmpty()).ifPresentOrElse(
+                reason -> kvsh.err().println("The times are unknown: " + reason + "."),
+                () -> authors.unknown().forEach(member -> kvsh.err().println("The authors at "
+                        + member.member() + " are unknown: " + member.reason() + ".")));
     }
 
-    private static List<Object> cells(Row row, Optional<TimeSpan> time) {
+    /// Only root may read the audit, and others get their history without it.
+    private AuditTrail authors(List<Row> rows) {
+        var none = new AuditTrail(List.of(), 0, List.of());
+        try {
+            return rows.isEmpty() ? none : kvsh.connection().atMembers(calls ->
+                    AuditTrail.ofRevisions(calls, rows.stream().map(Row::revision).toList()));
+        } catch (KvException | CommandFailure refusal) {
+            return none;
+        }
+    }
+
+    private static String author(AuditEntry entry) {
+        return entry.call().equals("Lease/Expire") ? "its lease has expired"
+                : entry.who().replaceAll("\\p{Cc}", "?");
+    }
+
+    private static Optional<TimeSpan> time(Row row, RevisionTimes times, AuditTrail authors) {
+        return times.timeOf(row.revision()).or(() -> authors.at(row.revision())
+                .map(entry -> new TimeSpan(Optional.of(entry.time()), entry.time())));
+    }
+
+    private static List<Object> cells(Row row, RevisionTimes times, AuditTrail authors) {
+        Optional<TimeSpan> time = time(row, times, authors);
+        Optional<AuditEntry> author = authors.at(row.revision());
         List<Object> cells = new ArrayList<>(List.of(row.revision()));
         cells.addAll(row.cells());
         cells.add(time.map(TimeSpan::latest).map(Instant::toString).orElse(""));
         cells.add(time.flatMap(TimeSpan::earliest).map(Instant::toString).orElse(""));
+        cells.add(author.map(AuditEntry::user).orElse(""));
+        cells.add(author.map(AuditEntry::address).orElse(""));
         return cells;
     }
 

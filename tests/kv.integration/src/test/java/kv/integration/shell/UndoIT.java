@@ -66,8 +66,11 @@ class UndoIT {
         assertEquals(new Ended(0, "2\n", "To undo: " + undo + "\n"),
                 run(shell, "del /undo/ --prefix", "yes"));
         put("/undo/b 2");
-        assertMatches((before + 1) + " +deleted 2 keys, first /undo/a" + TIME,
-                ok("log /undo/ --deletions @" + before));
+        assertMatches((before + 1) + " +deleted 2 keys, first /undo/a" + TIME.stripTrailing()
+                + "  127.0.0.1:[0-9]+\n", ok("log /undo/ --deletions @" + before));
+        assertMatches(".*  KV/DeleteRange /undo/\\*: 2 keys at revision " + (before + 1) + "\n",
+                ok("audit --limit 1"));
+        assertMatches("(?s).*\n127.0.0.1 .*\n/undo/ .*", ok("top --clients"));
 
         Ended declined = run(shell, undo, "no");
         assertTrue(declined.err().contains("Keys: 1 restored, 1 changed later (preview"));

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -134,11 +134,11 @@ class KeySpaceTest {
 
     @Test
     void refusesAWaitingCommandWhenTheMemberLearnsThatAuthenticationIsOn() {
-        var behind = new AtomicBoolean();
+        var checksWhileBehind = new AtomicInteger();
         CallGate catchingUp = new CallGate() {
             @Override
             public void admit(CallContext call, MessageLite request) {
-                if (!behind.getAndSet(false)) {
+                if (checksWhileBehind.getAndDecrement() <= 0) {
                     throw new KvException(ErrorCode.USER_EMPTY);
                 }
             }
@@ -156,9 +156,11 @@ class KeySpaceTest {
         members.add(late);
         for (TestExchange request : List.of(TestExchange.put("/v2/keys/a", "changed"),
                 TestExchange.get("/v2/keys/a?quorum=true"))) {
-            behind.set(true);
+            checksWhileBehind.set(2); // the client and its request pass, the command does not
             assertEquals(401, send(late, request).ended().status(), request.text());
         }
+        checksWhileBehind.set(1);
+        assertEquals(401, send(late, TestExchange.put("/v2/keys/a", "changed")).ended().status());
         assertEquals(stored, cluster.dump());
     }
 
