@@ -15,8 +15,10 @@ import kv.client.local.Unknown;
 ///
 /// @param entries the newest first
 /// @param lost the number of records that the members could not write since their start
+/// @param answered the number of members that have answered
 /// @param unknown the members whose records are missing
-public record AuditTrail(List<AuditEntry> entries, long lost, List<Unknown> unknown) {
+public record AuditTrail(List<AuditEntry> entries, long lost,
+        int answered, List<Unknown> unknown) {
     /// The most records that a member returns.
     public static final int MAX_ENTRIES = 1_000;
 
@@ -49,7 +51,7 @@ public record AuditTrail(List<AuditEntry> entries, long lost, List<Unknown> unkn
                 entries.stream().sorted(Comparator.comparing(AuditEntry::time).reversed())
                         .limit(most).toList(),
                 answers.values().stream().mapToLong(json -> json.get("lost").getAsLong()).sum(),
-                answers.unknown());
+                answers.values().size(), answers.unknown());
     }
 
     /// The record of the call that has created a revision.

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -28,7 +30,7 @@ import kv.api.spi.client.ClientSession;
 import kv.client.call.Caller;
 
 /// Makes one of kvd's own calls at all members at once. It needs no quorum, and a hung member costs
-/// two seconds. The caller blocks. Thread-safe.
+/// two seconds after the first answer. The caller blocks. Thread-safe.
 ///
 /// @param session connects to the members
 /// @param endpoints those that the user has named; they are tried for a member whose advertised
@@ -37,9 +39,9 @@ import kv.client.call.Caller;
 public record MemberCalls(
         ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
 
-    private static final Duration LIMIT = Duration.ofSeconds(2);
-    /// The first call also loads classes and connects, and any one member's answer is enough.
-    private static final Duration LIST_LIMIT = Duration.ofSeconds(10);
+    /// A first call also loads classes and connects, which is slow on a busy machine.
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final long AFTER_FIRST_MS = 2_000;
     private static final Set<ErrorCode> ABOUT_CALLER = Set.of(ErrorCode.USER_EMPTY,
             ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION, ErrorCode.AUTH_FAILED,
             ErrorCode.PERMISSION_DENIED, ErrorCode.USER_NOT_FOUND);
@@ -69,6 +71,11 @@ public record MemberCalls(
                 .sorted(Comparator.comparing(MemberCalls::name)).toList();
         List<CompletableFuture<T>> asked = members.stream().map(member ->
                 start(() -> parse.apply(ask(member, name, request, call)))).toList();
+        asked.forEach(one -> one.whenComplete((_, failure) -> {
+            if (failure == null || refusal(failure).status() != StatusCode.UNAVAILABLE) {
+                asked.forEach(other -> other.orTimeout(AFTER_FIRST_MS, TimeUnit.MILLISECONDS));
+            }
+        }));
         List<Answer<T>> answers = new ArrayList<>();
         List<KvException> refusals = new ArrayList<>();
         for (Member member : members) {
@@ -89,7 +96,7 @@ public record MemberCalls(
 
     /// etcd lists its members only through gRPC, and that takes no password.
     private List<Member> members(ClientCall call) {
-        Supplier<ClientCall> limited = () -> ClientCall.within(LIST_LIMIT).with(call.metadata());
+        Supplier<ClientCall> limited = () -> ClientCall.within(LIMIT).with(call.metadata());
         if (call.metadata("authorization").isEmpty() || endpoints.isEmpty()) {
             return new Caller(session.services(), limited).ask(ClusterService.class,
                     ClusterService::memberList, MemberListRequest.getDefaultInstance())
@@ -152,6 +159,9 @@ public record MemberCalls(
     }
 
     private static KvException refusal(Throwable failure) {
+        if (failure instanceof TimeoutException) {
+            return new KvException(StatusCode.UNAVAILABLE, "no response in time");
+        }
         return failure.getCause() instanceof KvException refusal ? refusal
                 : new KvException(StatusCode.UNKNOWN, "its answer cannot be read");
     }
@@ -164,7 +174,8 @@ public record MemberCalls(
     private static String reason(KvException refusal) {
         return refusal.status() == StatusCode.UNIMPLEMENTED
                 ? "it runs etcd or an earlier kvd, or serves no HTTP at its client URL"
-                : refusal.getMessage().replaceFirst("/kvd/\\S*: ", ": ");
+                : refusal.getMessage().replaceFirst("/kvd/\\S*: ", ": ")
+                        .replaceFirst(": .*Connection refused.*", ": connection refused");
     }
 
     private static String name(Member member) {

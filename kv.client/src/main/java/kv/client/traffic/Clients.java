@@ -17,8 +17,10 @@ import kv.client.local.Unknown;
 /// @param users by user; the empty name stands for callers without a login
 /// @param addresses by host; the empty name stands for plugins and the embedding program
 /// @param prefixes by the first two folders of a request's first key
+/// @param answered the number of members that have answered
 /// @param unknown the members whose requests are missing
-public record Clients(Table users, Table addresses, Table prefixes, List<Unknown> unknown) {
+public record Clients(Table users, Table addresses, Table prefixes,
+        int answered, List<Unknown> unknown) {
     private static final double NS_PER_SECOND = 1e9;
 
     /// The names with the most load.
@@ -59,7 +61,8 @@ public record Clients(Table users, Table addresses, Table prefixes, List<Unknown
     public static Clients read(MemberCalls calls) {
         Answers<JsonObject> answers = calls.askAll("clients", new JsonObject(), json -> json);
         return new Clients(table(answers, "users", "user"), table(answers, "addresses", "address"),
-                table(answers, "prefixes", "prefix"), answers.unknown());
+                table(answers, "prefixes", "prefix"),
+                answers.values().size(), answers.unknown());
     }
 
     private static Table table(Answers<JsonObject> answers, String table, String nameField) {

@@ -18,8 +18,10 @@ import kv.client.local.Unknown;
 ///
 /// @param groups the highest total time first
 /// @param dropped the number of slow requests whose groups had to make room for newer ones
+/// @param answered the number of members that have answered
 /// @param unknown the members whose requests are missing
-public record SlowGroups(List<Group> groups, long dropped, List<Unknown> unknown) {
+public record SlowGroups(List<Group> groups, long dropped,
+        int answered, List<Unknown> unknown) {
 
     /// The slow requests of one kind from one client.
     ///
@@ -56,7 +58,7 @@ public record SlowGroups(List<Group> groups, long dropped, List<Unknown> unknown
                 groups.values().stream().sorted(Comparator.comparing(Group::total).reversed())
                         .toList(),
                 answers.values().stream().mapToLong(json -> json.get("dropped").getAsLong()).sum(),
-                answers.unknown());
+                answers.values().size(), answers.unknown());
     }
 
     private static Group group(JsonObject json, String member) {

@@ -24,7 +24,7 @@ class LimitsTest {
     private static List<String> commands(List<Clients.Row> users, Clients.Row... addresses) {
         return Flood.find(new Clients(new Clients.Table(users, 0),
                 new Clients.Table(List.of(addresses), 0), new Clients.Table(List.of(), 0),
-                List.of())).map(flood -> flood.verdict().commands()).orElse(List.of());
+                1, List.of())).map(flood -> flood.verdict().commands()).orElse(List.of());
     }
 
     @Test

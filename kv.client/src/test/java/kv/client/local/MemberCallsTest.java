@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -18,6 +19,7 @@ import kv.client.audit.AuditEntry;
 import kv.client.audit.AuditTrail;
 import kv.client.traffic.Clients;
 import kv.client.traffic.SlowGroups;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Three members without a quorum, at the URLs `a`, `b` and `c`.
@@ -25,7 +27,7 @@ class MemberCallsTest implements ClientSession {
     private static final String MEMBERS = "{members:[{id:'a',name:'m1',client_urls:['a']},"
             + "{id:'b',name:'m2',client_urls:['b']},{id:'c',name:'m3',client_urls:['c']}]}";
 
-    /// JSON or a refusal, by URL and member id.
+    /// JSON, its future or a refusal, by URL and member id.
     private final Map<String, Object> responses = new HashMap<>();
     private final MemberCalls calls = new MemberCalls(this, List.of("dead", "tunnel"),
             () -> ClientCall.unlimited().with(MemberCalls.password("root", "pw")));
@@ -40,7 +42,7 @@ class MemberCallsTest implements ClientSession {
         if (response instanceof KvException refusal) {
             throw refusal;
         }
-        return (String) response;
+        return (String) (response instanceof CompletableFuture<?> late ? late.join() : response);
     }
 
     private static String clients(int seconds, int requests, int watchers) {
@@ -68,6 +70,16 @@ class MemberCallsTest implements ClientSession {
         responses.put("b b", new KvException(ErrorCode.PERMISSION_DENIED));
         assertEquals(Optional.of(ErrorCode.PERMISSION_DENIED),
                 assertThrows(KvException.class, () -> Clients.read(calls)).code());
+    }
+
+    @Test
+    @Tag("long")
+    void doesNotWaitForAHungMember() {
+        var hung = new CompletableFuture<String>();
+        responses.putAll(Map.of("a a", hung, "b b", clients(1, 1, 1), "c c", clients(1, 1, 1)));
+        assertEquals(
+                List.of(new Unknown("m1", "no response in time")), Clients.read(calls).unknown());
+        hung.complete("{}");
     }
 
     @Test

@@ -7,6 +7,8 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.List;
 import kv.api.spi.audit.AuditRecord;
@@ -19,6 +21,8 @@ import kv.member.log.RotatingFile;
 public final class AuditFile implements AuditSink {
     private static final int FILES = 5;
     private static final int WRITE_CHARS = 16 << 10;
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private final Path file;
     private final LogRotation rotation;
@@ -37,7 +41,7 @@ public final class AuditFile implements AuditSink {
     public void write(List<AuditRecord> records) throws IOException {
         var lines = new StringBuilder(wholeLines || endsWithLine() ? "" : "\n");
         wholeLines = false;
-        try (var out = new RotatingFile(file, rotation, clock)) {
+        try (var out = new RotatingFile(file, rotation, clock, OWNER_ONLY)) {
             for (int at = 0; at < records.size(); at++) {
                 lines.append(json(records.get(at))).append('\n');
                 if (lines.length() >= WRITE_CHARS || at == records.size() - 1) {
@@ -72,10 +76,10 @@ public final class AuditFile implements AuditSink {
             var keys = new JsonArray();
             record.keys().forEach(range -> keys.add(json(range)));
             json.add("keys", keys);
-            json.addProperty("changed", record.changed());
         }
         addUnlessEmpty(json, "detail", record.detail());
         if (record.revision() != 0) {
+            json.addProperty("changed", record.changed());
             json.addProperty("revision", record.revision());
         }
         json.addProperty("result", record.result());

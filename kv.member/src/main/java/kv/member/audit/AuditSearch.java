@@ -97,8 +97,7 @@ public final class AuditSearch {
 
     private boolean wanted(String line, long revision) {
         return line.endsWith("\"}") && (revisions == null
-                || revisions.contains(revision) && line.contains("\"changed\":")
-                        && !line.contains("\"changed\":0,"));
+                || revisions.contains(revision) && !line.contains("\"changed\":0,"));
     }
 
     /// The revision in a line, without parsing all of it; 0 if it has none.

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,11 +37,20 @@ public final class RotatingFile extends OutputStream {
     private final Path file;
     private final LogRotation rotation;
     private final InstantSource clock;
+    private final FileAttribute<?>[] attributes;
     private OutputStream out;
     private long sizeBytes;
 
+    RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
+        this(file, rotation, clock, new FileAttribute<?>[0]);
+    }
+
     /// Opens the file to append to it, or creates it.
-    public RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
+    ///
+    /// @param attributes those of new files
+    public RotatingFile(Path file, LogRotation rotation, InstantSource clock,
+            FileAttribute<?>... attributes) throws IOException {
+        this.attributes = attributes.clone();
         this.file = file.toAbsolutePath();
         this.rotation = rotation;
         this.clock = clock;
@@ -56,6 +67,9 @@ public final class RotatingFile extends OutputStream {
     }
 
     private void open() throws IOException {
+        if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createFile(file, attributes);
+        }
         out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         sizeBytes = Files.size(file);
     }

@@ -35,7 +35,7 @@ public final class AuditCommand implements Callable<Integer> {
                     + "; older records are in the members' audit files");
         }
         AuditTrail trail = kvsh.connection().atMembers(calls -> AuditTrail.latest(calls, limit));
-        MemberReports.tellUnknown(kvsh, "records", trail.unknown(), trail.entries().isEmpty());
+        MemberReports.tellUnknown(kvsh, "records", trail.unknown(), trail.answered());
         try (var listing = new ListingStream(kvsh.format(), kvsh.out(), "time", "member", "user",
                 "address", "forwarded_for", "call", "keys", "changed", "detail", "revision",
                 "result")) {

@@ -17,8 +17,7 @@ record ClientTables(Invocation kvsh, int limit) {
     private static final int MS_PER_SECOND = 1_000;
 
     void print(Clients clients) {
-        MemberReports.tellUnknown(
-                kvsh, "requests", clients.unknown(), clients.users().rows().isEmpty());
+        MemberReports.tellUnknown(kvsh, "requests", clients.unknown(), clients.answered());
         Map<String, Clients.Table> tables = new LinkedHashMap<>();
         tables.put("user", clients.users());
         tables.put("address", clients.addresses());

@@ -14,13 +14,12 @@ final class MemberReports {
     /// Names the members whose reports are missing.
     ///
     /// @param what such as `requests`
-    /// @param empty whether the others have reported nothing
-    /// @throws CommandFailure if an empty result would pass for a fact
-    static void tellUnknown(Invocation kvsh, String what, List<Unknown> unknown, boolean empty) {
+    /// @throws CommandFailure if no member has answered, so that an empty result is no fact
+    static void tellUnknown(Invocation kvsh, String what, List<Unknown> unknown, int answered) {
         unknown.forEach(one -> kvsh.err().println(
                 "The " + what + " of " + one.member() + " are unknown: " + one.reason()));
-        if (empty && !unknown.isEmpty()) {
-            throw new CommandFailure(ExitCode.ERROR, "no " + what + " are known");
+        if (answered == 0) {
+            throw new CommandFailure(ExitCode.ERROR, "no member can tell its " + what);
         }
     }
 

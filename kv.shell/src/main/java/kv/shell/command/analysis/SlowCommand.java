@@ -33,7 +33,7 @@ public final class SlowCommand implements Callable<Integer> {
             throw Invocation.badArguments("slow needs a limit above 0");
         }
         SlowGroups slow = kvsh.connection().atMembers(SlowGroups::read);
-        MemberReports.tellUnknown(kvsh, "slow requests", slow.unknown(), slow.groups().isEmpty());
+        MemberReports.tellUnknown(kvsh, "slow requests", slow.unknown(), slow.answered());
         try (var listing = new ListingStream(kvsh.format(), kvsh.out(), "call", "prefix", "user",
                 "address", "count", "longest_ms", "waiting_ms", "consensus_ms", "apply_ms",
                 "read_ms", "sending_ms", "latest", "members")) {

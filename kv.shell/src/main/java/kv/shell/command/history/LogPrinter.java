@@ -109,7 +109,7 @@ final class LogPrinter {
 
     /// Only root may read the audit, and others get their history without it.
     private AuditTrail authors(List<Row> rows) {
-        var none = new AuditTrail(List.of(), 0, List.of());
+        var none = new AuditTrail(List.of(), 0, 0, List.of());
         try {
             return rows.isEmpty() ? none : kvsh.connection().atMembers(calls ->
                     AuditTrail.ofRevisions(calls, rows.stream().map(Row::revision).toList()));
