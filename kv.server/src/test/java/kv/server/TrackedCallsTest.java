@@ -123,6 +123,13 @@ class TrackedCallsTest {
                         .get("rows"), text).stream()).findFirst().orElseThrow();
     }
 
+    /// Waits for a group, and returns the times of its stages.
+    private static JsonObject slowGroup(String text) {
+        return Stream.generate(() -> ask(as(root), "slow", "{}").get("groups"))
+                .flatMap(groups -> find(groups, text).stream()).findFirst().orElseThrow()
+                .getAsJsonObject("stages_ns");
+    }
+
     private static void put(String key, int valueBytes) {
         var reply = new AwaitedReply<PutResponse>();
         session.services().find(KvService.class).orElseThrow().put(as(root),
@@ -159,13 +166,10 @@ class TrackedCallsTest {
     void slowRequestsSayWhereTheirTimeWent() {
         put("/slow/1", 1);
         put("/slow/2", 1);
-        Optional<JsonObject> group = Optional.empty();
-        while (group.isEmpty()) { // a call is counted after its response
-            group = find(ask(as(root), "slow", "{}").get("groups"),
-                    "'KV/Put','prefix':'/slow/','user':'root','address':'127.0.0.1','count':2");
-        }
-        group.get().getAsJsonObject("stages_ns").asMap().forEach(
-                (stage, timeNs) -> assertTrue(timeNs.getAsLong() > 0, stage));
+        JsonObject stages = slowGroup(
+                "'KV/Put','prefix':'/slow/','user':'root','address':'127.0.0.1','count':2");
+        List.of("waiting", "consensus", "apply", "read")
+                .forEach(stage -> assertTrue(stages.get(stage).getAsLong() > 0, stage));
     }
 
     @Test
@@ -183,6 +187,7 @@ class TrackedCallsTest {
         assertEquals("root KV/DeleteRange 2 ok",
                 fields(record, "user", "call", "changed", "result"));
         assertTrue(record("/large/1").isEmpty());
+        assertTrue(slowGroup("DeleteRange','prefix':'/large/").get("sending").getAsLong() > 0);
     }
 
     @Test

@@ -18,10 +18,14 @@ import kv.member.traffic.Source;
 /// @param <R> the response message
 final class TrackedUnary<R extends MessageLite> extends TrackedCall implements Reply<R>, Runnable {
     private static final Log LOG = Log.of(TrackedUnary.class);
+    /// A smaller response is sent too quickly to be worth a look at the clock.
+    private static final int TIMED_BYTES = 16 << 10;
 
     private final MessageLite request;
     private final Reply<R> reply;
     private final BiConsumer<CallContext, Reply<R>> service;
+    /// Whether [#begin] is running, so that the call has not waited for anything.
+    private boolean arriving;
     /// Whether [#admit] is running, whose caller expects the exceptions of the service.
     private boolean admitting;
     private RuntimeException thrown;
@@ -42,8 +46,14 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         return request;
     }
 
+    void begin() {
+        arriving = true;
+        gate().checks().begin(this, request, this::admit, this::fail);
+        arriving = false;
+    }
+
     /// Checks the call and passes it on. Called when its login is known.
-    void admit() {
+    private void admit() {
         identify();
         try {
             gate().checks().admit(this, request);
@@ -64,7 +74,11 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     /// Runs the service.
     @Override
     public void run() {
-        stages().enter(Stage.READ);
+        if (arriving) {
+            stages().enter(Stage.READ, startNs());
+        } else {
+            stages().enter(Stage.READ);
+        }
         try {
             service.accept(this, this);
         } catch (RuntimeException e) {
@@ -143,7 +157,9 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         ended = true;
         admission().ended(this);
         if (shard() != null) {
-            stages().enter(Stage.SENDING);
+            if (failed || sentBytes >= TIMED_BYTES) {
+                stages().enter(Stage.SENDING);
+            }
             shard().countCall(Source.of(user(), peer(), request), method(),
                     request.getSerializedSize(), sentBytes, failed, stages());
         }

@@ -35,8 +35,7 @@ public record TrackingGate(CallGate checks, Parts parts, String within) implemen
     @Override
     public <R extends MessageLite> void serve(CallContext call, String method,
             MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
-        var tracked = new TrackedUnary<>(this, call, method, request, reply, service);
-        checks.begin(call, request, tracked::admit, tracked::fail);
+        new TrackedUnary<>(this, call, method, request, reply, service).begin();
     }
 
     @Override
