@@ -66,7 +66,8 @@ final class AdminConsole implements ConsoleProvider.Console {
         var overview = new OverviewArea(options.metrics(), options.session());
         var readings = new Readings();
         List<Area> areas = List.of(overview.area(), new MembersArea(readings).area(),
-                new ClientsArea().area(), new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
+                new ClientsArea().area(),
+                new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
                 new TransactionsArea(masks).area(), new WatchArea(masks).area(),
                 new LeasesArea().area(), new AccessArea().area(),
                 new MaintenanceArea(options.own()).area(), new AdviceArea(readings).area(),
