@@ -23,9 +23,9 @@ import net.jpountz.xxhash.XXHashFactory;
 
 /// The bytes of a piece: a file of LZ4, whose first frame is a skippable one with the header.
 ///
-/// Deflate would cost a put several times the CPU that a backup may add. The library's code in
-/// plain Java is used, so that no native library is unpacked; its checksum of a whole frame would
-/// load one.
+/// Deflate would cost a put several times the CPU that a backup may add, and LZ4 in plain Java
+/// three times as much as the native library. So that compresses, if it can be loaded. Bytes from
+/// the target are only given to Java code.
 final class PieceCodec {
 
     private static final int SKIPPABLE_FRAME = 0x184D2A5B;
@@ -44,7 +44,8 @@ final class PieceCodec {
                 .putInt(SKIPPABLE_FRAME).putInt(Integer.BYTES + json.length)
                 .putInt(checksum(json)).put(json).array());
         return new LZ4FrameOutputStream(out, BLOCKSIZE.SIZE_64KB, -1,
-                LZ4Factory.safeInstance().fastCompressor(), XXHashFactory.safeInstance().hash32(),
+                LZ4Factory.fastestInstance().fastCompressor(),
+                XXHashFactory.safeInstance().hash32(),
                 FLG.Bits.BLOCK_INDEPENDENCE, FLG.Bits.BLOCK_CHECKSUM);
     }
 

@@ -9,6 +9,9 @@ import kv.store.file.StoreFile;
 /// Reads entries from the segments, for one call of [Wal#read]. Confined to the log's owner.
 final class EntryReader {
 
+    /// Well below the distance between two marks, because each run has a reader of its own.
+    private static final int WINDOW_BYTES = 32 << 10;
+
     private final WalDirectory directory;
     private final EntryOffsets offsets;
     private final SegmentName tailName;
@@ -52,8 +55,8 @@ final class EntryReader {
     /// Reads the entries from one mark up to the next. Returns whether there may be more to read.
     private boolean readRun(
             StoreFile file, EntryOffsets.Mark mark, long from, long to, long maxBytes) {
-        SegmentReader reader =
-                new SegmentReader(file, mark.offset(), new RunningChecksum(mark.checksum()));
+        SegmentReader reader = new SegmentReader(
+                file, mark.offset(), new RunningChecksum(mark.checksum()), WINDOW_BYTES);
         long next = from;
         while (next < to) {
             EncodedEntry entry = nextEntry(file, reader);

@@ -39,13 +39,18 @@ final class SegmentReader {
     ///
     /// @param checksum the running checksum at that offset; reading updates it
     SegmentReader(StoreFile file, long offset, RunningChecksum checksum) {
+        this(file, offset, checksum, WINDOW_BYTES);
+    }
+
+    /// Creates a reader that reads ahead by `windowBytes`.
+    SegmentReader(StoreFile file, long offset, RunningChecksum checksum, int windowBytes) {
         this.file = file;
         this.fileBytes = file.sizeBytes();
         this.checksum = checksum;
         this.frameOffset = offset;
         this.nextOffset = offset;
         this.windowOffset = offset;
-        this.window = allocate((int) Math.min(WINDOW_BYTES, fileBytes)).limit(0);
+        this.window = allocate((int) Math.min(windowBytes, fileBytes)).limit(0);
     }
 
     private static ByteBuffer allocate(int sizeBytes) {
