@@ -2,6 +2,7 @@ package kv.member.local;
 
 import com.google.protobuf.ByteString;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import kv.api.ErrorCode;
@@ -13,6 +14,7 @@ import kv.api.spi.authentication.Identity;
 import kv.api.spi.http.HttpExchange;
 import kv.member.auth.AccessGate;
 import kv.member.auth.Logins;
+import kv.member.command.Callers;
 import kv.member.log.Log;
 import kv.member.service.ServiceContext;
 import kv.store.auth.AccessCheck;
@@ -24,6 +26,9 @@ import kv.store.auth.AccessCheck;
 public record LocalLogin(ServiceContext context, Logins logins) implements LocalCalls.Access {
     private static final Log LOG = Log.of(LocalLogin.class);
     private static final String BASIC = "Basic ";
+    /// Proxies and browsers add these headers. Their certificate is not that of the sender, who may
+    /// be any client of the proxy, or any page in the browser.
+    private static final List<String> RELAYED = List.of("x-forwarded-for", "forwarded", "origin");
 
     @Override
     public CompletableFuture<Identity> identify(HttpExchange exchange) {
@@ -41,6 +46,10 @@ public record LocalLogin(ServiceContext context, Logins logins) implements Local
             });
         }
         CallContext call = exchange.caller();
+        if (Callers.token(call).isEmpty()
+                && RELAYED.stream().anyMatch(name -> exchange.header(name).isPresent())) {
+            return CompletableFuture.completedFuture(Identity.NONE);
+        }
         var caller = new CompletableFuture<Identity>();
         new AccessGate(CallGate.OPEN, context).begin(call,
                 () -> caller.complete(context.callers().of(call)), caller::completeExceptionally);
