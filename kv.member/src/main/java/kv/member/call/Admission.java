@@ -2,7 +2,7 @@ package kv.member.call;
 
 import com.google.protobuf.MessageLite;
 
-/// Decides whether and when the calls of clients are served, after their rights were checked. It
+/// Decides whether the calls of clients are served, after their rights were checked. It
 /// sees neither the member's own calls nor those that a lock or an election makes. Called on the
 /// call's event loop, unless a method says otherwise.
 public interface Admission {
@@ -17,27 +17,13 @@ public interface Admission {
         // accepts every call
     }
 
-    /// Runs the service of an admitted unary call exactly once: now, or later on its event loop.
-    ///
-    /// @param serve throws nothing
-    default void schedule(TrackedCall call, Runnable serve) {
-        serve.run();
-    }
-
     /// Sees each request of an admitted stream.
-    ///
-    /// @throws kv.api.KvException to end the stream
     default void received(TrackedCall call, MessageLite request) {
-        // accepts every request
+        // not needed without limits
     }
 
     /// Sees the size of each response. Any thread.
     default void sent(TrackedCall call, long bytes) {
-        // not needed without limits
-    }
-
-    /// Called once when an admitted call has ended. Any thread.
-    default void ended(TrackedCall call) {
         // not needed without limits
     }
 }

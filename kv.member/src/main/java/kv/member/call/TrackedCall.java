@@ -4,7 +4,6 @@ import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import kv.api.KvException;
-import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.member.audit.Audit;
@@ -54,7 +53,7 @@ public abstract sealed class TrackedCall implements FollowedCall
         }
     }
 
-    /// Passes a call of a client to the admission, which then hears of its responses and its end.
+    /// Passes a call of a client to the admission, which then hears of its messages.
     final void askAdmission() {
         if (shard != null) {
             gate.parts().admission().admit(this);
@@ -85,11 +84,6 @@ public abstract sealed class TrackedCall implements FollowedCall
     private String shortName() {
         return gate.within().isEmpty() ? RequestText.method(method)
                 : gate.within() + method.substring(method.indexOf('/'));
-    }
-
-    static KvException asRefusal(RuntimeException thrown) {
-        return thrown instanceof KvException refusal ? refusal
-                : new KvException(StatusCode.UNKNOWN, "internal error: " + thrown.getMessage());
     }
 
     final TrackingGate gate() {
@@ -124,11 +118,6 @@ public abstract sealed class TrackedCall implements FollowedCall
 
     /// The request of a unary call; null for a stream.
     public abstract MessageLite request();
-
-    /// When the call has arrived, by the member's clock.
-    public final long startNs() {
-        return stages.startNs();
-    }
 
     @Override
     public final StageTimes stages() {

@@ -48,11 +48,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
             count(1, 0, 0, true);
             throw refusal;
         }
-        Runnable checked = ended;
-        return new AdmittedStream<>(this, this, this::received, () -> {
-            checked.run();
-            admission().ended(this);
-        });
+        return new AdmittedStream<>(this, this, this::received, ended);
     }
 
     @Override
@@ -68,12 +64,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     private void received(MessageLite request) {
         source = source.next(request);
-        try {
-            admission().received(this, request);
-        } catch (KvException refusal) {
-            count(1, request.getSerializedSize(), 0, true);
-            throw refusal;
-        }
+        admission().received(this, request);
         count(1, request.getSerializedSize(), 0, false);
         if (request instanceof SnapshotRequest) { // no other stream is audited
             audit(request, null, LeaseKeys.NONE);

@@ -4,20 +4,19 @@ import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.member.command.LeaseKeys;
 import kv.member.command.Stage;
-import kv.member.log.Log;
 import kv.member.traffic.Source;
 
 /// A call with one response. One thread at a time has it.
 ///
 /// @param <R> the response message
-final class TrackedUnary<R extends MessageLite> extends TrackedCall implements Reply<R>, Runnable {
-    private static final Log LOG = Log.of(TrackedUnary.class);
+final class TrackedUnary<R extends MessageLite> extends TrackedCall implements Reply<R> {
     /// A smaller response is sent too quickly to be worth a look at the clock.
     private static final int TIMED_BYTES = 16 << 10;
 
@@ -26,9 +25,6 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     private final BiConsumer<CallContext, Reply<R>> service;
     /// Whether [#begin] is running, so that the call has not waited for anything.
     private boolean arriving;
-    /// Whether [#admit] is running, whose caller expects the exceptions of the service.
-    private boolean admitting;
-    private RuntimeException thrown;
     private boolean ended;
     private boolean recorded;
     private LeaseKeys leaseKeys = LeaseKeys.NONE;
@@ -58,38 +54,17 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         try {
             gate().checks().admit(this, request);
             askAdmission();
-            admitting = true;
-            admission().schedule(this, this);
-        } catch (RuntimeException e) {
-            thrown = e;
-        }
-        admitting = false;
-        if (thrown != null) {
-            record(asRefusal(thrown));
+            if (arriving) {
+                stages().enter(Stage.READ, stages().startNs());
+            } else {
+                stages().enter(Stage.READ);
+            }
+            service.accept(this, this);
+        } catch (RuntimeException thrown) {
+            record(thrown instanceof KvException refusal ? refusal : new KvException(
+                    StatusCode.UNKNOWN, "internal error: " + thrown.getMessage()));
             end(0, true);
             throw thrown;
-        }
-    }
-
-    /// Runs the service.
-    @Override
-    public void run() {
-        if (arriving) {
-            stages().enter(Stage.READ, startNs());
-        } else {
-            stages().enter(Stage.READ);
-        }
-        try {
-            service.accept(this, this);
-        } catch (RuntimeException e) {
-            if (admitting) {
-                thrown = e;
-                return;
-            }
-            if (!(e instanceof KvException)) {
-                LOG.failure("a call has failed", e);
-            }
-            fail(asRefusal(e));
         }
     }
 
@@ -155,7 +130,6 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
             return;
         }
         ended = true;
-        admission().ended(this);
         if (shard() != null) {
             if (failed || sentBytes >= TIMED_BYTES) {
                 stages().enter(Stage.SENDING);
