@@ -64,6 +64,11 @@ public final class PendingProposal implements Runnable {
         return call == null ? null : call.peer();
     }
 
+    /// Whether the client has given up its call.
+    public boolean cancelled() {
+        return call != null && call.cancelled();
+    }
+
     /// Makes the proposal valid only while this member leads in the given term. Called before the
     /// proposal is passed on.
     public void bindTo(long term) {

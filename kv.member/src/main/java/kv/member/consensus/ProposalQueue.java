@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kv.member.command.PendingProposal;
 import kv.member.loop.FairQueue;
 import kv.member.loop.Mailbox;
@@ -19,6 +20,7 @@ import kv.member.loop.Wakeup;
 /// - while a window of them is not yet applied. It holds about what can be written in the time that
 ///   a small proposal takes anyway, so it is larger with a slow disk or distant members;
 /// - while the storage engine is behind, so that the rest of its batches is left for small ones.
+///   Small ones alone can keep it behind, so a window still starts twice a second.
 final class ProposalQueue {
 
     private static final int MAX_PROPOSALS = 4096;
@@ -27,12 +29,14 @@ final class ProposalQueue {
     private static final long MIN_WINDOW_BYTES = 256 << 10;
     private static final long NS_PER_BYTE = 8;
     /// After this time a proposal no longer occupies the window, because it may have been lost.
+    /// Large proposals wait no longer for the storage engine.
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int SMOOTHING = 8;
 
     private final Mailbox<PendingProposal> arrived;
     private final BooleanSupplier engineBehind;
+    private final Consumer<PendingProposal> cancel;
     private final FairQueue<PendingProposal> large = new FairQueue<>();
     private final Queue<Started> window = new ArrayDeque<>();
     private long windowBytes;
@@ -41,13 +45,17 @@ final class ProposalQueue {
     private boolean timedAlone;
     private long usualNs = MAX_BATCH_BYTES * NS_PER_BYTE / SMOOTHING;
     private long nextCheckNs = Long.MAX_VALUE;
+    /// When [#large] was last empty or swept.
+    private long sweptNs;
 
     private record Started(PendingProposal proposal, long atNs) {
     }
 
-    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind) {
+    /// @param cancel refuses a proposal that will never start, because its client has left
+    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind, Consumer<PendingProposal> cancel) {
         this.arrived = new Mailbox<>(wakeup);
         this.engineBehind = engineBehind;
+        this.cancel = cancel;
     }
 
     /// Adds a proposal. Any thread.
@@ -58,6 +66,9 @@ final class ProposalQueue {
     /// Moves the proposals that may start now to a batch.
     void fill(List<PendingProposal> batch, long nowNs) {
         finish(nowNs);
+        if (large.size() == 0) {
+            sweptNs = nowNs;
+        }
         long bytes = 0;
         while (batch.size() < MAX_PROPOSALS && bytes < MAX_BATCH_BYTES) {
             PendingProposal next = arrived.poll();
@@ -66,7 +77,7 @@ final class ProposalQueue {
             }
             if (next.payload().sizeBytes() > SMALL_BYTES && next.client() != null) {
                 large.add(next.client(), next);
-            } else {
+            } else if (!next.answered()) {
                 batch.add(next);
                 bytes += next.payload().sizeBytes();
             }
@@ -97,20 +108,32 @@ final class ProposalQueue {
     }
 
     private void startLarge(List<PendingProposal> batch, long nowNs) {
-        if (engineBehind.getAsBoolean()) {
+        if (nowNs - sweptNs > PATIENCE_NS) {
+            sweptNs = nowNs;
+            large.removeIf(this::dismiss); // their memory is no longer counted
+        } else if (engineBehind.getAsBoolean()) {
             nextCheckNs = nowNs + ENGINE_CHECK_NS;
             return;
         }
         long limitBytes = Math.max(MIN_WINDOW_BYTES, usualNs / NS_PER_BYTE);
         while (windowBytes < limitBytes && large.size() > 0) {
             PendingProposal next = large.poll();
-            if (!next.answered()) {
+            if (!dismiss(next)) {
                 large.charge(next.client(), next.payload().sizeBytes());
                 windowBytes += next.payload().sizeBytes();
                 window.add(new Started(next, nowNs));
                 batch.add(next);
             }
         }
+    }
+
+    /// Whether a large proposal is no longer wanted. If its client has given up, it must not start,
+    /// or it would overwrite what that client has written since.
+    private boolean dismiss(PendingProposal proposal) {
+        if (proposal.cancelled()) {
+            cancel.accept(proposal);
+        }
+        return proposal.answered();
     }
 
     /// When [#fill] must be called although nothing has happened; [Long#MAX_VALUE] for never.

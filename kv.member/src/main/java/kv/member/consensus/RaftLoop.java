@@ -92,7 +92,7 @@ public final class RaftLoop implements Loop {
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.catchUpEntries());
         this.waiting = new WaitingProposals(registry, outputs::timeout);
-        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind);
+        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind, this::cancel);
         this.reads = new Mailbox<>(wakeup);
         this.events = new Mailbox<>(wakeup);
         this.readIndex = new ReadIndexBatches(
@@ -371,10 +371,10 @@ public final class RaftLoop implements Loop {
     /// Proposes the waiting commands as one batch. If there is no leader, or it cannot be reached,
     /// they stay in the batch and are proposed again when there is a new leader.
     private int proposeBatch(long nowNs) {
+        batch.removeIf(PendingProposal::answered);
         if (!batch.isEmpty() && !state.view().hasLeader()) {
             return 0;
         }
-        batch.removeIf(PendingProposal::answered);
         proposals.fill(batch, nowNs);
         batch.removeIf(this::refuseDeposed);
         if (batch.isEmpty() || !leaderInReach()) {
@@ -468,6 +468,12 @@ public final class RaftLoop implements Loop {
             }
         }
         batch.clear();
+    }
+
+    private void cancel(PendingProposal proposal) {
+        if (waiting.take(proposal)) {
+            refuse(proposal, ErrorCode.CANCELED);
+        }
     }
 
     private void refuse(PendingProposal proposal, ErrorCode reason) {

@@ -3,10 +3,12 @@ package kv.member.loop;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// A queue in which the client that has used the least comes next (start-time fair queuing). The
 /// items of one client keep their order. Not thread-safe.
@@ -74,11 +76,28 @@ public final class FairQueue<T> {
         T item = client.items.remove();
         size--;
         if (client.items.isEmpty()) {
-            waitingByHost.compute(client.host, (_, count) -> count == 1 ? null : count - 1);
+            stopWaiting(client);
         } else {
             waiting.add(client);
         }
         return item;
+    }
+
+    /// Removes the items that are no longer wanted, at no cost to their clients.
+    public void removeIf(Predicate<T> unwanted) {
+        for (Client client : List.copyOf(waiting)) {
+            size -= client.items.size();
+            client.items.removeIf(unwanted);
+            size += client.items.size();
+            if (client.items.isEmpty()) {
+                waiting.remove(client);
+                stopWaiting(client);
+            }
+        }
+    }
+
+    private void stopWaiting(Client client) {
+        waitingByHost.compute(client.host, (_, count) -> count == 1 ? null : count - 1);
     }
 
     /// Counts the cost of an item, in any unit that is the same for all.

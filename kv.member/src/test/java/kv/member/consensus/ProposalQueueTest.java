@@ -21,8 +21,10 @@ class ProposalQueueTest {
     private static final CommandPayload MEDIUM = CommandPayload.ofBytes(new byte[16 << 10]);
     private static final CommandPayload LARGE = CommandPayload.ofBytes(new byte[1 << 20]);
 
+    private final List<String> left = new ArrayList<>();
     private boolean engineBehind;
-    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind);
+    private final ProposalQueue queue =
+            new ProposalQueue(Wakeup.NONE, () -> engineBehind, PendingProposal::claim);
     private long nowNs;
 
     private PendingProposal put(String client, CommandPayload payload) {
@@ -30,7 +32,8 @@ class ProposalQueueTest {
                 0, payload, nowNs, Long.MAX_VALUE, Runnable::run, PendingProposal.Waiter.NONE);
         if (client != null) {
             proposal.madeBy((CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
-                    new Class<?>[] {CallContext.class}, (_, _, _) -> client));
+                    new Class<?>[] {CallContext.class}, (_, method, _) ->
+                            method.getName().equals("peer") ? client : left.contains(client)));
         }
         queue.put(proposal);
         return proposal;
@@ -110,6 +113,43 @@ class ProposalQueueTest {
         engineBehind = false;
         assertEquals(flood, batch());
         assertEquals(Long.MAX_VALUE, queue.nextCheckNs());
+    }
+
+    @Test
+    void aFloodOfSmallProposalsThatKeepsTheEngineBehindDoesNotStarveLargeOnes() {
+        engineBehind = true;
+        List<PendingProposal> flood = flood(LARGE, 2);
+        assertEquals(List.of(), batch());
+        nowNs += 600 * MS;
+
+        assertEquals(flood.subList(0, 1), batch());
+        flood.getFirst().claim();
+        assertEquals(List.of(), batch());
+    }
+
+    @Test
+    void proposalsThatTimeOutWhileTheEngineIsBehindDoNotPileUp() {
+        engineBehind = true;
+        put("b:1", LARGE);
+        List<PendingProposal> flood = flood(LARGE, 3);
+        batch();
+        flood.forEach(PendingProposal::claim);
+        nowNs += 600 * MS;
+        batch();
+        batch();
+
+        assertEquals(Long.MAX_VALUE, queue.nextCheckNs(), "nothing waits");
+    }
+
+    /// It would overwrite what its client has written since.
+    @Test
+    void aProposalWhoseClientHasGivenUpWhileItWaitedNeverStarts() {
+        List<PendingProposal> flood = flood(LARGE, 2);
+        batch();
+        left.add("a:1");
+        flood.getFirst().claim();
+
+        assertEquals(List.of(), batch());
     }
 
     @Test

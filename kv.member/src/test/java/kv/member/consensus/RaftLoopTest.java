@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.member.command.CommandPayload;
+import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalRegistry;
 import kv.member.loop.Wakeup;
@@ -43,6 +46,7 @@ class RaftLoopTest {
     private static final int ELECTION_TICKS = 10;
 
     private final Outside outside = new Outside();
+    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
     private RaftLoop loop;
     private long nowNs = 1;
 
@@ -178,6 +182,43 @@ class RaftLoopTest {
         assertEquals(List.of(change, later), outside.applied);
     }
 
+    /// Their clients were told that they have failed, perhaps hours ago.
+    @Test
+    void proposalsThatTimedOutWithoutALeaderAreNeverSentToTheNextOne() {
+        begin(1, 2, 3);
+        propose(1, TICK_NS);
+        propose(2, TICK_NS);
+        PendingProposal patient = propose(3, 100 * TICK_NS);
+        nowNs += 2 * TICK_NS;
+        turn();
+        loop.tell(new RaftEvent.Received(
+                new Append(1, 2, 1, EntryId.ZERO, List.of(), 0), RaftLoopTest::nothing));
+        turn();
+        assertEquals(List.of(1), outside.sent(Message.Propose.class).stream()
+                .map(sent -> sent.proposals().size()).toList());
+        assertEquals(1, patient.handedTerm());
+    }
+
+    @Test
+    void proposalsThatTimeOutWithoutALeaderDoNotPileUp() {
+        begin(1, 2, 3);
+        propose(1, TICK_NS);
+        var second = new WeakReference<>(propose(2, TICK_NS));
+        nowNs += 2 * TICK_NS;
+        turn();
+        System.gc();
+        assertTrue(second.refersTo(null));
+    }
+
+    private PendingProposal propose(long id, long timeoutNs) {
+        var proposal = new PendingProposal(id, CommandPayload.ofBytes(new byte[1]), nowNs,
+                nowNs + timeoutNs, Runnable::run, PendingProposal.Waiter.NONE);
+        registry.add(proposal);
+        loop.propose(proposal);
+        turn();
+        return proposal;
+    }
+
     private static void nothing() {
         // the test does not need this callback
     }
@@ -189,8 +230,7 @@ class RaftLoopTest {
         RaftNode node = new RaftNode(RaftConfig.of(1, bound -> 0), log, 0);
         RaftLoop.Timing timing =
                 new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, 1000 * TICK_NS, true, 100, 0);
-        loop = new RaftLoop(node, log, timing, outside,
-                new ProposalRegistry(new ProposalBudget(1 << 20)), Wakeup.NONE);
+        loop = new RaftLoop(node, log, timing, outside, registry, Wakeup.NONE);
         loop.doWork(nowNs);
     }
 
