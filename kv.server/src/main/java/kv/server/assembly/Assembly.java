@@ -29,6 +29,7 @@ final class Assembly implements AutoCloseable {
             Part.PEER_PROTOCOLS,
             Part.PEER_LISTENERS,
             Part.AUDIT,
+            Part.BACKUP_TARGET,
             Part.ENGINE,
             Part.DATA_DIRECTORY,
             Part.AUTHENTICATORS,
