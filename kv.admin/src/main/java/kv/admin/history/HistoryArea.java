@@ -13,7 +13,13 @@ public final class HistoryArea {
 
     /// The page and its calls.
     public Area area() {
-        return Area.of("history", "History", changes(), preview(), revert());
+        return Area.of("history", "History", changes(), preview(), revert(), deletion());
+    }
+
+    private static Call deletion() {
+        return Call.read("history/deletion", "Returns the largest deletion of a prefix in the last"
+                + " hour that can still be undone. Needs the role root.")
+                .returns(RecentDeletion.class, RecentDeletion::find);
     }
 
     private static Call changes() {

@@ -3,6 +3,7 @@ package kv.admin.maintenance;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.StringJoiner;
 import kv.admin.cluster.Ids;
 import kv.admin.cluster.Readings;
 import kv.admin.cluster.Rights;
@@ -23,6 +24,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.spi.console.OwnMember;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Reclaim;
 import kv.client.members.HashComparison;
 
 /// The page `maintenance`. Immutable.
@@ -77,6 +79,10 @@ public record MaintenanceArea(OwnMember own) {
                         .needs("id", Type.STRING, "The member's id in hexadecimal.")
                         .confirmedBy(MaintenanceArea::confirmDefragmentation)
                         .returns(Done.class, MaintenanceArea::defragment),
+                Call.change("maintenance/reclaim", "Removes all history, defragments each member,"
+                        + " and clears the alarm NOSPACE.")
+                        .confirmedBy(_ -> Confirmation.of(Reclaim.QUESTION))
+                        .returns(Done.class, MaintenanceArea::reclaim),
                 Call.file("maintenance/snapshot", "Sends all data as a file for"
                         + " `kvd snapshot restore` or `etcdutl snapshot restore`.")
                         .returns(Download.class, SnapshotFile::download),
@@ -134,6 +140,13 @@ public record MaintenanceArea(OwnMember own) {
         visit.member(url).ask(MaintenanceService.class, MaintenanceService::defragment,
                 DefragmentRequest.getDefaultInstance());
         return new Done(member.shownName() + " has released its unused disk space.");
+    }
+
+    private static Done reclaim(Visit visit) {
+        var steps = new StringJoiner(" ");
+        new Reclaim(visit.patientCluster(), visit.session()::servicesOf)
+                .run(Readings.view(visit), steps::add);
+        return new Done(steps.toString());
     }
 
     private static Hashes hashes(Visit visit) {

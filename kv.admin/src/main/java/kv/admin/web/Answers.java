@@ -33,8 +33,8 @@ final class Answers {
 
     private static final Map<ErrorCode, String> SENTENCES = Map.of(
             ErrorCode.COMPACTED, "A compaction has removed this revision. Choose a newer one.",
-            ErrorCode.NO_SPACE, "The space quota is used up. On the page Maintenance, compact,"
-                    + " defragment and clear the alarm.",
+            ErrorCode.NO_SPACE, "The space quota is used up. Reclaim the space on the page"
+                    + " Overview.",
             ErrorCode.LEASE_NOT_FOUND, "There is no such lease; it may have expired. Save the"
                     + " value with another lease, or with none.");
 

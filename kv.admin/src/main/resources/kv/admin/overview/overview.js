@@ -1,10 +1,11 @@
 // Shows the state of the cluster, which the server sends every two seconds, and the charts of the last
 // hour.
 
-import { follow } from "../frame/api.js";
-import { at, element, explain, fill, input, say } from "../frame/dom.js";
+import { changeIfConfirmed, follow } from "../frame/api.js";
+import { at, element, explain, fill, input, report, run, say } from "../frame/dom.js";
 import { bytes, count, duration, millis, number, rate } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
+import { fragment } from "../frame/key.js";
 import { whoIsThere } from "../frame/login.js";
 import { ownRights } from "../frame/rights.js";
 import { drawTable } from "../frame/table.js";
@@ -221,7 +222,7 @@ function draw(now) {
   const seconds = earlier ? (now.atMs - earlier.atMs) / 1000 : 0;
   if (now.cluster) self = now.cluster.answeringName ?? "";
   drawVerdict(flood && now.verdict.level === "healthy" ? { level: "concern", sentence: flood, advice: "" } : now.verdict);
-  at("full").hidden = !now.alarms?.some(alarm => alarm.kind === "NOSPACE");
+  at("full").hidden = !now.verdict.commands?.includes("reclaim");
   at("flood").hidden = flood === "";
   document.body.dataset.state = now.cluster ? "live" : "silent";
   if (!now.cluster || earlier && seconds <= 0) return;
@@ -264,6 +265,11 @@ follow("status/live", {}, {
   }
 });
 
+at("reclaim").addEventListener("click", () => run(input("reclaim"), async () => {
+  const done = await changeIfConfirmed("maintenance/reclaim", {});
+  if (done) report(done.sentence);
+}));
+
 /** Called with each status, so it runs only after a login and while the page is visible. */
 function refreshHour() {
   if (Date.now() - hourReadAt < HOUR_EVERY_MS) return;
@@ -272,17 +278,29 @@ function refreshHour() {
   findFlood().then(sentence => { flood = sentence; }, () => { flood = ""; });
 }
 
-/** Only root may know who uses the cluster. @returns {Promise<string>} */
-async function findFlood() {
-  const allowed = document.body.dataset.state === "live" && !(await whoIsThere()).login && (await ownRights()).root;
-  return allowed ? (await request(urlOf("clients"))).flood?.sentence ?? "" : "";
+/** Only root may know who uses the cluster. */
+async function mayKnowClients() {
+  return document.body.dataset.state === "live" && !(await whoIsThere()).login && (await ownRights()).root;
 }
 
-/** Counts the findings of the page Advice, unless that needs a login. */
+/** @returns {Promise<string>} */
+async function findFlood() {
+  return await mayKnowClients() ? (await request(urlOf("clients"))).flood?.sentence ?? "" : "";
+}
+
+async function refreshDeletion() {
+  const { sentence, prefix, revision } = await mayKnowClients() && await request(urlOf("history/deletion"));
+  at("deleted").hidden = !sentence;
+  say("deletion", sentence ?? "");
+  at("undo").setAttribute("href", "history?from=" + (revision - 1) + "&to=" + revision + fragment({ text: prefix }));
+}
+
+/** Looks for a deleted prefix and counts the findings of the page Advice, unless that needs a login. */
 async function refreshWarnings() {
   if (Date.now() - adviceReadAt < ADVICE_EVERY_MS || document.body.dataset.state !== "live") return;
   adviceReadAt = Date.now();
   if ((await whoIsThere()).login) return;
+  refreshDeletion().catch(() => { at("deleted").hidden = true; });
   const { findings } = await request(urlOf("advice"));
   const urgent = findings.filter((/** @type {{level: string}} */ finding) => finding.level !== "tip");
   at("warnings").hidden = urgent.length === 0;

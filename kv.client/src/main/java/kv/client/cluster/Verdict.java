@@ -104,10 +104,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     public static Verdict noSpace() {
         return new Verdict(Level.DEGRADED,
                 "The space quota is used up (alarm NOSPACE): writes fail, reads work.",
-                "du --history shows whether history or current values take the space; delete"
-                        + " values that are not needed. Then remove the history, release the space"
-                        + " and clear the alarm:",
-                List.of("compact now", "defrag --cluster", "alarm disarm"));
+                "du --history shows what takes the space. Delete values that are not needed, then"
+                        + " remove the history and clear the alarm:", List.of("reclaim"));
     }
 
     private static boolean has(ClusterView view, String kind) {
@@ -166,7 +164,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                             + Math.round(100.0 * status.getDbSize() / status.getDbSizeQuota())
                             + " % of its space quota.",
                     "Remove the history and release the space, or raise --quota-backend-bytes.",
-                    noSpace().commands().subList(0, 2))));
+                    noSpace().commands())));
         }
     }
 

@@ -8,4 +8,9 @@ public record Period(long from, long to) {
 
     /// The whole history.
     public static final Period ALL = new Period(0, 0);
+
+    /// The change of one revision.
+    public static Period of(long revision) {
+        return new Period(revision - 1, revision);
+    }
 }

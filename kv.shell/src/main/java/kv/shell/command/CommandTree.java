@@ -103,7 +103,7 @@ public final class CommandTree {
                 new LogCommand(kvsh), new RevertCommand(kvsh), new ConnectCommand(kvsh, defaults),
                 new EditCommand(kvsh), new LimitCommand(kvsh),
                 new MaintenanceCommands.MoveLeader(kvsh),
-                new MaintenanceCommands.Snapshot(kvsh),
+                new MaintenanceCommands.Snapshot(kvsh), new ReclaimCommand(kvsh),
                 new MaintenanceCommands.Status(kvsh), new MaintenanceCommands.Defrag(kvsh),
                 new MaintenanceCommands.Alarm(kvsh), new MaintenanceCommands.Version(kvsh),
                 new SharedHelp(), new ManualCommands.Completion(streams.out()),

@@ -67,7 +67,7 @@ final class DelCommand implements Callable<Integer> {
         if (kvsh.interactive() && !request.getRangeEnd().isEmpty() && deleted.getDeleted() > 0) {
             long revision = deleted.getHeader().getRevision();
             kvsh.err().println("To undo: " + RevertLine.of(
-                    kvsh.place(), arguments, scope.flag(), new Period(revision - 1, revision)));
+                    kvsh.place(), arguments, scope.flag(), Period.of(revision)));
         }
         return 0;
     }

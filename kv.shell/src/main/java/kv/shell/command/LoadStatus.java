@@ -1,19 +1,26 @@
 package kv.shell.command;
 
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.client.audit.AuditTrail;
+import kv.client.audit.Deletion;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
+import kv.client.history.Period;
+import kv.client.keys.KeySpace;
 import kv.client.limit.Flood;
 import kv.client.limit.Limits;
 import kv.client.traffic.Clients;
+import kv.shell.command.history.RevertLine;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 
-/// What `status` says about clients: a flood, and the limits that are set.
+/// What `status` says about clients: a flood, the limits that are set, and a deleted prefix.
 final class LoadStatus {
 
     private static final int NAMED = 3;
@@ -21,19 +28,29 @@ final class LoadStatus {
     private LoadStatus() {
     }
 
-    /// Returns nothing if there is neither, and to a caller who is not root. Nor does it ask while
-    /// a member is silent or there is no leader, because that is then the incident.
+    /// Returns nothing if there is none, and to a caller who is not root. Nor does it ask while a
+    /// member is silent or there is no leader, because that is then the incident.
     static List<Verdict> of(Connection connection, ClusterView view) {
         if (view.leaderId() == 0 || !view.silentMembers().isEmpty()) {
             return List.of();
         }
         try {
-            return connection.atMembers(calls -> Stream.concat(
-                    Flood.find(Clients.read(calls)).map(Flood::verdict).stream(),
-                    limits(Limits.read(calls)).stream()).toList());
+            return connection.atMembers(calls -> Stream.of(
+                    Flood.find(Clients.read(calls)).map(Flood::verdict), limits(Limits.read(calls)),
+                    deletion(connection, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES)))
+                    .flatMap(Optional::stream).toList());
         } catch (KvException | CommandFailure _) {
             return List.of();
         }
+    }
+
+    private static Optional<Verdict> deletion(Connection connection, AuditTrail trail) {
+        Instant now = InstantSource.system().instant();
+        return connection.read(true, caller -> Deletion.find(trail, KeySpace.of(caller), now))
+                .map(found -> new Verdict(Verdict.Level.HEALTHY, found.sentence(),
+                        "If that was a mistake, undo it before the next compaction:",
+                        List.of(RevertLine.of(List.of(found.prefix()), " --prefix",
+                                Period.of(found.entry().revision())))));
     }
 
     private static Optional<Verdict> limits(Limits limits) {

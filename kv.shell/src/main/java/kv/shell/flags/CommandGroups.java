@@ -19,8 +19,8 @@ public final class CommandGroups {
             new Group("History", "log diff revert compaction"),
             new Group("Leases and locks", "lease lock elect"),
             new Group("Load and space", "top monitor stat latency slow limit du bigkeys check"),
-            new Group("Cluster", "status member endpoint alarm move-leader defrag snapshot"
-                    + " downgrade make-mirror"),
+            new Group("Cluster", "status member endpoint alarm move-leader defrag reclaim"
+                    + " snapshot downgrade make-mirror"),
             new Group("Access", "auth user role audit"));
 
     /// @param names of the commands, with blanks between them

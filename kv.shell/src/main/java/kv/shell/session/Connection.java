@@ -282,6 +282,11 @@ public final class Connection implements AutoCloseable {
         return offered(session().services(), type);
     }
 
+    /// The services of one endpoint, for the calls of [#read].
+    public Services servicesOf(String endpoint) {
+        return session().servicesOf(endpoint);
+    }
+
     /// Creates the context of a call without a timeout. [#cancel()] cancels it.
     public ClientCall open() {
         // The token may have expired, and a stream cannot be repeated like other calls.

@@ -44,9 +44,9 @@ record SpacePrinter(Invocation kvsh) {
         space.longest().forEach(key -> kvsh.out().println(
                 String.format(LINE, "", SizeText.of(key.changes()), "", KeyText.of(key.name()))));
         kvsh.out().println(space.mostlyHistory()
-                ? "\nMost of it is history. compact now removes it, and with it every undo;"
+                ? "\nMost of it is history. reclaim removes it, and with it every undo;"
                         + " compact @1h keeps the last hour."
                 : "\nMost of it is current values. bigkeys finds the largest; their space is free"
-                        + " after del and compact now.");
+                        + " after del and reclaim.");
     }
 }

@@ -20,7 +20,11 @@ public final class RevertLine {
     public static String of(Place place, List<String> typed, String flags, Period period) {
         List<String> keys = place.keys(typed);
         // Only a key that begins with a slash means the same in every folder.
-        List<String> names = keys.stream().allMatch(key -> key.startsWith("/")) ? keys : typed;
+        return of(keys.stream().allMatch(key -> key.startsWith("/")) ? keys : typed, flags, period);
+    }
+
+    /// Returns the command for keys that are written as they are.
+    public static String of(List<String> names, String flags, Period period) {
         String words = names.stream().map(RevertLine::quoted).collect(Collectors.joining(" "));
         return "revert" + (names.stream().anyMatch(name -> name.startsWith("-"))
                 ? flags + " -- " + words : " " + words + flags)

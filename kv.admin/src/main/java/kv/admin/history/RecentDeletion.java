@@ -1,0 +1,24 @@
+package kv.admin.history;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import kv.admin.frame.Visit;
+import kv.client.audit.AuditTrail;
+import kv.client.audit.Deletion;
+import kv.client.keys.KeySpace;
+
+/// The response of `history/deletion`. All parts are missing if there is none.
+///
+/// @param sentence says who has deleted what
+/// @param prefix the beginning of the deleted keys
+/// @param revision that of the deletion
+record RecentDeletion(Optional<String> sentence, Optional<String> prefix, Optional<Long> revision) {
+
+    static RecentDeletion find(Visit visit) {
+        Optional<Deletion> found = Deletion.find(
+                AuditTrail.latest(visit.members(), AuditTrail.MAX_ENTRIES),
+                KeySpace.of(visit.cluster()), InstantSource.system().instant());
+        return new RecentDeletion(found.map(Deletion::sentence), found.map(Deletion::prefix),
+                found.map(deletion -> deletion.entry().revision()));
+    }
+}

@@ -1,0 +1,72 @@
+package kv.client.audit;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+
+/// A recent deletion of a prefix that can still be undone.
+///
+/// @param entry its audit record
+/// @param missing how many fewer keys the prefix has now than before
+public record Deletion(AuditEntry entry, long missing) {
+
+    private static final Duration RECENT = Duration.ofHours(1);
+    /// Applications delete small prefixes all the time.
+    private static final int MANY_KEYS = 10;
+    /// Each candidate costs two reads.
+    private static final int CANDIDATES = 3;
+
+    /// Finds the largest one whose keys have not all returned.
+    ///
+    /// @throws KvException if the server refuses to count the keys
+    public static Optional<Deletion> find(AuditTrail trail, KeySpace keys, Instant now) {
+        return trail.entries().stream()
+                .filter(entry -> entry.keyCount() >= MANY_KEYS && namesAPrefix(entry)
+                        && entry.time().isAfter(now.minus(RECENT)))
+                .sorted(Comparator.comparingLong(AuditEntry::keyCount).reversed()).limit(CANDIDATES)
+                .map(entry -> new Deletion(entry, missing(entry, keys)))
+                .filter(deletion -> deletion.missing > 0).findFirst();
+    }
+
+    /// A backslash escapes bytes that are not text.
+    private static boolean namesAPrefix(AuditEntry entry) {
+        return entry.keys().size() == 1 && entry.keys().getFirst().matches("[^\\\\]*\\*");
+    }
+
+    private static long missing(AuditEntry entry, KeySpace keys) {
+        var count = KeyRange.prefix(ByteString.copyFromUtf8(prefix(entry))).request()
+                .setCountOnly(true);
+        try {
+            return keys.range(count.setRevision(entry.revision() - 1).build()).getCount()
+                    - keys.range(count.clearRevision().build()).getCount();
+        } catch (KvException refusal) {
+            if (refusal.code().equals(Optional.of(ErrorCode.COMPACTED))) {
+                return 0;
+            }
+            throw refusal;
+        }
+    }
+
+    private static String prefix(AuditEntry entry) {
+        String keys = entry.keys().getFirst();
+        return keys.substring(0, keys.length() - 1);
+    }
+
+    /// The beginning of the deleted keys.
+    public String prefix() {
+        return prefix(entry);
+    }
+
+    /// Says who has deleted what.
+    public String sentence() {
+        return "In the last hour, " + entry.who() + " has deleted " + entry.keyCount() + " keys ("
+                + entry.keys().getFirst() + ", revision " + entry.revision() + ")."
+                + (missing < entry.keyCount() ? " Still missing: " + missing + "." : "");
+    }
+}

@@ -1,0 +1,45 @@
+package kv.shell.command;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import kv.client.cluster.ClusterView;
+import kv.client.cluster.Reclaim;
+import kv.shell.session.Confirmation;
+import kv.shell.session.Connection;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// The command `reclaim`, which makes a cluster with the alarm `NOSPACE` writable again.
+@Command(name = "reclaim", description = "Removes all history, defragments each member, and clears"
+        + " the alarm NOSPACE. Current values stay. Cannot be undone.")
+final class ReclaimCommand implements Callable<Integer> {
+
+    private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
+
+    private final Kvsh kvsh;
+
+    @Option(names = "--yes", description = "do not ask in the interactive shell")
+    private boolean meant;
+
+    ReclaimCommand(Kvsh kvsh) {
+        this.kvsh = kvsh;
+    }
+
+    @Override
+    public Integer call() {
+        Connection connection = kvsh.connection();
+        ClusterView view = connection.cluster(STATUS_LIMIT);
+        if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
+            Confirmation.require(kvsh.streams().input(), Reclaim.QUESTION, "nothing was removed");
+        }
+        return connection.read(false, cluster -> {
+            new Reclaim(cluster, connection::servicesOf).run(view, this::print);
+            return 0;
+        });
+    }
+
+    private void print(String step) {
+        kvsh.out().println(step);
+        kvsh.out().flush();
+    }
+}
