@@ -1,6 +1,7 @@
 package kv.member.apply;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -266,6 +267,8 @@ public final class ApplyLoop implements Loop {
         }
         if (refusal == null) {
             proposal.succeed(outcome);
+        } else if (outcome instanceof MessageLite response) {
+            proposal.succeedUnsent(response, refusal);
         } else {
             proposal.refuse(refusal);
         }

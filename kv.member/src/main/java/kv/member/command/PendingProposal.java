@@ -1,5 +1,6 @@
 package kv.member.command;
 
+import com.google.protobuf.MessageLite;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.KvException;
@@ -134,6 +135,15 @@ public final class PendingProposal implements Runnable {
     /// Sets the result of an applied command.
     public void succeed(Object outcome) {
         result = outcome;
+    }
+
+    /// Sets the error of an applied command whose response is too large. For the audit it has
+    /// succeeded.
+    public void succeedUnsent(MessageLite response, KvException reason) {
+        if (call instanceof FollowedCall followed) {
+            followed.done(response);
+        }
+        result = reason;
     }
 
     /// Sets the error of a refused command.

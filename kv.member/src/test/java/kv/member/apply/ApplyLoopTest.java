@@ -3,21 +3,32 @@ package kv.member.apply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.auth.token.SimpleTokens;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.command.CommandPayload;
+import kv.member.command.FollowedCall;
 import kv.member.command.KeyCounts;
+import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.RequestMeters;
 import kv.member.command.SlowRequests;
+import kv.member.command.StageTimes;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.plugin.storage.heap.HeapEngine;
@@ -26,6 +37,7 @@ import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
+import kv.store.range.ReadBudget;
 import org.junit.jupiter.api.Test;
 
 class ApplyLoopTest {
@@ -36,11 +48,12 @@ class ApplyLoopTest {
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
             MvccOptions.defaults().withBatchBytes(16L << 20),
             revision -> ResponseHeader.getDefaultInstance());
+    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1));
     private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
             new Cluster(store.view().tables(), new LearnerLimit(1)),
             new Alarms(store.view().tables()),
             new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0),
-            new ProposalRegistry(new ProposalBudget(1)),
+            registry,
             new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
                     new SlowRequests(metrics, Long.MAX_VALUE)))),
             event -> { }, Wakeup.NONE, Wakeup.NONE);
@@ -75,5 +88,46 @@ class ApplyLoopTest {
             applyAllThatIsPossible();
         }
         assertEquals(ENTRIES, store.view().appliedIndex());
+    }
+
+    @Test
+    void theAuditHearsOfADeletionWhoseResponseIsTooLarge() {
+        var command = InternalRaftRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setID(7));
+        command.getTxnBuilder().addSuccessBuilder().getRequestDeleteRangeBuilder()
+                .setKey(ByteString.copyFromUtf8("a")).setRangeEnd(ByteString.copyFromUtf8("b"))
+                .setPrevKv(true);
+        CommandPayload deletion = CommandPayload.of(command.build());
+        List<Object> heard = new ArrayList<>();
+        var proposal = new PendingProposal(7, deletion, 0, 1, Runnable::run, new Poor(heard));
+        proposal.madeBy((FollowedCall) Proxy.newProxyInstance(FollowedCall.class.getClassLoader(),
+                new Class<?>[] {FollowedCall.class}, (_, method, arguments) ->
+                        method.getName().equals("stages") ? new StageTimes(Clock.SYSTEM)
+                                : heard.add(((TxnResponse) arguments[0]).getResponses(0)
+                                        .getResponseDeleteRange().getDeleted())));
+        registry.add(proposal);
+        apply.apply(List.of(put(1), new Entry(1, 2, EntryKind.NORMAL, deletion)));
+        applyAllThatIsPossible();
+
+        assertEquals(List.of(1L, StatusCode.RESOURCE_EXHAUSTED), heard);
+    }
+
+    /// A waiter with next to no memory for its response.
+    private record Poor(List<Object> heard) implements PendingProposal.Waiter {
+
+        @Override
+        public ReadBudget responseBudget() {
+            return ReadBudget.of(new MemoryBudget(1 << 10));
+        }
+
+        @Override
+        public void applied(Object result) {
+            heard.add(result);
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            heard.add(refusal.status());
+        }
     }
 }
