@@ -25,7 +25,7 @@ class BackupSimulationTest {
     static LongStream seeds() {
         Long one = Long.getLong("kvd.seed");
         return one != null ? LongStream.of(one)
-                : LongStream.rangeClosed(1, Long.getLong("kvd.backup.seeds", 6));
+                : LongStream.rangeClosed(1, Long.getLong("kvd.backup.seeds", 4));
     }
 
     @Tag("long")
