@@ -1,4 +1,8 @@
 /// Keeps backups in a bucket of Amazon S3 or of a compatible server: `--backup-url s3://BUCKET`.
+///
+/// It only stores, lists and deletes objects. Its provider is the place to start reading.
+///
+/// Not here: the format, compression, encryption and retention of backups, which kvd adds.
 module kv.plugin.backup.s3 {
     requires kv.api;
     requires kv.net;

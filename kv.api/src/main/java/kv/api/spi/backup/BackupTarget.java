@@ -9,7 +9,8 @@ import java.util.List;
 /// A flat store of immutable objects. Formats, compression, encryption and retention are kvd's job.
 ///
 /// A name consists of parts that are joined by `/`. A part has ASCII letters, digits and `._-`,
-/// and does not begin with a dot. No name continues another one with `/`.
+/// and does not begin with a dot. No name continues another one with `/`. No name continues a
+/// folder's with `-` or `.`, because some servers would list it after that folder.
 ///
 /// Several threads and several processes use a target at once. Calls may block, but a target on
 /// the network limits their time and ends them at an interrupt. Every failure is an [IOException],
@@ -48,7 +49,8 @@ public interface BackupTarget extends Closeable {
     /// Lists objects in the order of their names.
     ///
     /// @param prefix the beginning of their names, which need not be a whole part
-    /// @param after only greater names are listed; empty for all
+    /// @param after empty, or a name from an earlier list with this prefix, after which this one
+    ///     continues
     /// @param limit positive. Fewer objects are returned only if there are no more
     List<StoredObject> list(String prefix, String after, int limit) throws IOException;
 

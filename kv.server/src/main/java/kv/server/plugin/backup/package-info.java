@@ -1,2 +1,6 @@
 /// The encryption of backups, around the target of any plugin.
+///
+/// Start with [Encryption], which has the stored format. [BackupKey] reads the key file.
+///
+/// Not here: what the objects contain (`kv.member.archive`), and the cipher, which is Tink's.
 package kv.server.plugin.backup;

@@ -35,8 +35,7 @@ record S3Target(Bucket bucket) implements BackupTarget {
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
         var request = ListObjectsV2Request.builder().bucket(bucket.name())
                 .prefix(bucket.key(prefix))
-                .startAfter(after.compareTo(prefix) < 0 || after.isEmpty() ? null
-                        : bucket.key(after));
+                .startAfter(after.isEmpty() ? null : bucket.key(after));
         int folder = bucket.key("").length();
         List<StoredObject> found = new ArrayList<>();
         ListObjectsV2Response page;
