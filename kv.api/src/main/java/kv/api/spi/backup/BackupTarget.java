@@ -48,7 +48,7 @@ public interface BackupTarget extends Closeable {
 
     /// Lists objects in the order of their names.
     ///
-    /// @param prefix the beginning of their names, which need not be a whole part
+    /// @param prefix the beginning of their names: empty, or whole parts with a `/` after each
     /// @param after empty, or a name from an earlier list with this prefix, after which this one
     ///     continues
     /// @param limit positive. Fewer objects are returned only if there are no more

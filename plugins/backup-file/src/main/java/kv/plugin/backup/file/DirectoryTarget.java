@@ -135,26 +135,25 @@ record DirectoryTarget(Path root) implements BackupTarget {
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
         requireRoot();
         List<StoredObject> found = new ArrayList<>();
-        collect("", prefix, after, limit, found);
+        collect(prefix, after, limit, found);
         return found;
     }
 
     /// @param folder empty, or ends with a slash
-    private void collect(String folder, String prefix, String after, int limit,
-            List<StoredObject> found) throws IOException {
+    private void collect(String folder, String after, int limit, List<StoredObject> found)
+            throws IOException {
         // With its slash, a folder sorts as the names in it do.
         List<String> names = entries(root.resolve(folder)).stream()
                 .filter(path -> isPart(path.getFileName().toString()))
                 .map(path -> folder + path.getFileName())
-                .filter(name -> name.startsWith(prefix) || prefix.startsWith(name + "/"))
-                .filter(name -> (name + "0").compareTo(after) > 0)
+                .filter(name -> name.compareTo(after) > 0 || after.startsWith(name + "/"))
                 .map(name -> Files.isDirectory(root.resolve(name)) ? name + "/" : name)
                 .sorted().toList();
         for (int i = 0; i < names.size() && found.size() < limit; i++) {
             String name = names.get(i);
             if (name.endsWith("/")) {
-                collect(name, prefix, after, limit, found);
-            } else if (name.startsWith(prefix) && name.compareTo(after) > 0) {
+                collect(name, after, limit, found);
+            } else {
                 add(name, found);
             }
         }
