@@ -167,6 +167,7 @@ final class ServerAssembler {
                 plugins.createAuthenticators(one -> assembly.add(Part.AUTHENTICATORS, one));
         final Optional<BackupTarget> backup = config.storage().backup().map(given -> assembly.add(
                 Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
+        backup.ifPresent(BackupProbe::start);
         ClusterBootstrap founding = new ClusterStart(files, ports.network()).check(config);
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
