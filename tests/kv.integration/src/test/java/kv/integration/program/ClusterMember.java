@@ -91,6 +91,12 @@ public final class ClusterMember implements AutoCloseable {
         return this;
     }
 
+    /// Adds variables to the environment of the member. Must be called before the start.
+    public ClusterMember withEnvironment(Map<String, String> variables) {
+        environment.putAll(variables);
+        return this;
+    }
+
     /// Makes the other members reach this one through a simulated network. Must be called before
     /// the start.
     public ClusterMember behind(PeerNetwork network) throws IOException {
