@@ -20,8 +20,8 @@ import kv.bench.load.Operation;
 final class FloodTrial {
 
     private static final KeySpace KEYS = new KeySpace(1_000, 64, 256);
-    private static final int WARMUP_FOR_EACH_SECOND = 5_000;
-    private static final int WARMUP_CLIENTS = 20;
+    private static final int WARMUP_FOR_EACH_SECOND = 20_000;
+    private static final int WARMUP_CLIENTS = 100;
     private static final int MAX_IN_FLIGHT = 10_000;
     private static final Duration SETTLE = Duration.ofSeconds(2);
 
@@ -63,6 +63,7 @@ final class FloodTrial {
             LoadRun.fill(client, settings.flood().keys(), WARMUP_CLIENTS);
             LoadRun.repeat(client, Operation.PUT, KEYS, WARMUP_CLIENTS, warmup);
             LoadRun.repeat(client, Operation.GET, KEYS, WARMUP_CLIENTS, warmup);
+            warmUpBesideAFlood(server, client);
             try (KeptLeases leases = new KeptLeases(client)) {
                 double quietPut = p99(client, Operation.PUT, Measure.QUIET_PUT_P99);
                 double quietGet = p99(client, Operation.GET, Measure.QUIET_GET_P99);
@@ -80,6 +81,16 @@ final class FloodTrial {
                 turn.read(Measure.FLOOD_LEASES_LOST, leases.lost());
             }
         }
+    }
+
+    /// A compiler that is still busy would slow both the quiet and the flooded measurement.
+    private void warmUpBesideAFlood(ServerProcess server, Clients client)
+            throws IOException, InterruptedException {
+        try (Flood _ = Flood.start(server.endpoint(), settings.flood())) {
+            LoadRun.of(client, new LoadPlan(Operation.MIXED, KEYS, WARMUP_CLIENTS, 0,
+                    settings.counted(), settings.counted()), () -> { });
+        }
+        server.pause(SETTLE.toMillis());
     }
 
     private double p99(Clients client, Operation operation, Measure measure) {
