@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -34,6 +35,23 @@ class GrpcClientTest {
             try (ClientSession session = to(endpoint)) {
                 assertTrue(session.services().find(KvService.class).isPresent(), endpoint);
             }
+        }
+    }
+
+    @Test
+    void sendsNoLoginInClearIfTheUserHasChosenTls() {
+        for (String secret : List.of("token", "authorization")) {
+            ClientCall call = ClientCall.unlimited().with(Map.of(secret, "secret"));
+            assertTrue(postInClear("https://127.0.0.1:1", call).contains("has no TLS"));
+            assertFalse(postInClear("http://127.0.0.1:1", call).contains("has no TLS"));
+        }
+        assertFalse(postInClear("https://127.0.0.1:1", ClientCall.unlimited()).contains("TLS"));
+    }
+
+    private String postInClear(String chosen, ClientCall call) {
+        try (ClientSession session = to(chosen)) {
+            return assertThrows(KvException.class, () ->
+                    session.post("http://127.0.0.1:1", "/kvd/audit", "{}", call)).getMessage();
         }
     }
 

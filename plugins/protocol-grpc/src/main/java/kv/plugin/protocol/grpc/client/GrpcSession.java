@@ -38,6 +38,8 @@ public final class GrpcSession implements ClientSession {
 
     private final ClientOptions options;
     private final Transports transports;
+    /// Whether the user has chosen TLS. The first endpoint decides for all.
+    private final boolean secure;
     private final Map<Route, ManagedChannel> channels = new HashMap<>();
     private Channel any;
     private EventLoops loops;
@@ -56,7 +58,8 @@ public final class GrpcSession implements ClientSession {
     public GrpcSession(ClientOptions options, Transports transports) {
         this.transports = transports;
         this.options = options;
-        if (parse(options.endpoints()).getFirst().url().secure()) {
+        secure = parse(options.endpoints()).getFirst().url().secure();
+        if (secure) {
             certificates = ClientCertificates.of(options.tls());
         }
     }
@@ -100,7 +103,6 @@ public final class GrpcSession implements ClientSession {
     /// Returns the channel to all endpoints. A single one needs no probes.
     private synchronized Channel any() {
         if (any == null) {
-            boolean secure = parse(options.endpoints()).getFirst().url().secure();
             List<ManagedChannel> all = options.endpoints().stream().distinct()
                     .map(endpoint -> channel(new Route(endpoint, secure))).toList();
             any = all.size() == 1 ? all.getFirst() : new Failover(all, PATIENCE);
@@ -159,7 +161,14 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public String post(String endpoint, String path, String json, ClientCall call) {
-        return pages().post(parse(endpoint), path, json, call);
+        Endpoint target = parse(endpoint);
+        // The URL may come from the list of members, which the user has not chosen.
+        if (secure && !target.url().secure() && !target.url().isUnix()
+                && call.metadata("token").or(() -> call.metadata("authorization")).isPresent()) {
+            throw new KvException(StatusCode.UNAVAILABLE, endpoint + " has no TLS, so the login is"
+                    + " not sent there: advertise an https URL");
+        }
+        return pages().post(target, path, json, call);
     }
 
     private synchronized Pages pages() {
