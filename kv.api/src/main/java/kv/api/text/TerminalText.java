@@ -5,19 +5,21 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 
-/// Prints text on a terminal. Control characters appear as `\x1b`, so that a key or value cannot
-/// change colors or move the cursor. Line feeds and tabs stay.
+/// Prints text on a terminal. Control characters and bytes that are not UTF-8 appear as `\x1b`, so
+/// that a key or value cannot change colors or move the cursor. Line feeds and tabs stay.
 public final class TerminalText extends FilterOutputStream {
 
-    private static final int DELETE = 0x7f;
-    /// The first byte of U+0080 to U+00BF in UTF-8. The first half are control characters, too.
-    private static final int LATIN = 0xc2;
-    private static final int LATIN_CONTROLS_END = 0xa0;
     private static final int CONTINUATION = 0x80;
+    private static final int FIRST_OF_TWO = 0xc0;
+    private static final int FIRST_OF_THREE = 0xe0;
+    private static final int FIRST_OF_FOUR = 0xf0;
 
-    private boolean afterLatin;
+    /// The bytes of a character that is not complete yet.
+    private final byte[] begun = new byte[4];
+    private int count;
 
     public TerminalText(OutputStream terminal) {
         super(terminal);
@@ -48,27 +50,37 @@ public final class TerminalText extends FilterOutputStream {
     }
 
     private void add(int b, ByteArrayOutputStream text) {
-        if (afterLatin) {
-            afterLatin = false;
-            boolean control = b >= CONTINUATION && b < LATIN_CONTROLS_END;
-            if (control) {
-                escape(LATIN, text);
-                escape(b, text);
-                return;
-            }
-            text.write(LATIN);
+        if (count > 0 && (b < CONTINUATION || b >= FIRST_OF_TWO)) {
+            end(text);
         }
-        if (b == LATIN) {
-            afterLatin = true;
-        } else if (b < ' ' && b != '\n' && b != '\t' || b == DELETE) {
-            escape(b, text);
-        } else {
+        if (b < CONTINUATION && (!Character.isISOControl(b) || b == '\n' || b == '\t')) {
             text.write(b);
+            return;
+        }
+        begun[count++] = (byte) b;
+        int first = Byte.toUnsignedInt(begun[0]);
+        if (count == (first < FIRST_OF_TWO ? 1
+                : first < FIRST_OF_THREE ? 2 : first < FIRST_OF_FOUR ? 3 : 4)) {
+            end(text);
         }
     }
 
-    private static void escape(int b, ByteArrayOutputStream text) {
-        text.writeBytes(("\\x" + HexFormat.of().toHexDigits((byte) b))
+    private void end(ByteArrayOutputStream text) {
+        byte[] bytes = Arrays.copyOf(begun, count);
+        count = 0;
+        String character = new String(bytes, StandardCharsets.UTF_8);
+        if (Arrays.equals(bytes, character.getBytes(StandardCharsets.UTF_8))
+                && !Character.isISOControl(character.codePointAt(0))) {
+            text.writeBytes(bytes);
+            return;
+        }
+        for (byte b : bytes) {
+            escape(b, text);
+        }
+    }
+
+    private static void escape(byte b, ByteArrayOutputStream text) {
+        text.writeBytes(("\\x" + HexFormat.of().toHexDigits(b))
                 .getBytes(StandardCharsets.US_ASCII));
     }
 }
