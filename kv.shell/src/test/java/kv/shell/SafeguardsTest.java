@@ -35,10 +35,16 @@ import kv.api.service.AuthService;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
 import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
 import kv.api.service.Services;
+import kv.api.service.WatchService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
+import kv.api.text.TerminalText;
+import kv.client.history.Period;
 import kv.shell.command.Kvsh;
+import kv.shell.command.history.RevertLine;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.Connection;
 import kv.shell.session.UserInput;
@@ -73,7 +79,11 @@ class SafeguardsTest {
         InvocationHandler server = (_, _, arguments) -> respond(arguments);
         return Services.none().with(KvService.class, fake(KvService.class, server))
                 .with(LeaseService.class, fake(LeaseService.class, server))
-                .with(AuthService.class, fake(AuthService.class, server));
+                .with(AuthService.class, fake(AuthService.class, server))
+                .with(WatchService.class, fake(WatchService.class, (_, _, arguments) -> {
+                    ((ReplyStream<?>) arguments[1]).fail(failure);
+                    return fake(RequestSink.class, (_, _, _) -> null);
+                }));
     }
 
     @SuppressWarnings("unchecked") // the response matches the request
@@ -199,6 +209,72 @@ class SafeguardsTest {
         assertEquals(1, run("export /typo/ " + file));
         assertEquals(whole, Files.readString(file));
         assertEquals(0, run("diff --file " + file + " /f"));
+    }
+
+    @Test
+    void anEmptyPrefixCanBeExportedAgain() throws IOException {
+        Path file = directory.resolve("export");
+        Files.writeString(file, """
+                {"kvsh_export":1,"prefix":"/queue/","revision":2,"cluster":"7"}
+                {"key":"/queue/1","value":"x"}""");
+        assertEquals(0, run("export /queue/ " + file));
+        assertFalse(Files.readString(file).contains("/queue/1"));
+        assertEquals(0, run("export /queue/ " + file));
+        Files.writeString(file, "notes");
+        assertEquals(1, run("export /queue/ " + file));
+    }
+
+    @Test
+    void anEmptyKeyDoesNotRevertAllKeys() {
+        assertEquals(128, run("revert '' 12"));
+        assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void namesMayLookLikeRevisionsOrTimes() {
+        run("du ./@12; du @1st; get @1a @1z; get @1h @2h; get @1a @12");
+        assertEquals(List.of("@12 @13 0", "@1st @1su 0", "@1a @1z 0", "@1h @2h 0", "@1a  12"),
+                sent.stream().map(RangeRequest.class::cast).map(range ->
+                        range.getKey().toStringUtf8() + " " + range.getRangeEnd().toStringUtf8()
+                                + " " + range.getRevision()).toList());
+        assertEquals(128, run("export /f/ @5min"));
+        assertPrinted("./@5min");
+        assertEquals("revert '@1' './@5' @6 @7",
+                RevertLine.of(session.place(), List.of("@1", "@5"), "", Period.of(7)));
+    }
+
+    @Test
+    void theUndoOfAPrefixMeansTheSameKeysInAFolder() {
+        session.place().enter("/f");
+        assertEquals("revert /a/ --prefix @6 @7",
+                RevertLine.ofPrefix(session.place(), "/a/", Period.of(7)));
+        assertEquals("cd; revert '' --prefix @6 @7",
+                RevertLine.ofPrefix(session.place(), "", Period.of(7)));
+    }
+
+    @Test
+    void onlyBinaryKeysHaveEscapesInDoubleQuotes() {
+        run("put \"b\\xff\" \"\\x1b\\n\"; put --lease 1f \"b\\xff\" 1; put \"\\x41\" 1");
+        assertEquals(List.of(BINARY, BINARY, TypedBytes.of("\\x41")),
+                sent.stream().map(put -> ((PutRequest) put).getKey()).toList());
+        assertEquals("\\x1b\\n", ((PutRequest) sent.getFirst()).getValue().toStringUtf8());
+    }
+
+    @Test
+    void everyCommandSaysWhatToDoIfNoServerResponds() {
+        failure = new KvException(StatusCode.UNAVAILABLE, "connection error: connection refused");
+        assertEquals(1, run("watch a; log a; du --history"));
+        assertEquals(3, printed().lines().filter(line -> line.contains("--endpoints")).count());
+    }
+
+    @Test
+    void aTerminalGetsOnlyUtf8() throws IOException {
+        try (var terminal = new TerminalText(screen)) {
+            for (byte b : TypedBytes.of("é😀\uFFFD\udc9b\udce2\udc82é\udcff\n").toByteArray()) {
+                terminal.write(b);
+            }
+        }
+        assertEquals("é😀\uFFFD\\x9b\\xe2\\x82é\\xff\n", printed());
     }
 
     @Test

@@ -10,7 +10,6 @@ import kv.client.history.Period;
 import kv.client.history.RevisionTimes;
 import kv.client.history.TimeSpan;
 import kv.client.keys.KeyRange;
-import kv.client.local.MemberCalls;
 
 /// Reads the changes of a folder. Stateless.
 final class FolderPast {
@@ -49,7 +48,7 @@ final class FolderPast {
     }
 
     static RevisionTimes times(Visit visit) {
-        return RevisionTimes.read(new MemberCalls(visit.session(), List.of(), visit::call));
+        return RevisionTimes.read(visit.members());
     }
 
     private static Step step(FolderHistory.Step step, Optional<TimeSpan> time) {

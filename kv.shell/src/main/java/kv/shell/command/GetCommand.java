@@ -141,7 +141,8 @@ final class GetCommand implements Callable<Integer> {
     /// argument is always the end of a range.
     private void takeRevision() {
         if (kvsh.streams().source() != Kvsh.Source.COMMAND_LINE) {
-            Moments typed = Moments.of(arguments, 1);
+            Moments typed = arguments.size() > 1 && arguments.getLast().matches("@[1-9][0-9]*")
+                    ? Moments.of(arguments, 1) : Moments.afterKey(arguments);
             selection.revision = typed.revision(kvsh, selection.revision);
             arguments = typed.names();
         }

@@ -19,6 +19,7 @@ import kv.client.traffic.Clients;
 import kv.shell.command.history.RevertLine;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
+import kv.shell.session.Place;
 
 /// What `status` says about clients: a flood, the limits that are set, and a deleted prefix.
 final class LoadStatus {
@@ -30,26 +31,27 @@ final class LoadStatus {
 
     /// Returns nothing if there is none, and to a caller who is not root. Nor does it ask while a
     /// member is silent or there is no leader, because that is then the incident.
-    static List<Verdict> of(Connection connection, ClusterView view) {
+    static List<Verdict> of(Connection connection, Place place, ClusterView view) {
         if (view.leaderId() == 0 || !view.silentMembers().isEmpty()) {
             return List.of();
         }
         try {
             return connection.atMembers(calls -> Stream.of(
                     Flood.find(Clients.read(calls)).map(Flood::verdict), limits(Limits.read(calls)),
-                    deletion(connection, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES)))
+                    deletion(connection, place, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES)))
                     .flatMap(Optional::stream).toList());
         } catch (KvException | CommandFailure _) {
             return List.of();
         }
     }
 
-    private static Optional<Verdict> deletion(Connection connection, AuditTrail trail) {
+    private static Optional<Verdict> deletion(
+            Connection connection, Place place, AuditTrail trail) {
         Instant now = InstantSource.system().instant();
         return connection.read(true, caller -> Deletion.find(trail, KeySpace.of(caller), now))
                 .map(found -> new Verdict(Verdict.Level.HEALTHY, found.sentence(),
                         "If that was a mistake, undo it before the next compaction:",
-                        List.of(RevertLine.of(List.of(found.prefix()), " --prefix",
+                        List.of(RevertLine.ofPrefix(place, found.prefix(),
                                 Period.of(found.entry().revision())))));
     }
 

@@ -56,7 +56,8 @@ final class MaintenanceCommands {
             Verdict verdict = Verdict.of(view);
             StatusText.print(view, kvsh.out());
             kvsh.out().println();
-            List<Verdict> more = Stream.concat(LoadStatus.of(kvsh.connection(), view).stream(),
+            List<Verdict> more = Stream.concat(
+                    LoadStatus.of(kvsh.connection(), kvsh.place(), view).stream(),
                     safety(view).verdicts().stream()).toList();
             if (verdict.level() != Level.HEALTHY
                     || more.stream().allMatch(one -> one.level() == Level.HEALTHY)) {

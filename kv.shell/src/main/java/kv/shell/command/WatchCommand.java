@@ -132,8 +132,8 @@ final class WatchCommand implements Callable<Integer> {
 
     private WatchCreateRequest request(List<String> keys) {
         // In etcdctl, the second argument is always the end of a range.
-        Moments typed = Moments.of(
-                keys, kvsh.streams().source() == Kvsh.Source.COMMAND_LINE ? keys.size() : 1);
+        Moments typed = kvsh.streams().source() == Kvsh.Source.COMMAND_LINE
+                ? Moments.of(keys, keys.size()) : Moments.afterKey(keys);
         KeyScope.Range range = scope.range(kvsh.place().keys(typed.names()));
         return WatchCreateRequest.newBuilder()
                 .setKey(range.key())

@@ -30,6 +30,12 @@ final class Escapes {
         return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(meaning(found)));
     }
 
+    /// Whether the text between the quotes stands for a key that `ls` prints with escapes.
+    static boolean isUnprintable(String text) {
+        String key = TypedBytes.text(TypedBytes.of(replace(text)));
+        return TypedBytes.isBinary(key) || key.chars().anyMatch(Character::isISOControl);
+    }
+
     private static String meaning(MatchResult escape) {
         String text = escape.group().substring(1);
         return switch (text.charAt(0)) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 
 /// The words of one line, split with the quoting rules of a POSIX shell:
 ///
@@ -123,18 +124,25 @@ public record Words(List<Word> list, int end, char open) {
 
         /// Reads quotes with [Escapes], if they begin here.
         private boolean takeEscaped(char c) {
-            if (quote != NONE || c != '$' && !(typed && c == '"')) {
+            if (quote != NONE || c != '$' && !(typed && c == '"' && !isValue())) {
                 return false;
             }
             Matcher found = (c == '$' ? Escapes.DOLLAR_QUOTES : Escapes.PRINTED_KEY)
                     .matcher(text).region(at, text.length());
-            if (!found.lookingAt()) {
+            if (!found.lookingAt() || c == '"' && !Escapes.isUnprintable(found.group(1))) {
                 return false;
             }
             begin(false);
             word.append(Escapes.replace(found.group(1)));
             at = found.end() - 1;
             return true;
+        }
+
+        /// Whether `put` has its key already. Its value is stored as it is typed.
+        private boolean isValue() {
+            List<String> before = words.stream().map(Word::text).toList();
+            return before.indexOf("put") == 0 && IntStream.range(1, before.size()).anyMatch(i ->
+                    !before.get(i).startsWith("-") && !before.get(i - 1).equals("--lease"));
         }
 
         private void step(char c) {

@@ -162,8 +162,14 @@ public final class Connection implements AutoCloseable {
         try {
             return await(session().services(), type, method);
         } catch (KvException e) {
-            throw e.status() == StatusCode.UNAVAILABLE && !isAnswer(e) ? unreachable(e) : e;
+            throw explained(e);
         }
+    }
+
+    /// Adds the next step to the error of a connection. The error of a server stays as it is.
+    RuntimeException explained(KvException failure) {
+        return failure.status() == StatusCode.UNAVAILABLE && !isAnswer(failure)
+                ? unreachable(failure) : failure;
     }
 
     /// Calls any endpoint beside the user's command, from any thread. [#cancel()] has no effect.
@@ -217,7 +223,7 @@ public final class Connection implements AutoCloseable {
     /// @param limited whether each call has the time limit of commands
     /// @throws KvException if the server refuses
     public <T> T read(boolean limited, Function<Caller, T> reads) {
-        return withValidToken(() -> reads.apply(new Caller(session().services(), () -> {
+        Supplier<ClientCall> context = () -> {
             if (interrupted) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, "canceled");
             }
@@ -225,7 +231,12 @@ public final class Connection implements AutoCloseable {
                     signed(limited ? ClientCall.within(commandTimeout) : ClientCall.unlimited());
             running.set(call);
             return call;
-        })));
+        };
+        try {
+            return withValidToken(() -> reads.apply(new Caller(session().services(), context)));
+        } catch (KvException e) {
+            throw explained(e);
+        }
     }
 
     /// The keys that the user may read; empty if that is unknown. From any thread.

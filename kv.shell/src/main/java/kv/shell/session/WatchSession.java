@@ -197,7 +197,7 @@ public final class WatchSession implements AutoCloseable {
             } else if (refusal.status() == StatusCode.CANCELED) {
                 end.complete(null);
             } else {
-                end.completeExceptionally(refusal);
+                end.completeExceptionally(connection.explained(refusal));
             }
         }
     }

@@ -142,7 +142,7 @@ class WatchSessionTest {
     void reportsAServerThatWasNeverReached() throws InterruptedException {
         try (WatchSession session = watch()) {
             streams.take().fail(LOST);
-            assertEquals(LOST, assertThrows(KvException.class, session::await));
+            assertEquals(LOST, assertThrows(CommandFailure.class, session::await).getCause());
         }
     }
 }

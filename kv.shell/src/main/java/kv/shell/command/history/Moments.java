@@ -2,6 +2,9 @@ package kv.shell.command.history;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.client.history.Moment;
 import kv.client.history.Period;
@@ -16,17 +19,44 @@ import kv.shell.command.access.Invocation;
 public record Moments(List<String> names, List<String> moments) {
 
     private static final String MOMENT = "@-?[0-9][0-9a-zA-Z:.+-]*";
+    /// Marks a name that looks like a moment.
+    private static final String HERE = "./";
 
     /// Divides arguments.
     ///
     /// @param names the number of arguments that are names in any case
     public static Moments of(List<String> arguments, int names) {
         int first = arguments.size();
-        while (first > names && arguments.get(first - 1).matches(MOMENT)) {
+        while (first > names && isMoment(arguments.get(first - 1), first == 1)) {
             first--;
         }
-        return new Moments(
-                arguments.subList(0, first), arguments.subList(first, arguments.size()));
+        return new Moments(Stream.concat(arguments.stream().limit(names),
+                arguments.stream().limit(first).skip(names).map(Moments::unmarked)).toList(),
+                arguments.subList(first, arguments.size()));
+    }
+
+    /// Divides the arguments of `get` and `watch`, whose second one may be the end of a range. It
+    /// is, if the key begins with `@` too.
+    public static Moments afterKey(List<String> arguments) {
+        return of(arguments, arguments.size() == 2 && arguments.getFirst().startsWith("@") ? 2 : 1);
+    }
+
+    /// After a name, a mistyped time must not pass as a file or as the end of a range.
+    private static boolean isMoment(String word, boolean first) {
+        return word.matches(MOMENT) && (!first || parse(word).isPresent());
+    }
+
+    private static Optional<Moment> parse(String typed) {
+        return Moment.parse(typed.substring(1), ZoneId.systemDefault());
+    }
+
+    /// Writes a name so that it is not taken for a moment.
+    static String marked(String name) {
+        return name.matches(MOMENT) ? HERE + name : name;
+    }
+
+    private static String unmarked(String name) {
+        return name.matches(Pattern.quote(HERE) + MOMENT) ? name.substring(HERE.length()) : name;
     }
 
     /// Returns the revision at which to read; 0 for the current one.
@@ -56,8 +86,8 @@ public record Moments(List<String> names, List<String> moments) {
     /// Returns the revision of each moment, and tells the user which one a time stands for.
     public List<Long> revisions(Invocation kvsh) {
         return moments.stream().map(typed -> {
-            Moment moment = Moment.parse(typed.substring(1), ZoneId.systemDefault())
-                    .orElseThrow(() -> Invocation.badArguments(typed + " is not " + Moment.FORMS));
+            Moment moment = parse(typed).orElseThrow(() -> Invocation.badArguments(
+                    typed + " is not " + Moment.FORMS + "; a name is written " + marked(typed)));
             long revision =
                     moment.revision(() -> kvsh.connection().atMembers(RevisionTimes::read));
             if (moment instanceof Moment.Time) {

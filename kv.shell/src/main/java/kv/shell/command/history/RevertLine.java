@@ -3,6 +3,7 @@ package kv.shell.command.history;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.client.history.Period;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.Place;
@@ -23,9 +24,17 @@ public final class RevertLine {
         return of(keys.stream().allMatch(key -> key.startsWith("/")) ? keys : typed, flags, period);
     }
 
-    /// Returns the command for keys that are written as they are.
-    public static String of(List<String> names, String flags, Period period) {
-        String words = names.stream().map(RevertLine::quoted).collect(Collectors.joining(" "));
+    /// Returns the command for the whole beginning of keys. If that would be relative to the
+    /// current folder, it first returns to the top.
+    public static String ofPrefix(Place place, String prefix, Period period) {
+        return (place.key(prefix).equals(prefix) ? "" : "cd; ")
+                + of(List.of(prefix), " --prefix", period);
+    }
+
+    private static String of(List<String> names, String flags, Period period) {
+        String words = Stream.concat(names.stream().limit(1),
+                names.stream().skip(1).map(Moments::marked))
+                .map(RevertLine::quoted).collect(Collectors.joining(" "));
         return "revert" + (names.stream().anyMatch(name -> name.startsWith("-"))
                 ? flags + " -- " + words : " " + words + flags)
                 + " @" + period.from() + " @" + period.to();

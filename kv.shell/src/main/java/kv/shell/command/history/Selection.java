@@ -26,6 +26,10 @@ final class Selection {
         }
         List<ByteString> keys = kvsh.place().keys(names).stream().map(TypedBytes::of).toList();
         ByteString key = keys.getFirst();
+        // An empty variable in a script must not select all keys, or the whole current folder.
+        if (names.getFirst().isEmpty() && !prefix && !fromKey) {
+            throw Invocation.badArguments("the key is empty: for all keys, add --prefix");
+        }
         if (keys.size() == 2) {
             return new KeyRange(key, keys.getLast());
         }

@@ -4,10 +4,9 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
-import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
-import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.LeaseService;
 import kv.client.copy.Leases;
+import kv.client.leases.LeaseReader;
 import kv.shell.session.Connection;
 
 /// The leases behind a connection.
@@ -15,10 +14,7 @@ record ConnectedLeases(Connection connection) implements Leases {
 
     @Override
     public long ttl(long id) {
-        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        LeaseTimeToLiveResponse lease = connection.call(LeaseService.class,
-                (service, call, reply) -> service.leaseTimeToLive(call, request, reply));
-        return lease.getTTL() > 0 ? lease.getGrantedTTL() : 0;
+        return connection.read(true, caller -> new LeaseReader(caller).grantedSeconds(id));
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class FileCommands {
                     Writer out = new BufferedWriter(
                             Channels.newWriter(channel, StandardCharsets.UTF_8));
                     long written = write(keys, prefix, out);
-                    if (written == 0 && Files.exists(file) && Files.size(file) > 0) {
+                    if (written == 0 && holdsSomethingElse(file, prefix)) {
                         throw new IOException("no key begins with " + GoText.quoted(prefix)
                                 + ", so the file was kept: check the prefix, or remove the file");
                     }
@@ -99,6 +99,19 @@ public final class FileCommands {
                 throw failed(arguments.getLast(), e);
             }
             return 0;
+        }
+
+        /// If the file is an earlier export of the same prefix, that is not mistyped.
+        private static boolean holdsSomethingElse(Path file, ByteString prefix) throws IOException {
+            if (!Files.isRegularFile(file) || Files.size(file) == 0) {
+                return false;
+            }
+            try (InputStream text = Files.newInputStream(file)) {
+                ExportReader earlier = new ExportReader(SavedText.of(text));
+                return !earlier.prefix().equals(prefix) && earlier.next().isPresent();
+            } catch (IOException noExport) {
+                return true;
+            }
         }
 
         private void report(Path file, long count) {
