@@ -50,6 +50,10 @@ public final class AuditSearch {
         var search = new AuditSearch(request);
         queue.await(WAIT_MS);
         try {
+            if (RotatingFile.isStream(file)) {
+                throw new KvException(StatusCode.FAILED_PRECONDITION,
+                        "it writes its audit to " + file + "; read it where that is collected");
+            }
             search.readAll(file);
         } catch (IOException e) {
             throw new KvException(StatusCode.DATA_LOSS, "kvd: cannot read the audit file: " + e);

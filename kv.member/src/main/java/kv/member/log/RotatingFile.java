@@ -91,6 +91,10 @@ public final class RotatingFile extends OutputStream {
     /// If the file cannot be renamed, logging continues in it, and the next attempt follows after
     /// another `maxBytes`.
     private void rotate() throws IOException {
+        if (isStream(file)) {
+            sizeBytes = 0;
+            return;
+        }
         ZoneId zone = rotation.localTime() ? ZoneId.systemDefault() : ZoneOffset.UTC;
         Path full = file.resolveSibling(
                 stem(file) + "-" + STAMP.format(clock.instant().atZone(zone)) + ending(file));
@@ -101,6 +105,21 @@ public final class RotatingFile extends OutputStream {
             sizeBytes = 0;
         }
         Thread.ofPlatform().daemon().name("kvd-log-files").start(this::tidy);
+    }
+
+    /// Whether a path is a device, a pipe, or a descriptor such as `/dev/stdout`, which may lead to
+    /// a regular file. None of them is ever renamed.
+    public static boolean isStream(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return Files.exists(file);
+        }
+        for (Path link = file.toAbsolutePath(); Files.isSymbolicLink(link);
+                link = link.resolveSibling(Files.readSymbolicLink(link))) {
+            if (link.getParent().toRealPath().startsWith("/proc")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean rename(Path full) {

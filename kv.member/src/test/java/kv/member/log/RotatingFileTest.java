@@ -54,6 +54,31 @@ class RotatingFileTest {
         assertEquals("9\n", Files.readString(directory.resolve("kvd.log")));
     }
 
+    /// As `/dev/stdout` does, if the output of the process goes to a file.
+    @Test
+    void neverRenamesALinkToADescriptor() throws IOException {
+        Path output = directory.toRealPath().resolve("output");
+        try (var _ = Files.newOutputStream(output);
+                Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            Files.createSymbolicLink(directory.resolve("kvd.log"), descriptors
+                    .filter(one -> leadsTo(one, output)).findFirst().orElseThrow());
+            try (RotatingFile file = open(keeping(0))) {
+                write(file, "123456789\n");
+                write(file, "a\n");
+            }
+        }
+        assertEquals(List.of("kvd.log", "output"), names());
+        assertEquals("123456789\na\n", Files.readString(output));
+    }
+
+    private static boolean leadsTo(Path descriptor, Path file) {
+        try {
+            return Files.readSymbolicLink(descriptor).equals(file);
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
     @Test
     void countsTheBytesOfAnEarlierProcess() throws IOException {
         Files.writeString(directory.resolve("kvd.log"), "123456789\n");
