@@ -14,7 +14,8 @@ public interface FollowedCall extends CallContext {
     /// The caller, if the gate has identified it among these very users; otherwise null.
     Identity callerAmong(AuthState users);
 
-    /// Notes that a change was made whose response is encoded or sent in parts, which may fail.
+    /// Notes that a change was made whose response comes later, is encoded, or is sent in parts.
+    /// All of these may fail.
     ///
     /// @param response the response without its rows
     default void done(MessageLite response) {

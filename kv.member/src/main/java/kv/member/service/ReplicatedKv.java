@@ -21,6 +21,7 @@ import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.member.apply.GrowthCost;
+import kv.member.command.FollowedCall;
 import kv.member.command.PendingProposal;
 import kv.member.command.RequestMeters;
 import kv.store.mvcc.ReadView;
@@ -232,6 +233,10 @@ public final class ReplicatedKv implements KvService {
                     public void applied(Object result) {
                         WriteTxn.Compaction accepted = (WriteTxn.Compaction) result;
                         if (request.getPhysical()) {
+                            // The history is gone now, even if the member stops before it responds.
+                            if (call instanceof FollowedCall followed) {
+                                followed.done(accepted.response());
+                            }
                             accepted.finished().thenRunAsync(
                                     () -> reply.complete(accepted.response()), call.loop());
                         } else {

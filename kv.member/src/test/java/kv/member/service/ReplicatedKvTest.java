@@ -1,28 +1,38 @@
 package kv.member.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.service.AwaitedReply;
+import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
 import kv.member.command.Callers;
+import kv.member.command.FollowedCall;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalCheck;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
+import kv.member.command.StageTimes;
 import kv.member.loop.Clock;
+import kv.store.mvcc.WriteTxn;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedKvTest {
@@ -70,6 +80,27 @@ class ReplicatedKvTest {
         kv.deleteRange(ClientCall.unlimited(), all(true), reply);
         kv.deleteRange(ClientCall.unlimited(), all(false), reply);
         assertEquals(2, proposed.size());
+    }
+
+    @Test
+    void tellsTheAuditOfAPhysicalCompactionBeforeItHasFinished() {
+        List<String> heard = new ArrayList<>();
+        CallContext client = ClientCall.unlimited();
+        var stages = new StageTimes(Clock.SYSTEM);
+        var call = (FollowedCall) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {FollowedCall.class}, (_, method, arguments) -> {
+                    heard.add(method.getName());
+                    return method.getDeclaringClass() == CallContext.class
+                            ? method.invoke(client, arguments)
+                            : method.getName().equals("stages") ? stages : null;
+                });
+        new ReplicatedKv(context, null).compact(call,
+                CompactionRequest.newBuilder().setPhysical(true).build(), new AwaitedReply<>());
+        assertFalse(heard.contains("done"));
+        proposed.getFirst().succeed(new WriteTxn.Compaction(
+                CompactionResponse.getDefaultInstance(), new CompletableFuture<>()));
+        proposed.getFirst().run();
+        assertTrue(heard.contains("done"));
     }
 
     /// Plugins of earlier versions and callers in the same process cannot take parts.
