@@ -134,7 +134,8 @@ public final class MemberServices {
         Quota quota = newQuota();
         versions = newVersions(survey, kept);
         Audit audit = new Audit(member.config().member().name(),
-                member.config().process().audit().writes(), member.world().clock(),
+                member.config().process().audit().writes(),
+                member.config().process().audit().maxBytes(), member.world().clock(),
                 member.world().metrics());
         leases = newLeases(leaseThread, audit);
         LeaseTimes times = new LeaseTimes(context, leases);

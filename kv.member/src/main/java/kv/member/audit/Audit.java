@@ -26,6 +26,7 @@ public final class Audit {
     private final boolean writes;
     private final Clock clock;
     private final MetricRegistry metrics;
+    private final Refusals refusals;
     private final List<AuditQueue> queues = new CopyOnWriteArrayList<>();
 
     /// Who has made a call; see [AuditRecord].
@@ -42,11 +43,15 @@ public final class Audit {
 
     /// @param member the member's name
     /// @param writes whether to record all writes
-    public Audit(String member, boolean writes, Clock clock, MetricRegistry metrics) {
+    /// @param maxBytes the size of the files, of which failed calls get a share
+    public Audit(
+            String member, boolean writes, long maxBytes, Clock clock, MetricRegistry metrics) {
         this.member = member;
         this.writes = writes;
         this.clock = clock;
         this.metrics = metrics;
+        refusals = new Refusals(maxBytes, clock, metrics,
+                count -> changed(Caller.MEMBER, "audit/Omitted", "refusals=" + count, null));
     }
 
     /// Adds a sink. The caller closes its queue, which closes the sink.
@@ -81,7 +86,7 @@ public final class Audit {
         var effect = new Effect(request, null, LeaseKeys.NONE);
         // A revocation that has timed out may still delete keys.
         if (writes || !effect.ordinary() || refusal.status() == StatusCode.UNAVAILABLE) {
-            publish(record(caller, call, effect, refusal.getMessage()), false);
+            publish(record(caller, call, effect, refusal.getMessage()), refusal);
         }
     }
 
@@ -89,7 +94,7 @@ public final class Audit {
     ///
     /// @param refusal null if it was made
     public void changed(Caller caller, String call, String detail, KvException refusal) {
-        publish(plain(caller, call, detail, refusal), refusal == null);
+        publish(plain(caller, call, detail, refusal), refusal);
     }
 
     /// Records a compaction that the member has made by itself.
@@ -137,6 +142,13 @@ public final class Audit {
 
     private static String cut(String text) {
         return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
+    }
+
+    /// @param refusal null if the change was made
+    private void publish(AuditRecord record, KvException refusal) {
+        if (refusal == null || !queues.isEmpty() && refusals.keeps(record, refusal)) {
+            publish(record, refusal == null);
+        }
     }
 
     private void publish(AuditRecord record, boolean important) {

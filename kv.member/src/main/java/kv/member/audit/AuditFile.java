@@ -63,6 +63,11 @@ public final class AuditFile implements AuditSink {
         }
     }
 
+    /// The size of a record's line.
+    static int sizeBytes(AuditRecord record) {
+        return json(record).toString().getBytes(StandardCharsets.UTF_8).length + 1;
+    }
+
     /// Leaves out the fields that do not apply.
     private static JsonObject json(AuditRecord record) {
         var json = new JsonObject();

@@ -2,6 +2,7 @@ package kv.member.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import kv.api.ErrorCode;
@@ -35,14 +37,31 @@ import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AuditTest {
+class AuditTest implements Clock {
     private static final Audit.Caller ALICE = new Audit.Caller("alice", "10.0.0.7:1", "");
 
-    private final Audit audit = new Audit("m1", true, Clock.SYSTEM, MetricRegistry.none());
+    private final Audit audit = new Audit("m1", true, 1 << 20, this, MetricRegistry.none());
     private final List<AuditRecord> records = new ArrayList<>();
+    private final List<Runnable> delayed = new ArrayList<>();
+    private long nowNs;
 
     @TempDir
     Path directory;
+
+    @Override
+    public long nowNs() {
+        return nowNs;
+    }
+
+    @Override
+    public long unixMs() {
+        return 0;
+    }
+
+    @Override
+    public void after(long delayMs, Runnable task) {
+        delayed.add(task);
+    }
 
     private void put(long revision) {
         audit.served(ALICE, "KV/Put",
@@ -139,6 +158,45 @@ class AuditTest {
         assertTrue(RotatingFile.full(directory.resolve("audit.log")).size() >= 2);
         assertEquals(List.of(15L, 1L), search(queue, "{revisions:[1,15,99]}"));
         assertEquals(List.of(15L, 15L, 14L, 13L, 12L, 11L, 10L, 9L), search(queue, "{limit:8}"));
+    }
+
+    @Test
+    void aFloodOfRefusalsIsCountedAndHidesNothingElse() {
+        audit.add("test", records::addAll, Runnable::run);
+        var nobody = new Audit.Caller("", "10.0.0.8:1", "");
+        var denied = new KvException(ErrorCode.USER_EMPTY);
+        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFrom(new byte[512])).build();
+        for (int i = 0; i < 500; i++) {
+            audit.refused(nobody, "KV/Put", put, denied);
+            audit.changed(nobody, "kvd/set-limit", "{}", denied);
+        }
+        int kept = records.size();
+        assertEquals(10_485, records.stream().mapToInt(AuditFile::sizeBytes).sum(), 3_000);
+
+        records.clear();
+        audit.refused(ALICE, "denied", put, new KvException(ErrorCode.PERMISSION_DENIED));
+        audit.refused(nobody, "timed out", put, new KvException(ErrorCode.TIMEOUT));
+        deleteRange(2, 1);
+        delayed.forEach(Runnable::run);
+        nowNs += TimeUnit.HOURS.toNanos(1);
+        audit.refused(nobody, "later", put, denied);
+        assertEquals(List.of("denied", "timed out", "KV/DeleteRange", "audit/Omitted", "later"),
+                records.stream().map(AuditRecord::call).toList());
+        assertEquals("refusals=" + (1_000 - kept), records.get(3).detail());
+    }
+
+    @Test
+    void aDeviceIsNeitherRotatedNorSearched() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("audit.log"), Path.of("/dev/null"));
+        var tasks = new ArrayDeque<Runnable>();
+        AuditQueue queue = audit.add(
+                "file", new AuditFile(link, 5, () -> Instant.EPOCH), tasks::add);
+        LongStream.rangeClosed(1, 300).forEach(this::put);
+        tasks.remove().run();
+        assertTrue(Files.isSymbolicLink(link));
+        assertEquals(0, queue.lost());
+        assertTrue(assertThrows(KvException.class, () -> search(queue, "{}")).getMessage()
+                .contains("where that is collected"));
     }
 
     @Test
