@@ -70,7 +70,7 @@ public final class CommandMeter {
             Object answer, long startNs) {
         long tookNs = meters.clock().nowNs() - startNs;
         seconds(kind, success).observe(tookNs / NS_PER_SECOND);
-        if (meters.slow().slow(tookNs)) {
+        if (meters.slow().tells(startNs, tookNs)) {
             meters.slow().tell(tookNs, "", kind.text(command), size(answer));
         }
     }

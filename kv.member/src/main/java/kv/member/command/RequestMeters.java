@@ -30,7 +30,7 @@ public record RequestMeters(Clock clock, KeyCounts counts, SlowRequests slow) {
     public void range(RangeRequest request, long keys, long startNs) {
         counts.range();
         long tookNs = clock.nowNs() - startNs;
-        if (slow.slow(tookNs)) {
+        if (slow.tells(startNs, tookNs)) {
             slow.tell(tookNs, "read-only range ", RequestText.of(request),
                     "range_response_count:" + keys);
         }
@@ -40,7 +40,7 @@ public record RequestMeters(Clock clock, KeyCounts counts, SlowRequests slow) {
     public void txn(TxnRequest request, TxnResponse response, long startNs) {
         counts.txn(request, response);
         long tookNs = clock.nowNs() - startNs;
-        if (slow.slow(tookNs)) {
+        if (slow.tells(startNs, tookNs)) {
             slow.tell(tookNs, "read-only txn ", RequestText.of(request),
                     "size:" + response.getSerializedSize());
         }

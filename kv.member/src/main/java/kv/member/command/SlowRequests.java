@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.Log;
+import kv.member.log.Sampler;
 
 /// Counts and logs requests that took longer than `--warning-apply-duration`, with etcd's message.
 /// Any thread.
@@ -13,6 +14,7 @@ public final class SlowRequests {
 
     private final long expectedNs;
     private final MetricRegistry.Counter count;
+    private final Sampler lines = new Sampler();
 
     /// @param expectedNs duration above which a request is logged
     public SlowRequests(MetricRegistry metrics, long expectedNs) {
@@ -21,9 +23,13 @@ public final class SlowRequests {
                 + "requests (likely overloaded from slow disk).", Map.of());
     }
 
-    /// Whether a request of this duration must be logged.
-    public boolean slow(long tookNs) {
-        return tookNs > expectedNs;
+    /// Counts a request if it is slow, and returns whether it must be logged.
+    public boolean tells(long startNs, long tookNs) {
+        if (tookNs <= expectedNs) {
+            return false;
+        }
+        count.increment();
+        return lines.takes(startNs + tookNs);
     }
 
     /// Logs a slow request.
@@ -32,7 +38,6 @@ public final class SlowRequests {
     /// @param request text of the request
     /// @param response text of the response
     public void tell(long tookNs, String prefix, String request, String response) {
-        count.increment();
         LOG.warn("apply request took too long", "took", Duration.ofNanos(tookNs),
                 "expected-duration", Duration.ofNanos(expectedNs), "prefix", prefix,
                 "request", request, "response", response);

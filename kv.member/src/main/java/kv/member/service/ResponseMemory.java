@@ -28,7 +28,18 @@ public final class ResponseMemory {
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private int sweepAt = FEW_WAITING;
 
+    /// Compared by identity. The generated methods of a record are slow until they are compiled,
+    /// and these first run when the member is overloaded.
     private record Waiting(CallContext call, ReadBudget budget, Reads.Refusal refusal) {
+        @Override
+        public boolean equals(Object other) {
+            return this == other;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(this);
+        }
 
         void cancel() {
             refusal.refuse(new KvException(ErrorCode.CANCELED));

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import kv.member.command.Stage;
@@ -25,7 +26,20 @@ final class SlowGroups {
     private final SequencedMap<Name, Group> groups = new LinkedHashMap<>();
     private long dropped;
 
+    /// The generated methods of a record are slow until they are compiled, and these first run on
+    /// the event loop of an overloaded member.
     private record Name(String method, String prefix, String user, String address) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Name name && method.equals(name.method)
+                    && prefix.equals(name.prefix) && user.equals(name.user)
+                    && address.equals(name.address);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(method, prefix, user, address);
+        }
     }
 
     private static final class Group {

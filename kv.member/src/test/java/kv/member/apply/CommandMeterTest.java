@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
+import java.util.stream.LongStream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -51,6 +52,15 @@ class CommandMeterTest {
         assertEquals(1, sums.of("etcd_server_slow_apply_total"));
         assertEquals(0.2, sums.of("etcd_server_apply_duration_seconds"
                 + "{version=v3, op=Put, success=true}"), 1e-6);
+    }
+
+    @Test
+    void countsAllSlowRequestsButLogsAHundredASecondAndThenEveryHundredth() {
+        var slow = new SlowRequests(sums, 0);
+        assertEquals(109, LongStream.range(0, 1_000).filter(at -> slow.tells(at, 1)).count());
+        assertEquals(100,
+                LongStream.range(0, 199).filter(_ -> slow.tells(1_000_000_000, 1)).count());
+        assertEquals(1_199, sums.of("etcd_server_slow_apply_total"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.member.log.Log;
 import kv.member.log.RequestText;
+import kv.member.log.Sampler;
 import kv.member.loop.Clock;
 
 /// Logs client requests that took longer than `--warning-unary-request-duration`, with etcd's
@@ -19,13 +20,14 @@ import kv.member.loop.Clock;
 ///
 /// @param clock provides the time at which a request has arrived, for the log
 /// @param limitNs duration in nanoseconds above which a request is logged
-record SlowCalls(Clock clock, long limitNs) {
+/// @param lines bounds the warnings, which would deepen an overload
+record SlowCalls(Clock clock, long limitNs, Sampler lines) {
 
     private static final Log LOG = Log.of(SlowCalls.class);
 
     /// Whether a request of this duration must be logged.
     boolean tells(long tookNs) {
-        return tookNs > limitNs || LOG.debugs();
+        return LOG.debugs() || tookNs > limitNs && lines.takes(clock.nowNs());
     }
 
     /// Logs a request.

@@ -9,6 +9,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.log.Sampler;
 import kv.member.loop.Clock;
 
 /// Wraps the services of a member to measure their requests.
@@ -22,7 +23,8 @@ public final class TimedServices {
     /// @param slowNs duration in nanoseconds above which a request is logged
     public static Services over(
             Services services, MetricRegistry metrics, Clock clock, long slowNs) {
-        RequestTimes times = new RequestTimes(metrics, clock, new SlowCalls(clock, slowNs));
+        RequestTimes times =
+                new RequestTimes(metrics, clock, new SlowCalls(clock, slowNs, new Sampler()));
         Services timed = services;
         timed = replace(timed, KvService.class, service -> new TimedKv(service, times));
         timed = replace(timed, WatchService.class,
