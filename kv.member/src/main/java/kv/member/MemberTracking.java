@@ -31,12 +31,12 @@ final class MemberTracking {
         MemberEnvironment world = member.world();
         var traffic = new Traffic(world.clock(), world.memory().plan().threads(),
                 member.config().process().slowRequestNs());
-        localCalls = new LocalCalls(member.id(), new LocalLogin(context, logins), this::audit,
-                task -> Thread.ofVirtual().name("kvd-local-call").start(task));
+        var limits = new ClientLimits(world.clock(), () -> context.view().get().users());
+        localCalls = new LocalCalls(member.id(), new LocalLogin(context, logins, limits),
+                this::audit, task -> Thread.ofVirtual().name("kvd-local-call").start(task));
         localCalls.add(LocalCall.forUsers("members", (_, _) -> members()));
         localCalls.add(LocalCall.forRoot("clients", (_, _) -> traffic.clients(watch.count())));
         localCalls.add(LocalCall.forRoot("slow", (_, _) -> traffic.slow()));
-        var limits = new ClientLimits(world.clock(), () -> context.view().get().users());
         new LimitCalls(world.files(),
                 DataDirectory.clientLimits(member.config().member().dataDirectory()), limits)
                 .calls().forEach(localCalls::add);

@@ -25,6 +25,13 @@ class ClientLimitsTest {
         assertTrue(response.contains(part), response);
     }
 
+    private static void repeatUntilLimited(
+            TestServer server, String path, String body, String... headers) throws IOException {
+        for (int i = 0; !server.ask(path, body, headers).contains("is limited"); i++) {
+            assertTrue(i < 200, path + " is never refused");
+        }
+    }
+
     private static String logIn(TestServer server, String user) throws IOException {
         String response =
                 server.ask("/v3/auth/authenticate", "{'name':'" + user + "','password':'pw'}");
@@ -87,8 +94,12 @@ class ClientLimitsTest {
             String root = logIn(server, "root");
             expect("user root is limited", server.ask("/v3/kv/range", KEY, root));
             expect("'code':8", server.ask("/v3/auth/authenticate", "{'name':'app'}"));
-            expect("'limits':[]",
-                    server.ask("/kvd/lift-all-limits", "{}", JSON, logIn(server, "operator")));
+            String operator = logIn(server, "operator");
+            repeatUntilLimited(server, "/v3/maintenance/alarm", "{}", operator);
+            repeatUntilLimited(server, "/v3/auth/authenticate", "{'name':'root','password':'x'}");
+            expect(OK, server.ask("/kvd/limits", "", ROOT));
+            repeatUntilLimited(server, "/kvd/limits", "", "Authorization: Basic cm9vdDp4");
+            expect("'limits':[]", server.ask("/kvd/lift-all-limits", "{}", JSON, operator));
             expect(OK, server.ask("/v3/kv/range", KEY, root));
         }
     }

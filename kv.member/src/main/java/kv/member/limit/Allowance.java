@@ -1,12 +1,14 @@
 package kv.member.limit;
 
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.text.SizeText;
+import kv.member.loop.TokenBucket;
 
 /// What the clients under one [Limit] have left. They may use the amount of one second at once. The
 /// size of a response is known only afterwards, so bytes can be overdrawn; calls are then refused
@@ -14,37 +16,49 @@ import kv.api.text.SizeText;
 final class Allowance {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    /// Keeps the times far from an overflow.
-    private static final long MAX_DEBT_NS = TimeUnit.HOURS.toNanos(1);
+    private static final int SPARED_CALLS = 10;
+    /// A password costs about a tenth of a second of a core.
+    private static final long PASSWORD_PERIOD_NS = 5 * SECOND_NS;
 
     private final Limit limit;
     private final Rate requests;
     private final Rate bytes;
     private final LongAdder refused = new LongAdder();
+    private final Map<Spared, TokenBucket> reserves = new EnumMap<>(Spared.class);
 
-    /// A token bucket, as the time at which it is full again.
-    private record Rate(OptionalLong perSecond, AtomicLong fullNs, KvException refusal) {
+    /// The calls of which a few pass beside the limit. Each kind has its own reserve, so that a
+    /// client who repeats its login keeps out neither health checks nor the operator.
+    enum Spared { ALARM, ROOT_LOGIN, LOCAL_PASSWORD }
+
+    /// @param bucket null for any amount
+    private record Rate(TokenBucket bucket, KvException refusal) {
+
+        Rate(OptionalLong perSecond, long nowNs, KvException refusal) {
+            this(perSecond.isEmpty() ? null
+                    : new TokenBucket(perSecond.getAsLong(), SECOND_NS, nowNs), refusal);
+        }
 
         boolean usedUp(long nowNs) {
-            return perSecond.isPresent()
-                    && (perSecond.getAsLong() == 0 || fullNs.get() - nowNs >= SECOND_NS);
+            return bucket != null && bucket.usedUp(nowNs);
         }
 
         void use(long amount, long nowNs) {
-            if (perSecond.orElse(0) > 0) {
-                double costNs = Math.ceil((double) amount * SECOND_NS / perSecond.getAsLong());
-                fullNs.updateAndGet(before -> nowNs
-                        + (long) Math.min(Math.max(0, before - nowNs) + costNs, MAX_DEBT_NS));
+            if (bucket != null) {
+                bucket.use(amount, nowNs);
             }
         }
     }
 
     Allowance(Limit limit, long nowNs) {
         this.limit = limit;
-        requests = new Rate(limit.requests(), new AtomicLong(nowNs),
+        requests = new Rate(limit.requests(), nowNs,
                 refusal(limit.requests().orElse(0) + " requests"));
-        bytes = new Rate(limit.bytes(), new AtomicLong(nowNs),
+        bytes = new Rate(limit.bytes(), nowNs,
                 refusal(SizeText.binary(limit.bytes().orElse(0))));
+        for (Spared kind : Spared.values()) {
+            reserves.put(kind, new TokenBucket(
+                    SPARED_CALLS, kind == Spared.ALARM ? SECOND_NS : PASSWORD_PERIOD_NS, nowNs));
+        }
     }
 
     private KvException refusal(String amount) {
@@ -55,6 +69,10 @@ final class Allowance {
 
     Limit limit() {
         return limit;
+    }
+
+    TokenBucket reserve(Spared kind) {
+        return reserves.get(kind);
     }
 
     /// The number of refused calls since the limit was set, or since the start.

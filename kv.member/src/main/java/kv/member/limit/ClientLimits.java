@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.AlarmRequest;
@@ -13,19 +14,26 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.member.call.Admission;
 import kv.member.call.TrackedCall;
+import kv.member.limit.Allowance.Spared;
+import kv.member.local.LocalLogin;
 import kv.member.loop.Clock;
+import kv.member.loop.TokenBucket;
+import kv.member.traffic.Source;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
 
 /// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
 /// Any thread; callers without a limit touch no shared state.
-public final class ClientLimits implements Admission {
+public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
 
     /// The key that `endpoint health` reads.
     private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
+    private static final int MAX_HOSTS = 1_024;
 
     private final Clock clock;
     private final Supplier<AuthState> accounts;
+    /// The results of [Subject#host(String)], which is too slow for each call and watch event.
+    private final Map<String, String> hosts = new ConcurrentHashMap<>();
     private volatile Map<String, Allowance> users = Map.of();
     private volatile Map<String, Allowance> addresses = Map.of();
 
@@ -64,11 +72,16 @@ public final class ClientLimits implements Admission {
 
     private void count(TrackedCall call, MessageLite request, boolean mayRefuse) {
         Allowance user = ofUser(call);
-        Allowance address = ofAddress(call);
+        Allowance address = ofAddress(call.address());
         if (user == null && address == null || exempt(call)) {
             return;
         }
         long nowNs = clock.nowNs();
+        Spared kind = spared(request);
+        if (kind != null && (user == null || user.reserve(kind).tryUse(nowNs))
+                && (address == null || address.reserve(kind).tryUse(nowNs))) {
+            return;
+        }
         if (mayRefuse && user != null) {
             user.check(nowNs);
         }
@@ -81,10 +94,25 @@ public final class ClientLimits implements Admission {
     @Override
     public void sent(TrackedCall call, long bytes) {
         Allowance user = ofUser(call);
-        Allowance address = ofAddress(call);
-        if ((user != null || address != null) && !exempt(call)) {
+        Allowance address = ofAddress(call.address());
+        if ((user != null || address != null) && !exempt(call) && spared(call.request()) == null) {
             use(user, address, 0, bytes);
         }
+    }
+
+    @Override
+    public Runnable admitPassword(String peer) {
+        Allowance address = ofAddress(Source.host(peer));
+        if (address != null) {
+            long nowNs = clock.nowNs();
+            TokenBucket reserve = address.reserve(Spared.LOCAL_PASSWORD);
+            if (reserve.tryUse(nowNs)) {
+                return () -> reserve.use(-1, clock.nowNs());
+            }
+            address.check(nowNs);
+            address.use(1, 0, nowNs);
+        }
+        return () -> { };
     }
 
     private void use(Allowance user, Allowance address, int requests, long bytes) {
@@ -101,18 +129,42 @@ public final class ClientLimits implements Admission {
         return users.isEmpty() ? null : users.get(call.user());
     }
 
-    private Allowance ofAddress(TrackedCall call) {
-        return addresses.isEmpty() ? null : addresses.get(Subject.host(call.address()));
+    private Allowance ofAddress(String address) {
+        return addresses.isEmpty() ? null
+                : addresses.get(address.startsWith("[") ? host(address) : address);
     }
 
-    /// A limit must not end leases, make a member look dead, or keep the operator from lifting it.
+    /// The name of an IPv6 address, which is parsed only for its first call.
+    String host(String address) {
+        String host = hosts.get(address);
+        if (host == null) {
+            if (hosts.size() >= MAX_HOSTS) {
+                hosts.clear();
+            }
+            host = Subject.host(address);
+            hosts.put(address, host);
+        }
+        return host;
+    }
+
+    /// These calls must get through, but cost an entry of the log or the hash of a password.
+    ///
+    /// @return null for all others
+    private Spared spared(MessageLite request) {
+        return switch (request) {
+            case AlarmRequest _ -> Spared.ALARM;
+            case AuthenticateRequest login when accounts.get().account(login.getName())
+                    .filter(Account::root).isPresent() -> Spared.ROOT_LOGIN;
+            case null, default -> null;
+        };
+    }
+
+    /// A limit must not end leases, or make a member look dead.
     private boolean exempt(TrackedCall call) {
         return switch (call.request()) {
-            case StatusRequest _, MemberListRequest _, AlarmRequest _ -> true;
+            case StatusRequest _, MemberListRequest _ -> true;
             case RangeRequest range ->
                     range.getKey().equals(HEALTH_KEY) && range.getRangeEnd().isEmpty();
-            case AuthenticateRequest login ->
-                    accounts.get().account(login.getName()).filter(Account::root).isPresent();
             case null, default -> call.method().equals("etcdserverpb.Lease/LeaseKeepAlive")
                     || call.method().startsWith("grpc.health.");
         };

@@ -55,12 +55,17 @@ record Subject(Kind kind, String name) {
     /// The name under which the limit of a caller's address is found. An IPv6 address has many
     /// spellings.
     static String host(String address) {
-        return address.startsWith("[")
-                ? host(InetAddress.ofLiteral(address.replaceFirst("%.*]", "]"))) : address;
+        return address.startsWith("[") ? host(InetAddress.ofLiteral(
+                withoutZone(address.substring(1, address.length() - 1)))) : address;
     }
 
     private static String host(InetAddress address) {
-        return address.getHostAddress().replaceFirst("%.*", "");
+        return withoutZone(address.getHostAddress());
+    }
+
+    private static String withoutZone(String address) {
+        int zone = address.indexOf('%');
+        return zone < 0 ? address : address.substring(0, zone);
     }
 
     static KvException invalid(String reason) {

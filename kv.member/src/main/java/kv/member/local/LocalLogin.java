@@ -23,12 +23,23 @@ import kv.store.auth.AccessCheck;
 /// password (HTTP Basic), because nobody gets a token without a quorum. Any thread.
 ///
 /// @param logins checks passwords
-public record LocalLogin(ServiceContext context, Logins logins) implements LocalCalls.Access {
+/// @param limit bounds the wrong ones
+public record LocalLogin(ServiceContext context, Logins logins, PasswordLimit limit)
+        implements LocalCalls.Access {
     private static final Log LOG = Log.of(LocalLogin.class);
     private static final String BASIC = "Basic ";
     /// Proxies and browsers add these headers. Their certificate is not that of the sender, who may
     /// be any client of the proxy, or any page in the browser.
     private static final List<String> RELAYED = List.of("x-forwarded-for", "forwarded", "origin");
+
+    /// Decides whether a password is checked, which takes long.
+    @FunctionalInterface
+    public interface PasswordLimit {
+        /// @param peer host and port of the sender
+        /// @return to be run if the password is right
+        /// @throws KvException if the sender has had too many wrong ones
+        Runnable admitPassword(String peer);
+    }
 
     @Override
     public CompletableFuture<Identity> identify(HttpExchange exchange) {
@@ -36,12 +47,14 @@ public record LocalLogin(ServiceContext context, Logins logins) implements Local
                 .filter(header -> header.regionMatches(true, 0, BASIC, 0, BASIC.length()));
         if (basic.isPresent() && context.view().get().users().enabled()) {
             AuthenticateRequest login = decode(basic.get().substring(BASIC.length()).strip());
+            Runnable right = limit.admitPassword(exchange.peer());
             return logins.checkLocally(login).thenApply(user -> {
                 if (user.isEmpty()) {
                     LOG.warn("invalid authentication was requested",
                             "user", login.getName(), "remote", exchange.peer());
                     throw new KvException(ErrorCode.AUTH_FAILED);
                 }
+                right.run();
                 return new Identity(user.get(), context.view().get().users().revision());
             });
         }

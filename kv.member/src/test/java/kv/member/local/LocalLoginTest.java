@@ -43,7 +43,8 @@ class LocalLoginTest {
                             case "caller" -> InvocationHandler.invokeDefault(self, method);
                             default -> null;
                         });
-        return new LocalLogin(new ServiceContext(null, CALLERS, null, null, null, null, null), null)
+        return new LocalLogin(new ServiceContext(null, CALLERS, null, null, null, null, null),
+                null, null)
                 .identify(exchange).join().user();
     }
 

@@ -341,7 +341,8 @@ public final class Connection implements AutoCloseable {
                         : nobodyThere(refusal);
             }
             if (refusal.status() == StatusCode.UNAVAILABLE
-                    || refusal.status() == StatusCode.DEADLINE_EXCEEDED) {
+                    || refusal.status() == StatusCode.DEADLINE_EXCEEDED
+                    || refusal.status() == StatusCode.RESOURCE_EXHAUSTED) {
                 throw new CommandFailure(ExitCode.BAD_CONNECTION, refusal.getMessage(), refusal);
             }
             login = Optional.empty();

@@ -1,0 +1,41 @@
+package kv.shell.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.service.AuthService;
+import kv.api.service.Reply;
+import kv.api.service.Services;
+import kv.api.spi.client.ClientOptions;
+import kv.api.spi.client.ClientSession;
+import kv.client.local.MemberCalls;
+import org.junit.jupiter.api.Test;
+
+class ConnectionTest {
+
+    private static <T> T stub(Class<T> type, InvocationHandler calls) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+
+    @Test
+    void sendsThePasswordToTheMembersIfALimitRefusesTheLogin() {
+        AuthService limited = stub(AuthService.class, (_, _, arguments) -> {
+            ((Reply<?>) arguments[2]).fail(new KvException(StatusCode.RESOURCE_EXHAUSTED, "limit"));
+            return null;
+        });
+        Services services = Services.none().with(AuthService.class, limited);
+        var connection = new Connection(_ -> stub(ClientSession.class, (_, _, _) -> services));
+        connection.target(ClientOptions.to(List.of("http://127.0.0.1:1")), Duration.ofSeconds(5));
+        connection.logInAs(Optional.of(new Login("root", "pw")));
+
+        assertEquals(MemberCalls.password("root", "pw"),
+                connection.atMembers(members -> members.context().get().metadata()));
+    }
+}
