@@ -26,6 +26,7 @@ final class BackupRestore implements Callable<Integer> {
 
     /// Leaves room for later revisions.
     private static final long MAX_BUMP = Long.MAX_VALUE / 2;
+    private static final long DEFAULT_BUMP = 1_000_000_000;
 
     private final Providers providers;
     private final PrintStream out;
@@ -44,10 +45,10 @@ final class BackupRestore implements Callable<Integer> {
             description = "write a snapshot file instead of a data directory")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--bump-revision", defaultValue = "1000000000", paramLabel = "N",
+    @Option(names = "--bump-revision", paramLabel = "N",
             description = "add this number to the revision; 0 keeps the revision and the history"
-                    + " (default: ${DEFAULT-VALUE})")
-    private long bump;
+                    + " (default: " + DEFAULT_BUMP + ")")
+    private Optional<Long> givenBump = Optional.empty();
 
     @Option(names = "--mark-compacted", description = "mark revisions up to the new one as"
             + " compacted; implied by a bump")
@@ -69,10 +70,14 @@ final class BackupRestore implements Callable<Integer> {
             Archive archive = new Archive(target);
             List<History> all = archive.histories();
             RestorePoint point = goal.find(archive, source.select(all), err);
+            long used = all.stream().mapToLong(one -> Goal.last(one).revision()).max().orElse(0);
+            if (givenBump.isEmpty()) {
+                requireRoomInDefaultBump(point, used);
+            }
             var replay =
                     new BackupReplay(archive, point, provider, source.settings().options(), err);
             String next = file.isPresent() ? toFile(replay) : toDirectory(replay, provider);
-            report(point.history(), replay.reached(), all);
+            report(point.history(), replay.reached(), used);
             out.println(next);
         } catch (BrokenStore broken) {
             throw SnapshotFailure.because(broken.getMessage());
@@ -80,11 +85,29 @@ final class BackupRestore implements Callable<Integer> {
         return 0;
     }
 
+    private long bump() {
+        return givenBump.orElse(DEFAULT_BUMP);
+    }
+
+    /// Half of the bump must be left for revisions that clients have seen and the backup has not.
+    /// A larger one is not chosen here, because members that restore later would choose another.
+    ///
+    /// @param used the highest revision of all histories
+    private static void requireRoomInDefaultBump(RestorePoint point, long used) {
+        long behind = used - point.snapshots().getFirst().revision();
+        if (behind > DEFAULT_BUMP / 2) {
+            throw SnapshotFailure.because("the backup has revisions up to " + used + ", so the"
+                    + " default bump is too small. Next: if another member is restored already,"
+                    + " give the flags that it has printed; otherwise give --bump-revision "
+                    + Math.ceilDiv(behind + DEFAULT_BUMP / 2, DEFAULT_BUMP) * DEFAULT_BUMP + ".");
+        }
+    }
+
     private void checkFlags() {
-        if (bump < 0 || bump > MAX_BUMP) {
+        if (bump() < 0 || bump() > MAX_BUMP) {
             throw SnapshotFailure.arguments("--bump-revision must be from 0 to " + MAX_BUMP);
         }
-        if (markCompacted.filter(mark -> mark != bump > 0).isPresent()) {
+        if (markCompacted.filter(mark -> mark != bump() > 0).isPresent()) {
             throw SnapshotFailure.arguments(
                     "revisions are marked as compacted exactly if --bump-revision is not 0");
         }
@@ -99,7 +122,7 @@ final class BackupRestore implements Callable<Integer> {
         Path work = Files.createTempDirectory(
                 path.toAbsolutePath().getParent(), path.getFileName() + ".work");
         try {
-            replay.write(path, work, bump);
+            replay.write(path, work, bump());
         } finally {
             DiskFiles.INSTANCE.deleteTree(work);
         }
@@ -111,22 +134,22 @@ final class BackupRestore implements Callable<Integer> {
         Restore.Plan plan =
                 member.plan(work.resolve("restored.db"), true, 0, source.settings(), providers);
         new Restore(DiskFiles.INSTANCE, provider, source.settings().options(), plan)
-                .run(() -> replay.write(plan.snapshot(), work, bump),
+                .run(() -> replay.write(plan.snapshot(), work, bump()),
                         new ProgressLines(err, "loaded")::reached)
                 .forEach(warning -> err.println("warning: " + warning));
         return member.howToStart();
     }
 
-    private void report(History history, BackupReplay.Reached reached, List<History> all) {
-        long bumped = reached.revision() + bump;
-        long used = all.stream().mapToLong(one -> Goal.last(one).revision()).max().orElse(0);
-        if (bump > 0 && bumped <= used) {
+    private void report(History history, BackupReplay.Reached reached, long used) {
+        long bumped = reached.revision() + bump();
+        if (bump() > 0 && bumped <= used) {
             err.println("warning: the backup has revisions up to " + used + ", which clients may"
-                    + " remember; restore again with a larger --bump-revision");
+                    + " remember. Unless another member was restored with these flags, restore"
+                    + " again with a larger --bump-revision.");
         }
         out.println("restored index " + reached.index() + ", revision " + reached.revision()
-                + (bump > 0 ? ", bumped to " + bumped : ""));
+                + (bump() > 0 ? ", bumped to " + bumped : ""));
         out.println("other members must restore with "
-                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump);
+                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump());
     }
 }

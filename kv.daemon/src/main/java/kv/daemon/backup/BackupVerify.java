@@ -45,7 +45,8 @@ final class BackupVerify implements Callable<Integer> {
                 if (history.snapshots().isEmpty()) {
                     out.println("  cannot be restored: its snapshot is missing or not complete");
                     // A leader that fails during its first snapshot leaves such a history.
-                    damaged |= history == histories.getLast();
+                    damaged |= history == histories.getLast()
+                            && !Goal.abandoned(history, histories);
                 }
                 check(archive, history);
             }

@@ -48,12 +48,26 @@ record Goal(Scale scale, long value) {
             throw withoutSnapshot(history, histories);
         }
         requireNoGap(history);
+        if (equals(END)) {
+            warnOfHigherRevisions(history, histories, err);
+        }
         return switch (scale) {
             case INDEX -> new RestorePoint(history, value, Long.MAX_VALUE);
             case REVISION -> new RestorePoint(history, Long.MAX_VALUE, value);
             case TIME ->
                     new RestorePoint(history, indexAtTime(archive, history, err), Long.MAX_VALUE);
         };
+    }
+
+    /// Histories are ordered by the clocks of their leaders, which may have been wrong.
+    private static void warnOfHigherRevisions(
+            History chosen, List<History> histories, PrintStream err) {
+        long revision = last(chosen).revision();
+        histories.stream()
+                .filter(one -> !one.snapshots().isEmpty() && last(one).revision() > revision)
+                .forEach(one -> err.println("warning: history " + one.id() + " ends at "
+                        + last(one) + ", which is earlier but has a higher revision; if a clock"
+                        + " was wrong, choose it with --history"));
     }
 
     private long indexAtTime(Archive archive, History history, PrintStream err) throws IOException {
@@ -65,7 +79,9 @@ record Goal(Scale scale, long value) {
             err.println("warning: the backup has nothing between " + last + " and " + this);
         }
         try {
-            return archive.momentAt(history, value).orElseThrow().index();
+            Moment found = archive.momentAt(history, value).orElseThrow();
+            err.println("the newest moment up to that time is " + found);
+            return found.index();
         } catch (DamagedPiece damaged) {
             throw RestorePoint.unreachable(damaged.getMessage(), history,
                     history.pieces().map(Piece::end).filter(end -> end.timeMs() < value)
@@ -75,8 +91,8 @@ record Goal(Scale scale, long value) {
 
     /// The history that began last before the time, unless another one was still written then.
     private History newestBegun(List<History> histories) {
-        List<History> begun =
-                histories.stream().filter(one -> first(one).timeMs() <= value).toList();
+        List<History> begun = histories.stream()
+                .filter(one -> first(one).timeMs() <= value && !abandoned(one, histories)).toList();
         History newest = begun.stream().max(Comparator.comparingLong(one -> first(one).timeMs()))
                 .orElseThrow(this::absent);
         long beginMs = first(newest).timeMs();
@@ -119,6 +135,13 @@ record Goal(Scale scale, long value) {
                     + gap.get().last() + " of history " + history.id() + " are missing", history,
                     reached);
         }
+    }
+
+    /// Whether a history has no snapshot, and an earlier one was continued after its end.
+    static boolean abandoned(History history, List<History> histories) {
+        return history.snapshots().isEmpty() && histories.stream().anyMatch(one ->
+                !one.snapshots().isEmpty() && first(one).timeMs() <= first(history).timeMs()
+                        && last(one).timeMs() > last(history).timeMs());
     }
 
     /// The moment of the oldest snapshot, or of the oldest piece if there is no snapshot.

@@ -18,6 +18,8 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.daemon.Fixtures;
+import kv.member.archive.Moment;
+import kv.member.archive.Piece;
 import kv.member.config.PluginConfig;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
@@ -133,6 +135,44 @@ class BackupProgramTest {
         assertHas(run(0, "restore", "--snapshot-file", temp.resolve("out.db").toString(),
                 "--to-index", "10", "--bump-revision", "30", "--storage-engine", "mapdb"),
                 "warning: the backup has revisions up to 41", "bumped to 41");
+    }
+
+    /// History b is that of a cluster which was restored from index 10, with the default bump.
+    @Test
+    void refusesTheDefaultBumpIfItIsUsedUp() throws IOException {
+        Path piece = history.directory().resolve(Piece.snapshot(
+                "b", new Moment(9, 1_000_000_016, BEGIN_MS + 60_000), 1).name());
+        Files.createDirectories(piece.getParent());
+        Files.createFile(piece);
+        String file = "--snapshot-file=" + temp.resolve("out.db");
+
+        assertHas(run(1, "restore", file, "--history=a"), "--bump-revision 2000000000");
+        assertEquals(List.of("backup"), names(temp));
+        assertHas(run(0, "restore", file, "--history=a", "--bump-revision=2000000000"),
+                "bumped to 2000000041");
+        assertHas(run(0, "restore", file, "--history=a", "--to-index=10",
+                "--bump-revision=1000000000"), "Unless another member");
+    }
+
+    /// Its leader failed during the first snapshot, and the next one continued history a.
+    @Test
+    void passesOverAnAbandonedHistory() throws IOException {
+        new WrittenHistory(history.directory(), "b", BEGIN_MS + 10_000).log(3, 8);
+
+        assertRestores(history, 40);
+        assertHas(assertRestores(history, 33, "--to-time", "2026-01-31T09:00:33.5Z"),
+                history.moment(33).toString());
+        assertHas(run(0, "verify"), "cannot be restored");
+    }
+
+    /// The leader that began history b had a clock that was an hour behind.
+    @Test
+    void warnsOfAnEarlierHistoryWithLaterRevisions() throws IOException {
+        WrittenHistory next = new WrittenHistory(history.directory(), "b", BEGIN_MS - 3_600_000);
+        next.snapshot(41);
+        next.log(42, 50);
+
+        assertHas(assertRestores(history, 40), "warning: history b", next.moment(50).toString());
     }
 
     @Test
