@@ -18,6 +18,8 @@ public record Backup(boolean writing, Duration age, Duration maxLag, long revisi
 
     /// A change of the leader or one slow request stays below this.
     private static final Duration TOLERATED = Duration.ofSeconds(30);
+    /// The same for a first snapshot. It needs a limit too: a target that hangs reports no error.
+    private static final Duration TOLERATED_AT_FIRST = Duration.ofMinutes(5);
 
     static Backup of(JsonObject json) {
         return new Backup(json.get("writing").getAsBoolean(),
@@ -38,7 +40,7 @@ public record Backup(boolean writing, Duration age, Duration maxLag, long revisi
         if (!error.isEmpty()) {
             return concern("The backup fails: " + state + ".", "Check the target: " + error);
         }
-        return revision != 0 && age.compareTo(maxLag.plus(TOLERATED)) > 0
+        return age.compareTo(maxLag.plus(revision == 0 ? TOLERATED_AT_FIRST : TOLERATED)) > 0
                 ? concern("The backup is behind: " + state + ".",
                         "Check the speed of the target, and the leader's log.")
                 : new Verdict(Level.HEALTHY, "Backup: " + state + ".", "", List.of());

@@ -47,6 +47,8 @@ class SafetyTest {
     void aLateOrFailingBackupIsAConcern() {
         assertEquals(List.of("CONCERN The backup is behind: it can be restored up to revision 7,"
                 + " 1m40s ago."), said(backup(true, 100, 7, "")));
+        assertEquals(List.of("CONCERN The backup is behind: its first snapshot is not stored yet."),
+                said(backup(true, 600, 0, "")), "a target that hangs reports no error");
         Backup failing = backup(true, 1, 0, "disk full");
         assertEquals(List.of("CONCERN The backup fails: its first snapshot is not stored yet."),
                 said(failing));
