@@ -57,6 +57,24 @@ public final class Archive {
         return list(first.hourFolder());
     }
 
+    /// Whether a history of the catalog has the entries after one index, up to another.
+    ///
+    /// @param firstHour the folders of earlier hours are not listed
+    public boolean hasEntries(History history, long after, long last, long firstHour)
+            throws IOException {
+        if (after >= last) {
+            return true;
+        }
+        List<Piece> logs = new ArrayList<>(history.logs());
+        for (Piece first : history.logs()) {
+            if (first.hour() >= firstHour) {
+                logs.addAll(restOfHour(first));
+            }
+        }
+        return History.of(history.id(), logs).reachableFrom(new Moment(after, 0, 0)).index()
+                >= last;
+    }
+
     private List<Piece> list(String prefix) throws IOException {
         List<Piece> pieces = new ArrayList<>();
         String after = "";

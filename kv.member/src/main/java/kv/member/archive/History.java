@@ -65,7 +65,7 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs) {
         return spans;
     }
 
-    private Moment reachableFrom(Moment start) {
+    Moment reachableFrom(Moment start) {
         Moment end = start;
         for (Piece log : logs) {
             if (log.first() - 1 <= end.index() && log.last() >= end.index()) {

@@ -39,7 +39,7 @@ public final class BackupMetrics {
         registry.counter("kvd_backup_failures_total", "Steps of the backup that have failed.",
                 Map.of(), this::failures);
         registry.counter("kvd_backup_gaps_total",
-                "Histories that were begun because no earlier one could be continued.", Map.of(),
+                "Histories that could not be continued, and losses of stored pieces.", Map.of(),
                 this::gaps);
         registry.counter("kvd_backup_written_bytes_total",
                 "Compressed bytes of the stored pieces.", Map.of(), target::writtenBytes);
@@ -71,7 +71,7 @@ public final class BackupMetrics {
         return failures;
     }
 
-    /// How many histories this member has begun because it could not continue an earlier one.
+    /// How often this member could not continue a history, or has found its pieces lost.
     public long gaps() {
         return gaps;
     }

@@ -25,6 +25,8 @@ final class Upkeep {
     private final Retries retries;
     private final long pauseMs;
     private boolean restorable;
+    /// The end up to which a list has shown the pieces of this leader.
+    private HistoryEnd listed;
     private boolean busy;
     private long nextNs;
     private volatile boolean stopped;
@@ -33,12 +35,13 @@ final class Upkeep {
         this.parts = parts;
         this.shipping = shipping;
         this.restorable = restorable;
+        listed = shipping.end();
         pauseMs = Math.min(MAX_PAUSE_MS, parts.settings().config().snapshotIntervalMs() / 2);
         retries = new Retries(parts, "snapshots and retention", Math.min(pauseMs, MAX_RETRY_MS));
         nextNs = parts.clock().nowNs();
     }
 
-    /// Whether the history has a snapshot.
+    /// Whether the history has a snapshot, and no loss after it is known.
     boolean restorable() {
         return restorable;
     }
@@ -53,7 +56,8 @@ final class Upkeep {
             return;
         }
         busy = true;
-        parts.jobs().run(parts.archive()::catalog).thenCompose(this::round)
+        HistoryEnd end = shipping.end();
+        parts.jobs().run(parts.archive()::catalog).thenCompose(catalog -> round(catalog, end))
                 .whenComplete((_, failure) -> {
                     busy = false;
                     if (failure == null) {
@@ -69,22 +73,48 @@ final class Upkeep {
                 });
     }
 
-    private CompletableFuture<Void> round(List<History> catalog) {
+    /// @param end what was stored before the catalog was listed
+    private CompletableFuture<Void> round(List<History> catalog, HistoryEnd end) {
         Optional<History> own = catalog.stream().filter(history -> !history.logs().isEmpty()
-                && history.id().equals(shipping.end().history())).findFirst();
+                && history.id().equals(end.history())).findFirst();
         if (own.isEmpty()) {
             shipping.stop();
             throw new IllegalStateException(
-                    "history " + shipping.end().history() + " has vanished from the target");
+                    "history " + end.history() + " has vanished from the target");
         }
-        List<Piece> snapshots = own.get().snapshots();
-        restorable = !snapshots.isEmpty();
+        return checkEnd(own.get(), end).thenCompose(_ -> snapshotAndDelete(catalog, own.get()));
+    }
+
+    /// A target can lose what it has taken, as a mount point does while its volume is away. No
+    /// later moment could then be restored until the next snapshot.
+    private CompletableFuture<Void> checkEnd(History own, HistoryEnd end) {
+        if (own.snapshots().isEmpty()) {
+            restorable = false;
+            return completedFuture(null);
+        }
+        long after = Math.max(listed.index(), own.snapshots().getLast().last());
+        long hour = listed.hour();
+        return parts.jobs().run(() -> parts.archive().hasEntries(own, after, end.index(), hour))
+                .thenAccept(whole -> {
+                    if (whole) {
+                        listed = end;
+                    } else if (restorable) {
+                        parts.metrics().gap();
+                        LOG.warn("the backup has a gap: the target has lost pieces, so a snapshot"
+                                + " is stored", "history", own.id(), "after-index", after,
+                                "next-step", "check the target of --backup-url");
+                    }
+                    restorable = whole;
+                });
+    }
+
+    private CompletableFuture<Void> snapshotAndDelete(List<History> catalog, History own) {
         var retention = new Retention(parts.archive(), parts.source().origin(), parts.nowMs());
-        CompletableFuture<Void> stored = !stopped && (!restorable || due(snapshots.getLast()))
+        CompletableFuture<Void> stored = !stopped && (!restorable || due(own.snapshots().getLast()))
                 ? storeSnapshot() : completedFuture(null);
         // A full target needs the deletions all the more.
         return stored.handle((_, _) -> null).thenCompose(_ -> parts.jobs().run(() -> {
-            retention.apply(catalog, own.get());
+            retention.apply(catalog, own);
             return null;
         })).thenCompose(_ -> stored);
     }

@@ -167,6 +167,25 @@ class BackupWriterTest {
         assertEquals(2, restore(only()).keyCount());
     }
 
+    /// As when a volume is not mounted for a while, and its mount point takes the pieces.
+    @Test
+    void noticesLostPiecesAndClosesTheGapWithASnapshot() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.pass(Duration.ZERO);
+        final Map<String, byte[]> before = Map.copyOf(stored.objects());
+        member.put(2, 10);
+        member.awaitBackup();
+        stored.objects().keySet().retainAll(before.keySet());
+        member.put(2, 10);
+        member.awaitBackup();
+        member.pass(Duration.ofMinutes(10));
+        member.pass(Duration.ofMinutes(10));
+
+        assertEquals(member.revision(), only().spans().getLast().to().revision());
+        assertEquals(member.revision(), member.writer.metrics().revision());
+        assertEquals(1, member.writer.metrics().gaps());
+    }
+
     @Test
     void aFullTargetStillLosesWhatHasExpired() throws Exception {
         BackedUpMember member =
