@@ -28,17 +28,17 @@ public final class ResponseMemory {
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private int sweepAt = FEW_WAITING;
 
-    /// Compared by identity. The generated methods of a record are slow until they are compiled,
-    /// and these first run when the member is overloaded.
-    private record Waiting(CallContext call, ReadBudget budget, Reads.Refusal refusal) {
-        @Override
-        public boolean equals(Object other) {
-            return this == other;
-        }
+    /// Not a record, whose `equals` and `hashCode` are slow until they are compiled: they would
+    /// first run when the member is overloaded.
+    private static final class Waiting {
+        private final CallContext call;
+        private final ReadBudget budget;
+        private final Reads.Refusal refusal;
 
-        @Override
-        public int hashCode() {
-            return System.identityHashCode(this);
+        Waiting(CallContext call, ReadBudget budget, Reads.Refusal refusal) {
+            this.call = call;
+            this.budget = budget;
+            this.refusal = refusal;
         }
 
         void cancel() {
@@ -90,19 +90,19 @@ public final class ResponseMemory {
     }
 
     private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
-        Stage.WAITING.enter(call.call());
-        pool.run(call.call(), lane, () -> {
-            Stage.READ.enter(call.call());
+        Stage.WAITING.enter(call.call);
+        pool.run(call.call, lane, () -> {
+            Stage.READ.enter(call.call);
             try {
-                read.accept(call.budget());
-                if (call.budget().mustClose()) {
+                read.accept(call.budget);
+                if (call.budget.mustClose()) {
                     // After the task in which the protocol counts the response.
-                    call.call().loop().execute(call.budget()::close);
+                    call.call.loop().execute(call.budget::close);
                 }
             } catch (ReadBudget.Shortage _) {
                 await(call, Runnable::run, () -> attempt(call, lane, read));
             }
-        }, call.refusal());
+        }, call.refusal);
     }
 
     /// Runs a step when there is memory for a response: at once, or later on the call's loop.
@@ -114,13 +114,13 @@ public final class ResponseMemory {
         Waiting caller = waiting(call, refusal);
         Runnable run = () -> {
             try {
-                step.accept(caller.budget());
+                step.accept(caller.budget);
             } catch (KvException refused) {
-                caller.refusal().refuse(refused);
+                caller.refusal.refuse(refused);
             }
         };
         try {
-            caller.budget().need(sizeBytes);
+            caller.budget.need(sizeBytes);
         } catch (ReadBudget.Shortage _) {
             await(caller, call.loop(), run);
             return;
@@ -129,20 +129,20 @@ public final class ResponseMemory {
     }
 
     private void await(Waiting call, Executor loop, Runnable next) {
-        Stage.WAITING.enter(call.call());
+        Stage.WAITING.enter(call.call);
         List<Waiting> cancelled = add(call);
-        call.budget().await(loop, () -> {
+        call.budget.await(loop, () -> {
             remove(call);
-            if (call.call().cancelled()) {
+            if (call.call.cancelled()) {
                 call.cancel();
             } else {
                 next.run();
             }
         });
         for (Waiting gone : cancelled) {
-            if (gone.budget().cancel()) {
+            if (gone.budget.cancel()) {
                 remove(gone);
-                gone.call().loop().execute(gone::cancel);
+                gone.call.loop().execute(gone::cancel);
             }
         }
     }
@@ -155,7 +155,7 @@ public final class ResponseMemory {
             sweepAt = Math.min(sweepAt, 2 * waiting.size() + FEW_WAITING);
             return List.of();
         }
-        List<Waiting> gone = waiting.stream().filter(one -> one.call().cancelled()).toList();
+        List<Waiting> gone = waiting.stream().filter(one -> one.call.cancelled()).toList();
         sweepAt = 2 * (waiting.size() - gone.size()) + FEW_WAITING;
         return gone;
     }
