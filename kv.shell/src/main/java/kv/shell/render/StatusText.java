@@ -1,6 +1,7 @@
 package kv.shell.render;
 
 import java.io.PrintStream;
+import java.util.Comparator;
 import java.util.List;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.text.SizeText;
@@ -17,10 +18,11 @@ public final class StatusText {
     private StatusText() {
     }
 
-    /// Prints a table with one line for each member.
+    /// Prints a table with one line for each member, in the order of their names.
     public static void print(ClusterView view, PrintStream out) {
-        new Listing(COLUMNS, view.members().stream().map(member -> row(member, view)).toList())
-                .lines().forEach(out::println);
+        new Listing(COLUMNS, view.members().stream()
+                .sorted(Comparator.comparing(MemberView::shownName))
+                .map(member -> row(member, view)).toList()).lines().forEach(out::println);
     }
 
     /// Prints the most severe problem and what to do about it.
