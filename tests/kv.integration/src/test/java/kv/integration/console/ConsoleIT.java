@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import kv.integration.program.RealEtcd;
 import kv.integration.program.RunningProgram;
 import kv.integration.program.RunningServer;
@@ -366,6 +367,29 @@ class ConsoleIT {
         tab.click("Confirm");
         tab.shows("#done", "All alarms are cleared.");
         assertFalse(api.change(alarms, "{}").has("alarms"));
+    }
+
+    @Test
+    void overviewUndoesADeletionAndReclaimsTheSpace() throws IOException {
+        IntStream.range(0, 10).forEach(key -> api.put("/lost/" + key, ""));
+        api.change(gateway("kv/deleterange"), "{'key':'L2xvc3Qv','range_end':'L2xvc3Qw'}");
+        open("");
+        tab.shows("#deletion", "has deleted 10 keys (/lost/*");
+        at("#undo").click();
+        tab.click("Revert 10 keys");
+        tab.click("Confirm");
+        tab.shows("#done", "Reverted 10 keys.");
+
+        api.change(gateway("maintenance/alarm"),
+                "{'action':'ACTIVATE','memberID':1,'alarm':'NOSPACE'}");
+        open("");
+        tab.click("Reclaim the space");
+        tab.click("Confirm");
+        tab.shows("#done", "The alarm NOSPACE is cleared.");
+    }
+
+    private String gateway(String call) throws IOException {
+        return server.clientUrl().resolve("/v3/" + call).toString();
     }
 
     @Test

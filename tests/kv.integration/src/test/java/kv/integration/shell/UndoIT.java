@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import kv.integration.program.RunningServer;
 import kv.shell.command.Kvsh.Source;
 import org.junit.jupiter.api.AutoClose;
@@ -79,6 +80,21 @@ class UndoIT {
         assertEquals(1, accepted.code());
         assertEquals("changed later  /undo/b\nKeys: 1 restored, 1 changed later\n", accepted.out());
         assertEquals("/undo/a\n1\n/undo/b\n2\n", ok("get /undo/ --prefix"));
+    }
+
+    @Test
+    void statusPrintsTheUndoOfADeletedPrefixUntilTheSpaceIsReclaimed() {
+        IntStream.range(0, 10).forEach(key -> put("/lost/" + key + " 1"));
+        ok("del /lost/ --prefix");
+        String undo = ok("status").replaceFirst("(?s).*deleted 10 keys.*(revert .*)", "$1");
+        assertEquals("Keys: 10 restored\n", ok(undo));
+        assertMatches("(?s).*no alarms.\n", ok("status"));
+
+        ok("del /lost/ --prefix");
+        assertTrue(run(shell, "reclaim", "no").err().contains("nothing was removed"));
+        assertMatches("(?s).*deleted 10 keys.*", ok("status"));
+        assertMatches("The history begins .*\ndefault has released .*\n", ok("reclaim"));
+        assertMatches("(?s).*no alarms.\n", ok("status"));
     }
 
     @Test
