@@ -1,0 +1,216 @@
+package kv.integration.incident;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kv.integration.program.Await;
+import kv.integration.screen.Browser;
+import kv.integration.screen.Tab;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Five incidents on one cluster with TLS and users. `status` and the overview must explain each,
+/// and the command that is printed, or the link that is offered, must help.
+///
+/// The order saves time: the members remember a flood for up to 20 seconds, and the last test
+/// leaves m3 down.
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Timeout(600)
+class IncidentsIT {
+
+    private static final String HEALTHY = "Healthy. 3 members";
+
+    @AutoClose
+    private SecureCluster cluster;
+    @AutoClose
+    private Operator operator;
+    @AutoClose
+    private Application app;
+    @AutoClose
+    private Browser browser;
+    private URI console;
+    private Tab tab;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        cluster = new SecureCluster(folder);
+        cluster.start(1, 2, 3);
+        browser = new Browser();
+        console = cluster.console();
+        operator = new Operator(folder, cluster.clientFlags());
+        operator.repeat("status", HEALTHY);
+        operator.repeat("put /config/mode live", "OK");
+        operator.run("user add root:secret; user grant-role root root; user add app:secret;"
+                + " role add app; role grant-permission app readwrite / --prefix;"
+                + " user grant-role app app; auth enable", "Authentication Enabled");
+        app = new Application(cluster.connect(1));
+        app.logIn();
+        tab = browser.tab();
+        tab.open(console.resolve("/keys"));
+        tab.fill("dialog [name=username]", "root");
+        tab.enter("dialog [name=password]", "secret");
+        tab.shows("#names", "/config/");
+    }
+
+    /// The browser logs each request that fails.
+    @AfterEach
+    void pagesHadNoOtherProblems() {
+        assertEquals(List.of(), tab.leave().stream()
+                .filter(problem -> !problem.startsWith("Failed to load resource")).toList());
+    }
+
+    private void overviewSays(String text) {
+        tab.open(console);
+        tab.shows("#verdict", text);
+    }
+
+    private void follow(String link) {
+        tab.page().locator("#verdict").getByText(link).click();
+    }
+
+    private void awaitHealth() throws IOException {
+        operator.repeat("status", HEALTHY);
+        tab.shows("#sentence", HEALTHY);
+    }
+
+    @Test
+    @Order(1)
+    void theLeaderHangs() throws IOException {
+        operator.repeat("move-leader m3; status", "m3 leads");
+        cluster.member(3).suspend();
+        String status = operator.repeat("status", "Not reachable: m3. Reads and writes still work");
+        assertTrue(status.matches("(?s).*\nm1 .*\nm2 .*\nm3 +unreachable.*It hangs.*"), status);
+        overviewSays("It hangs or is cut off. Check its machine and its log, then restart it.");
+        operator.repeat("put /config/hung m3", "OK");
+
+        cluster.member(3).resume(); // the next test restarts it
+        awaitHealth();
+    }
+
+    @Test
+    @Order(2)
+    void theQuorumIsLost() throws IOException {
+        operator.repeat("limit set user early --requests 5", "m1, m2, m3");
+        cluster.member(2).kill();
+        cluster.member(3).kill();
+        String status = operator.repeat("status", "There is no leader");
+        assertTrue(status.contains("Start at least 1 of them"), status);
+        assertTrue(status.contains("--consistency s"), status);
+        operator.run("get /config/mode --consistency s", "\nlive");
+        operator.run("ls /config --consistency s", "mode");
+        operator.run("limit set user late --requests 0", "m2");
+        overviewSays("Start at least 1 of them");
+        Tab visitor = browser.tab();
+        visitor.open(console.resolve("/keys"));
+        visitor.shows("dialog", "There is no leader");
+        visitor.page().close();
+
+        cluster.start(2, 3);
+        awaitHealth();
+        String limits = operator.repeat("limit list", "m1,m2,m3");
+        assertTrue(limits.matches("(?s).*early[^\n]*m1,m2,m3.*late[^\n]*m1(?!,).*"), limits);
+        operator.repeat("limit lift --all; limit list", "No limits at m1, m2, m3");
+    }
+
+    @Test
+    @Order(3)
+    void theSpaceIsUsedUp() throws IOException {
+        useUpTheSpace();
+        String step = operator.nextStep("alarm NOSPACE");
+        operator.run("du --history", "Most of it is history.");
+        operator.run(step, "The alarm NOSPACE is cleared.");
+        assertTrue(app.putLarge("/cache/page"));
+
+        useUpTheSpace();
+        overviewSays("alarm NOSPACE");
+        tab.click("Reclaim the space");
+        tab.click("Confirm");
+        tab.shows("#done", "The alarm NOSPACE is cleared.");
+        assertTrue(app.putLarge("/cache/page"));
+        awaitHealth();
+    }
+
+    private void useUpTheSpace() throws IOException {
+        Await.until("the space is used up", () -> !app.putLarge("/cache/page"));
+    }
+
+    @Test
+    @Order(4)
+    void aClientFloods() throws IOException {
+        for (int part = 0; part < 4; part++) {
+            assertTrue(app.putLarge("/report/" + part));
+        }
+        app.flood("/report/");
+        String limit = operator.nextStep("A client floods the cluster: user app");
+        overviewSays("A client floods the cluster: user app");
+        follow("See and limit the client that floods");
+        tab.click("Limit it");
+        tab.click("Set the limit");
+        tab.shows("#limits", "at m1, m2, m3");
+        Await.until("the limit refuses", () -> app.isLimited("/report/"));
+        tab.click("Lift the limit of app");
+        tab.shows("#limits", "There are no limits.");
+        assertFalse(app.isLimited("/report/"));
+
+        operator.run(limit, "m1, m2, m3");
+        Await.until("the limit refuses", () -> app.isLimited("/report/"));
+        app.calmDown();
+        operator.run("status", "Limited: user app");
+        operator.run("limit lift user app", "m1, m2, m3");
+    }
+
+    @Test
+    @Order(5)
+    void aPrefixIsDeleted() throws IOException {
+        app.fillAndDelete("/orders/", 30);
+        overviewSays("has deleted 30 keys (/orders/*");
+        tab.shows("#deletion", "app from 127.0.0.1");
+        follow("Preview the undo");
+        tab.shows("#sums", "30 restored");
+        tab.click("Revert 30 keys");
+        tab.click("Confirm");
+        tab.shows("#done", "Reverted 30 keys.");
+        assertEquals(30, app.count("/orders/"));
+        assertFalse(operator.run("status", "m3").contains("/orders/"));
+
+        app.fillAndDelete("/users/", 1000);
+        String undo = operator.nextStep("has deleted 1000 keys (/users/*");
+        operator.run("log /users/ --deletions", "app from 127.0.0.1");
+        String rest = revertUntilItsMemberIsKilled(undo);
+        overviewSays("Still missing");
+        operator.repeat(rest, "already back");
+        assertEquals(1000, app.count("/users/"));
+    }
+
+    /// Returns the command that kvsh prints for the other keys.
+    private String revertUntilItsMemberIsKilled(String undo) throws IOException {
+        operator.begin(undo + " --max-txn-ops 1 --endpoints " + cluster.url(3));
+        Await.until("the first keys are back", () -> {
+            operator.agree();
+            return app.count("/users/") > 1;
+        });
+        cluster.member(3).kill();
+        String screen = operator.end();
+        Matcher rest = Pattern.compile("To continue: (.*)").matcher(screen);
+        assertTrue(rest.find(), screen);
+        return rest.group(1);
+    }
+}

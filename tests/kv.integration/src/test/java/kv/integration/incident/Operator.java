@@ -1,0 +1,101 @@
+package kv.integration.incident;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kv.integration.program.Await;
+import kv.integration.program.RunningServer;
+import kv.integration.screen.TerminalScreen;
+
+/// An interactive kvsh in a terminal, logged in as root. It agrees to every question.
+final class Operator implements AutoCloseable {
+
+    private static final Pattern PROMPT = Pattern.compile("(?m)^(root@)?demo[^>\n]*>\\z");
+
+    private final TerminalScreen screen;
+
+    Operator(Path home, String flags) throws IOException {
+        screen = TerminalScreen.start(home, "KVSH_ENVIRONMENT=demo NO_COLOR=1 PAGER=cat "
+                + RunningServer.image().resolve("bin/kvsh") + " " + flags
+                + " --user root:secret --command-timeout 20s --dial-timeout 20s");
+        screen.resize(300, 100);
+    }
+
+    /// Enters a line on an empty screen, without waiting for its end.
+    void begin(String line) throws IOException {
+        await("a prompt", text -> PROMPT.matcher(text).find());
+        screen.type("C-l");
+        await("an empty screen", text -> PROMPT.matcher(text).matches());
+        screen.type(line, "Enter");
+        await("a response", text -> text.lines().count() > 1);
+    }
+
+    /// Waits for the end of the line, and returns the screen.
+    String end() throws IOException {
+        await("a prompt or a question",
+                text -> PROMPT.matcher(text).find() || text.endsWith("(yes/no)"));
+        agree();
+        return await("a prompt", text -> PROMPT.matcher(text).find());
+    }
+
+    /// Answers the question, if there is one.
+    void agree() throws IOException {
+        if (screen.text().endsWith("(yes/no)")) {
+            screen.type("yes", "Enter");
+            await("the answer", text -> !text.endsWith("(yes/no)"));
+        }
+    }
+
+    String run(String line) throws IOException {
+        begin(line);
+        return end();
+    }
+
+    /// Runs a line, whose output must contain a text.
+    String run(String line, String expected) throws IOException {
+        String text = run(line);
+        assertTrue(text.contains(expected), text);
+        return text;
+    }
+
+    /// Repeats a line until its output contains a text.
+    String repeat(String line, String expected) throws IOException {
+        var text = new AtomicReference<>("");
+        try {
+            Await.until(line + " says " + expected, () -> {
+                text.set(run(line));
+                return text.get().contains(expected);
+            });
+        } catch (IOException late) {
+            throw new AssertionError(late.getMessage() + "; it says\n" + text, late);
+        }
+        return text.get();
+    }
+
+    /// The command that `status` prints after a text. Commands are indented.
+    String nextStep(String explanation) throws IOException {
+        String status = repeat("status", explanation);
+        Matcher command = Pattern.compile("\n  (\\S.*)").matcher(status);
+        assertTrue(command.find(status.indexOf(explanation)), status);
+        return command.group(1);
+    }
+
+    private String await(String what, Predicate<String> shown) throws IOException {
+        try {
+            Await.until("the terminal shows " + what, () -> shown.test(screen.text()));
+        } catch (IOException late) {
+            throw new AssertionError(late.getMessage() + ":\n" + screen.text(), late);
+        }
+        return screen.text();
+    }
+
+    @Override
+    public void close() throws IOException {
+        screen.close();
+    }
+}
