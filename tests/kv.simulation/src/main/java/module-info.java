@@ -13,6 +13,7 @@ open module kv.simulation {
     requires kv.server;
     requires kv.store;
     requires kv.transport;
+    requires com.google.gson;
     requires com.google.protobuf;
     requires java.logging;
 }

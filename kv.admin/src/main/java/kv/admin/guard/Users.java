@@ -35,6 +35,7 @@ public final class Users {
     private final boolean loopback;
     private final boolean guests;
     private final Cookies cookies;
+    private volatile boolean hadUsers;
 
     /// @param loopback whether the console can be reached from this machine only
     /// @param guests whether the cluster may be used without login while it has no users
@@ -150,12 +151,15 @@ public final class Users {
         cookies.delete(context);
     }
 
-    /// Whether to offer a login: the cluster has users. False if it does not respond.
+    /// Whether to offer a login: the cluster has users. Without a quorum its last answer counts,
+    /// because the login says what is wrong.
     public boolean mustLogIn() {
         try {
-            return access.enabled();
+            boolean enabled = access.enabled();
+            hadUsers = enabled;
+            return enabled;
         } catch (KvException unknown) {
-            return false;
+            return hadUsers;
         }
     }
 

@@ -16,6 +16,7 @@ import kv.integration.screen.Tab;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +69,12 @@ class IncidentsIT {
         tab.fill("dialog [name=username]", "root");
         tab.enter("dialog [name=password]", "secret");
         tab.shows("#names", "/config/");
+    }
+
+    /// After a failed test, the next ones would each wait in vain for a quorum.
+    @BeforeEach
+    void allMembersRun() {
+        assertTrue(cluster.member(2).runs() && cluster.member(3).runs(), "a member is still down");
     }
 
     /// The browser logs each request that fails.
