@@ -54,7 +54,13 @@ public record ClusterView(
 
     /// The members that have not returned their status.
     public List<MemberView> silentMembers() {
-        return members.stream().filter(member -> member.silence().isPresent()).toList();
+        return members.stream()
+                .filter(member -> member.silence().isPresent() && !member.lostLogin()).toList();
+    }
+
+    /// The members that respond, but refuse the caller's token.
+    public List<MemberView> membersWithoutLogin() {
+        return members.stream().filter(MemberView::lostLogin).toList();
     }
 
     /// The number of voting members that must respond, so that the cluster works.
@@ -65,18 +71,19 @@ public record ClusterView(
     /// The number of voting members that have returned their status.
     public long respondingVoters() {
         return members.stream()
-                .filter(member -> !member.learner() && member.silence().isEmpty()).count();
+                .filter(member -> !member.learner())
+                .filter(member -> member.silence().isEmpty() || member.lostLogin()).count();
     }
 
     /// What a member does: `leader`, `follower` or `learner`; `unreachable` if it has not returned
-    /// its status, or `not started` if it has never run.
+    /// its status, `unknown` if it has refused the token, or `not started` if it has never run.
     public String role(MemberView member) {
         if (member.name().isEmpty() && member.clientUrls().isEmpty()
                 && member.status().isEmpty()) {
             return "not started";
         }
         if (member.silence().isPresent()) {
-            return "unreachable";
+            return member.lostLogin() ? "unknown" : "unreachable";
         }
         if (member.learner()) {
             return "learner";

@@ -2,6 +2,7 @@ package kv.client.cluster;
 
 import java.util.List;
 import java.util.Optional;
+import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
 
 /// The state of one member. Immutable.
@@ -23,6 +24,11 @@ public record MemberView(
     /// The member's name, or its id if it has no name.
     public String shownName() {
         return name.isEmpty() ? hexId() : name;
+    }
+
+    /// Whether the member has refused the caller's token, as it does after a restart.
+    public boolean lostLogin() {
+        return silence.equals(Optional.of(ErrorCode.INVALID_AUTH_TOKEN.text()));
     }
 
     /// The member's id as etcd's tools print it, in hexadecimal.

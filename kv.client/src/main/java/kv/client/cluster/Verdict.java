@@ -62,6 +62,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         }
         versions(view, faults);
         space(view, faults);
+        lostLogins(view, faults);
         return faults;
     }
 
@@ -125,11 +126,19 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (silent.isEmpty()) {
             return;
         }
-        boolean last = view.respondingVoters() <= view.quorum();
+        boolean last = view.respondingVoters() == view.quorum();
         String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
                 + (last ? "; if one more voting member fails, they stop." : ".");
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
                 remedy(silent)));
+    }
+
+    private static void lostLogins(ClusterView view, List<Verdict> faults) {
+        if (!view.membersWithoutLogin().isEmpty()) {
+            faults.add(new Verdict(Level.CONCERN, "Your login is not known at "
+                    + names(view.membersWithoutLogin()) + ": a member loses it in a restart.",
+                    "Log out and in again, to see the state of all members."));
+        }
     }
 
     /// A member that has ended refuses connections at once. One that hangs lets calls time out.

@@ -36,8 +36,10 @@ import kv.client.call.Caller;
 /// @param endpoints those that the user has named; they are tried for a member whose advertised
 ///     URLs cannot be reached from here
 /// @param context creates the context of a call, with the user's token or [#password]
-public record MemberCalls(
-        ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
+/// @param logsInAgain whether the caller repeats a call with a new token. It is then refused if any
+///     member does not know the token, as after its restart
+public record MemberCalls(ClientSession session, List<String> endpoints,
+        Supplier<ClientCall> context, boolean logsInAgain) {
 
     /// A first call also loads classes and connects, which is slow on a busy machine.
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -45,6 +47,12 @@ public record MemberCalls(
     private static final Set<ErrorCode> ABOUT_CALLER = Set.of(ErrorCode.USER_EMPTY,
             ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION, ErrorCode.AUTH_FAILED,
             ErrorCode.PERMISSION_DENIED, ErrorCode.USER_NOT_FOUND);
+
+    /// For a caller that cannot log in again by itself.
+    public MemberCalls(
+            ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
+        this(session, endpoints, context, false);
+    }
 
     /// The metadata with which each member checks a password itself, for when there is no quorum
     /// for a login.
@@ -86,6 +94,9 @@ public record MemberCalls(
                 return new Answer<>(member.getID(), name(member), Optional.ofNullable(value),
                         refusal.map(MemberCalls::reason));
             }).join());
+        }
+        if (logsInAgain && refusals.stream().anyMatch(MemberCalls::unknownToken)) {
+            throw new KvException(ErrorCode.INVALID_AUTH_TOKEN);
         }
         var all = new Answers<>(List.copyOf(answers));
         if (all.values().isEmpty() && !refusals.isEmpty()) {
@@ -171,7 +182,14 @@ public record MemberCalls(
                 || refusal.code().filter(ABOUT_CALLER::contains).isPresent();
     }
 
+    private static boolean unknownToken(KvException refusal) {
+        return refusal.code().equals(Optional.of(ErrorCode.INVALID_AUTH_TOKEN));
+    }
+
     private static String reason(KvException refusal) {
+        if (unknownToken(refusal)) {
+            return "it does not know your login; log in again";
+        }
         return refusal.status() == StatusCode.UNIMPLEMENTED
                 ? "it runs etcd or an earlier kvd, or serves no HTTP at its client URL"
                 : refusal.getMessage().replaceFirst("/kvd/\\S*: ", ": ")

@@ -74,6 +74,15 @@ class VerdictTest {
     }
 
     @Test
+    void doesNotCallAMemberUnreachableThatHasLostTheLogin() {
+        var restarted = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"),
+                Optional.empty(), Optional.of("etcdserver: invalid auth token"));
+        ClusterView view = view(List.of(member(1, "3.7.1", 1), member(2, "3.7.1", 1), restarted));
+        assertVerdict(Level.CONCERN, "Your login is not known at m3", view);
+        assertEquals("unknown", view.role(restarted));
+    }
+
+    @Test
     void reportsThatAFullClusterIsReadOnly() {
         assertVerdict(Level.DEGRADED, "writes fail, reads work",
                 view(List.of(member(1, "3.7.1", 1)), "NOSPACE"));

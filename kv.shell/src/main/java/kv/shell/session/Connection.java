@@ -199,7 +199,13 @@ public final class Connection implements AutoCloseable {
         this.<MaintenanceService, StatusResponse>call(MaintenanceService.class,
                 (service, call, reply) ->
                         service.status(call, StatusRequest.getDefaultInstance(), reply));
-        return new ClusterReader(session(), () -> signed(ClientCall.within(limit))).read();
+        var reader = new ClusterReader(session(), () -> signed(ClientCall.within(limit)));
+        ClusterView view = reader.read();
+        if (view.membersWithoutLogin().isEmpty() || view.leaderId() == 0 || login().isEmpty()) {
+            return view;
+        }
+        forgetToken();
+        return reader.read();
     }
 
     /// Finds out what is wrong after a call has failed. Does not try again to log in.
@@ -253,7 +259,8 @@ public final class Connection implements AutoCloseable {
     public <T> T atMembers(Function<MemberCalls, T> calls) {
         return withValidToken(() -> {
             ClientCall call = signedForMembers();
-            return calls.apply(new MemberCalls(session(), options.endpoints(), () -> call));
+            return calls.apply(new MemberCalls(
+                    session(), options.endpoints(), () -> call, login().isPresent()));
         });
     }
 
