@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kv.api.spi.authentication.AuthenticatorProvider;
 import kv.integration.console.ConsoleClient;
+import kv.integration.program.Await;
 import kv.integration.program.Etcdctl;
 import kv.integration.program.RunningServer;
 import kv.integration.program.TestCertificate;
@@ -76,6 +77,9 @@ class AuthenticationPluginsIT {
             Etcdctl.Outcome outcome = new Etcdctl(server.clientUrl()).run(command.split(" "));
             assertEquals(0, outcome.exitCode(), outcome.output());
         }
+        String token = token("ann", 600);
+        Await.until("the issuer's keys are fetched", () -> new Etcdctl(server.clientUrl())
+                .run("--user", "oidc", "--password", token, "get", "app/a").exitCode() == 0);
     }
 
     private void startIssuer(TestCertificate certificate) throws Exception {

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Page.ScreenshotOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import kv.integration.program.Await;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// and the command that is printed, or the link that is offered, must help.
 ///
 /// The order saves time: the members remember a flood for up to 20 seconds, and the last test
-/// leaves m3 down.
+/// leaves m3 down. Screenshots of the overview are in `target/incidents`.
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -38,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 class IncidentsIT {
 
     private static final String HEALTHY = "Healthy. 3 members";
+    private static final Path SCREENSHOTS =
+            Path.of(System.getProperty("kvd.root"), "tests/kv.integration/target/incidents");
 
     @AutoClose
     private SecureCluster cluster;
@@ -65,16 +69,20 @@ class IncidentsIT {
         app = new Application(cluster.connect(1));
         app.logIn();
         tab = browser.tab();
+        logIn();
+    }
+
+    private void logIn() {
         tab.open(console.resolve("/keys"));
         tab.fill("dialog [name=username]", "root");
         tab.enter("dialog [name=password]", "secret");
         tab.shows("#names", "/config/");
     }
 
-    /// After a failed test, the next ones would each wait in vain for a quorum.
+    /// A failed test may have left members down.
     @BeforeEach
-    void allMembersRun() {
-        assertTrue(cluster.member(2).runs() && cluster.member(3).runs(), "a member is still down");
+    void startAllMembers() throws IOException {
+        cluster.start(IntStream.of(2, 3).filter(one -> !cluster.member(one).runs()).toArray());
     }
 
     /// The browser logs each request that fails.
@@ -87,6 +95,8 @@ class IncidentsIT {
     private void overviewSays(String text) {
         tab.open(console);
         tab.shows("#verdict", text);
+        tab.page().screenshot(new ScreenshotOptions().setPath(
+                SCREENSHOTS.resolve(text.replaceAll("\\W+", "-") + ".png")));
     }
 
     private void follow(String link) {
@@ -131,8 +141,12 @@ class IncidentsIT {
         visitor.page().close();
 
         cluster.start(2, 3);
+        final String limits = operator.repeat("limit list", "m1,m2,m3");
+        overviewSays("Your login is not known at m");
+        tab.page().context().clearCookies();
+        logIn();
+        overviewSays(HEALTHY);
         awaitHealth();
-        String limits = operator.repeat("limit list", "m1,m2,m3");
         assertTrue(limits.matches("(?s).*early[^\n]*m1,m2,m3.*late[^\n]*m1(?!,).*"), limits);
         operator.repeat("limit lift --all; limit list", "No limits at m1, m2, m3");
     }
