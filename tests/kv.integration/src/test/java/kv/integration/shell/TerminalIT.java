@@ -100,7 +100,10 @@ class TerminalIT {
         ask("", "else>");
         enter("", "SUCCESS\n\nOK");
         enter("diff staging/ prod/", "-2\n+5");
-        enter("log prod/replicas", "\"2\"");
+        screen.type("log prod/replicas", "Enter");
+        screen.await("\"2\"  20"); // the value and its time
+        screen.awaitPrompt("");
+        capture();
         ask("del prod/ --prefix",
                 "Delete 2 keys, such as \"/app/prod/db\", \"/app/prod/replicas\"? (yes/no)");
         enter("no", "nothing was deleted");
