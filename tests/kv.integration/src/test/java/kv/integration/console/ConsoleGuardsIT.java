@@ -93,12 +93,22 @@ class ConsoleGuardsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"keys/value?key=other", "keys/level", "keys/search?text=a",
-        "keys/history?key=other", "access", "audit", "plugins", "maintenance/snapshot"})
+    @ValueSource(strings = {"keys/value?key=other", "keys/history?key=other",
+        "access", "audit", "plugins", "maintenance/snapshot"})
     void readsNeedTheRight(String call) {
         assertStatus(401, with("").get(call));
         assertStatus(403, loggedIn("alice").get(call));
         assertStatus(200, root.get(call));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys/level", "keys/search?text=othe"})
+    void listsHaveOnlyReadableKeys(String call) {
+        assertStatus(401, with("").get(call));
+        var ofAlice = loggedIn("alice").get(call);
+        assertStatus(200, ofAlice);
+        assertFalse(ofAlice.body().contains("other"), ofAlice.body());
+        assertContains("other", root.get(call).body());
     }
 
     @Test
