@@ -59,6 +59,7 @@ class ConsoleGuardsIT {
                 "{'role':'reader','type':'read','key':'/app/','prefix':true}");
         guest.change("access/users/add", "{'user':'alice','password':'alice-password'}");
         guest.change("access/users/grant", "{'user':'alice','role':'reader'}");
+        guest.change("keys/save", "{'key':'other','value':'','modified':0}");
         guest.enableUsers();
         root = loggedIn("root");
     }

@@ -94,13 +94,15 @@ final class Application implements AutoCloseable {
     void flood(String folder) {
         flooding.set(true);
         for (int reader = 0; reader < READERS; reader++) {
-            readers.add(Thread.startVirtualThread(() -> {
-                while (flooding.get()) {
-                    if (!reads(folder)) {
-                        Await.pause(100);
-                    }
-                }
-            }));
+            readers.add(Thread.startVirtualThread(() -> keepReading(folder)));
+        }
+    }
+
+    private void keepReading(String folder) {
+        while (flooding.get()) {
+            if (!reads(folder)) {
+                Await.pause(100);
+            }
         }
     }
 
