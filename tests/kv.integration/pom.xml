@@ -133,6 +133,24 @@
             <KVSH_JVM_OPTS>${kvd.test.compiler}</KVSH_JVM_OPTS>
           </environmentVariables>
         </configuration>
+        <executions>
+          <execution>
+            <configuration>
+              <excludedGroups>alone,${kvd.test.excluded}</excludedGroups>
+            </configuration>
+          </execution>
+          <!-- These need a certain speed of their servers, which other tests would take away. -->
+          <execution>
+            <id>alone</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <forkCount>1</forkCount>
+              <groups>alone</groups>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

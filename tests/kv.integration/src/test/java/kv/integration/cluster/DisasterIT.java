@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// all are killed and lose their disks. The backup is restored for a new cluster of kvd, and as a
 /// snapshot file for etcd: Debian's, or the one in `-Dkvd.etcd=PATH`.
 @Tag("long")
+@Tag("alone")
 @Tag("s3")
 @Timeout(600)
 class DisasterIT {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The order saves time: the members remember a flood for up to 20 seconds, and the last test
 /// leaves m3 down. Screenshots of the overview are in `target/incidents`.
 @Tag("long")
+@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
