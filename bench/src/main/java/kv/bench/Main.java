@@ -7,11 +7,13 @@ import kv.bench.compare.CompareCommand;
 import kv.bench.compare.CompareLeasesCommand;
 import kv.bench.compare.SecureCommand;
 import kv.bench.flood.FloodCommand;
+import kv.bench.kube.KubeCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.lease.LeaseCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.micro.IndexCommand;
 import kv.bench.micro.MicroCommand;
+import kv.bench.production.ProductionCommand;
 import kv.bench.watch.WatchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,6 +24,7 @@ import picocli.CommandLine.Command;
         description = "Measures kvd and etcd with the same client.",
         mixinStandardHelpOptions = true,
         subcommands = {
+            ProductionCommand.class, KubeCommand.class,
             LoadCommand.class, LeaseCommand.class, WatchCommand.class, BudgetCommand.class,
             CompareCommand.class, ClusterCommand.class, CompareLeasesCommand.class,
             LargeCommand.class, SecureCommand.class, FloodCommand.class, MicroCommand.class,

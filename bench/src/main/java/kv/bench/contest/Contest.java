@@ -8,6 +8,9 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /// Runs two servers alternately and prints the table of ratios. Contains the options that the
@@ -28,7 +31,7 @@ public final class Contest {
 
     @Option(
             names = "--directory",
-            description = "Parent of the data directories; the default is in memory (tmpfs).",
+            description = "Parent of the data directories; /dev/shm is in memory (tmpfs).",
             defaultValue = "/dev/shm")
     private Path directory;
 
@@ -40,6 +43,16 @@ public final class Contest {
 
     @Option(names = "--alone", description = "Runs only kvd.")
     private boolean alone;
+
+    /// The defaults of a command whose data belongs on a disk.
+    public static final class OnDisk implements IDefaultValueProvider {
+
+        @Override
+        public String defaultValue(ArgSpec argument) {
+            return argument instanceof OptionSpec option
+                    && option.longestName().equals("--directory") ? "/var/tmp" : null;
+        }
+    }
 
     /// One run of a server.
     ///

@@ -3,6 +3,14 @@ package kv.bench.contest;
 /// All measurements, in the order of the table. The target is the intended ratio to etcd 3.7; `-`
 /// if there is none.
 public enum Measure {
+    DIRECT_CPU("kube-apiserver's calls: CPU for a write", "ms", "-"),
+    DIRECT_P99("  p99 of a write", "ms", "0.5"),
+    DIRECT_RSS("  RSS of the largest member", "MB", "-"),
+    SCALED_CPU("the same, scaled up: CPU for a write", "ms", "-"),
+    SCALED_P99("  p99 of a write", "ms", "0.5"),
+    SCALED_RSS("  RSS of the largest member", "MB", "-"),
+    HIGHEST_RATE("the same in a closed loop: writes per second", "", "2.5"),
+    HIGHEST_CPU("  CPU for a write", "ms", "-"),
     START("start until healthy, empty directory", "s", "1 s"),
     RSS_EMPTY("RSS after start, empty", "MB", "130 MB"),
     PUT_FIRST_CPU("put, the first 100,000 after a start: CPU", "µs", "1"),

@@ -3,8 +3,10 @@ package kv.bench.contest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Three members of one program on this machine. Used by one thread.
@@ -21,24 +23,56 @@ public final class ServerCluster implements AutoCloseable {
     /// Starts all members and waits until each is healthy.
     public static ServerCluster start(String binary, Path directory)
             throws IOException, InterruptedException {
+        return launch(binary, directory, member -> { }).healthy();
+    }
+
+    /// Starts all members without waiting.
+    ///
+    /// @param setup gives each member its flags
+    public static ServerCluster launch(String binary, Path directory, Consumer<ServerProcess> setup)
+            throws IOException {
         ServerCluster cluster = new ServerCluster();
         for (int i = 0; i < MEMBERS; i++) {
             String name = "m" + i;
             cluster.members.add(new ServerProcess(
                     binary, Files.createDirectories(directory.resolve(name)), name));
         }
+        cluster.members.forEach(setup);
         try {
             for (ServerProcess member : cluster.members) {
                 member.launch(cluster.initialCluster());
             }
-            for (ServerProcess member : cluster.members) {
-                member.awaitHealth();
-            }
             return cluster;
-        } catch (IOException | InterruptedException | RuntimeException failure) {
+        } catch (IOException failure) {
             cluster.close();
             throw failure;
         }
+    }
+
+    /// Waits until each member is healthy. Ends them all if one fails.
+    public ServerCluster healthy() throws InterruptedException {
+        try {
+            for (ServerProcess member : members) {
+                member.awaitHealth();
+            }
+            return this;
+        } catch (InterruptedException | RuntimeException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    /// Waits for some time. Fails if a member has exited.
+    public void pause(Duration time) throws InterruptedException {
+        for (ServerProcess member : members) {
+            member.pause(time.toMillis() / MEMBERS);
+        }
+    }
+
+    /// Resident memory of the largest member.
+    public double largestMegabytes() {
+        return members.stream().mapToDouble(member -> member.costs().rssMegabytes()).max()
+                .orElseThrow();
     }
 
     private String initialCluster() {

@@ -1,9 +1,6 @@
 package kv.bench.contest;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,11 +31,11 @@ public final class ServerProcess implements AutoCloseable {
     private final String binary;
     private final Path directory;
     private final String name;
-    private final int clientPort = freePort();
-    private final int peerPort = freePort();
+    private final int clientPort = Ports.free();
     private final List<String> flags = new ArrayList<>();
     private String endpoint = "http://127.0.0.1:" + clientPort;
     private String status = endpoint;
+    private String peer = "http://127.0.0.1:" + Ports.free();
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
     private Process process;
@@ -63,9 +60,20 @@ public final class ServerProcess implements AutoCloseable {
     /// @param key PEM file of its key
     public void secure(Path certificate, Path key) {
         endpoint = "https://127.0.0.1:" + clientPort;
-        status = "http://127.0.0.1:" + freePort();
+        status = "http://127.0.0.1:" + Ports.free();
         flags.addAll(List.of("--cert-file", certificate.toString(), "--key-file", key.toString(),
                 "--listen-metrics-urls", status));
+    }
+
+    /// Makes clients and other members connect with TLS and show a certificate. Must be called
+    /// before the start.
+    public void secure(Certificates files) {
+        secure(Path.of(files.file("server.crt")), Path.of(files.file("server.key")));
+        peer = peer.replace("http:", "https:");
+        addFlags("--client-cert-auth", "--trusted-ca-file", files.file("ca.crt"),
+                "--peer-client-cert-auth", "--peer-trusted-ca-file", files.file("ca.crt"),
+                "--peer-cert-file", files.file("peer.crt"),
+                "--peer-key-file", files.file("peer.key"));
     }
 
     /// Adds flags to those of every server. Must be called before the start.
@@ -85,14 +93,13 @@ public final class ServerProcess implements AutoCloseable {
 
     /// The part of `--initial-cluster` that describes this member.
     String initialCluster() {
-        return name + "=http://127.0.0.1:" + peerPort;
+        return name + "=" + peer;
     }
 
     /// Starts the server without waiting.
     ///
     /// @param initialCluster the value of `--initial-cluster` with all members
     void launch(String initialCluster) throws IOException {
-        String peer = "http://127.0.0.1:" + peerPort;
         List<String> command = new ArrayList<>(List.of(
                 binary,
                 "--name", name,
@@ -190,7 +197,9 @@ public final class ServerProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
         http.close();
     }
 
@@ -214,14 +223,6 @@ public final class ServerProcess implements AutoCloseable {
             return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
         } catch (IOException e) {
             return ""; // not up yet
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,0 +1,53 @@
+package kv.bench.contest;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kv.api.spi.client.ClientTls;
+
+/// An authority and its certificates for 127.0.0.1, all with RSA 2048, as kubeadm makes them.
+///
+/// @param directory contains the files
+public record Certificates(Path directory) {
+
+    private static final String NEW_KEY = "req -newkey rsa:2048 -nodes -keyout %1$s.key"
+            + " -subj /CN=%1$s ";
+
+    /// Creates the files with `openssl`.
+    public static Certificates create(Path directory) throws IOException, InterruptedException {
+        Certificates made = new Certificates(Files.createDirectories(directory).toAbsolutePath());
+        Files.writeString(directory.resolve("extensions"),
+                "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n");
+        made.openssl(NEW_KEY + "-x509 -days 30 -out ca.crt", "ca");
+        for (String owner : List.of("server", "peer", "client")) {
+            made.openssl(NEW_KEY + "-out %1$s.csr", owner);
+            made.openssl("x509 -req -in %1$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days 30"
+                    + " -extfile extensions -out %1$s.crt", owner);
+        }
+        return made;
+    }
+
+    private void openssl(String arguments, String owner) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(("openssl " + arguments.formatted(owner)).split(" "))
+                .directory(directory.toFile()).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IOException("openssl made no certificate: " + said);
+        }
+    }
+
+    /// The path of a file such as `ca.crt`, `server.crt` or `client.key`.
+    public String file(String name) {
+        return directory.resolve(name).toString();
+    }
+
+    /// The settings of a client that shows its certificate.
+    public ClientTls client() {
+        return new ClientTls(Optional.of(directory.resolve("client.crt")),
+                Optional.of(directory.resolve("client.key")),
+                Optional.of(directory.resolve("ca.crt")), false);
+    }
+}

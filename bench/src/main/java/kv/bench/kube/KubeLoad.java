@@ -1,0 +1,124 @@
+package kv.bench.kube;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import kv.bench.load.LoadResult;
+
+/// Writes 100 leases, 40 larger objects and 20 events a second, or a multiple of that, on a thread
+/// of its own. It watches all three kinds, and lists the first two every ten seconds. Used by one
+/// thread.
+public final class KubeLoad implements AutoCloseable {
+
+    private static final int WRITES_PER_SECOND = 160;
+    private static final List<Kind> MIX = List.of(Kind.LEASES, Kind.CONFIGMAPS, Kind.LEASES,
+            Kind.LEASES, Kind.EVENTS, Kind.CONFIGMAPS, Kind.LEASES, Kind.LEASES);
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int LIST_EVERY_S = 10;
+    /// Limits an open loop. A write that has to wait still counts from its scheduled time.
+    private static final int MOST_IN_FLIGHT = 2000;
+
+    private final ObjectStore store;
+    private final Map<Kind, Resource> resources = new EnumMap<>(Kind.class);
+    private final Tally tally = new Tally();
+    private final int inFlight;
+    private final Semaphore free;
+    private final CompletableFuture<Void> driver;
+    private volatile boolean ended;
+
+    /// What happened in a span of time.
+    ///
+    /// @param writes latencies of the writes, and the failures of all calls
+    /// @param longestGap the longest time without an acknowledged write, in seconds
+    public record Window(LoadResult writes, double longestGap) {
+    }
+
+    /// Starts the load. It closes the store at its end.
+    ///
+    /// @param scale multiplies the rate and the number of objects
+    /// @param clients number of writes in flight in a closed loop; 0 for the fixed rate
+    public KubeLoad(ObjectStore store, int scale, int clients) {
+        this.store = store;
+        this.inFlight = clients > 0 ? clients : MOST_IN_FLIGHT;
+        this.free = new Semaphore(inFlight);
+        try {
+            for (Kind kind : Kind.values()) {
+                resources.put(kind, new Resource(store, kind, scale));
+            }
+        } catch (RuntimeException failure) {
+            store.close();
+            throw failure;
+        }
+        long everyNs = clients > 0 ? 0 : SECOND_NS / WRITES_PER_SECOND / scale;
+        this.driver = CompletableFuture.runAsync(
+                () -> drive(everyNs), Thread.ofPlatform().name("load").daemon()::start);
+    }
+
+    private void drive(long everyNs) {
+        long startNs = System.nanoTime();
+        long second = 0;
+        for (long sent = 0; !ended; sent++) {
+            long scheduled = startNs + sent * everyNs;
+            while (System.nanoTime() < scheduled) {
+                LockSupport.parkNanos(scheduled - System.nanoTime());
+            }
+            free.acquireUninterruptibly();
+            long dueNs = everyNs > 0 ? scheduled : System.nanoTime();
+            write(MIX.get((int) (sent % MIX.size())), dueNs);
+            if ((dueNs - startNs) / SECOND_NS > second) {
+                tick(++second);
+            }
+        }
+    }
+
+    private void write(Kind kind, long dueNs) {
+        resources.get(kind).writeNext().whenComplete((revision, failure) -> {
+            if (failure == null) {
+                tally.written(dueNs);
+            } else {
+                tally.failed(failure);
+            }
+            free.release();
+        });
+    }
+
+    private void tick(long second) {
+        countFailure(store.tick(second));
+        if (second % (LIST_EVERY_S / 2) == 0) {
+            countFailure(store.list(second % LIST_EVERY_S == 0 ? Kind.CONFIGMAPS : Kind.LEASES));
+        }
+    }
+
+    private void countFailure(CompletableFuture<?> call) {
+        call.whenComplete((result, failure) -> {
+            if (failure != null) {
+                tally.failed(failure);
+            }
+        });
+    }
+
+    /// Returns what has happened since the previous call, or since the start.
+    public Window window() {
+        return tally.next();
+    }
+
+    /// Ends the load, and fails if an acknowledged write is lost.
+    public void verify() throws InterruptedException {
+        ended = true;
+        driver.join();
+        free.acquire(inFlight);
+        for (Resource resource : resources.values()) {
+            resource.verify();
+        }
+    }
+
+    @Override
+    public void close() {
+        ended = true;
+        store.close();
+    }
+}

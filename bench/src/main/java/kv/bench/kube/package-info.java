@@ -1,0 +1,6 @@
+/// The load of a Kubernetes cluster: renewed node leases, changed objects and events, with watches,
+/// lists and compactions.
+///
+/// [KubeLoad] has the schedule, and writes to an [ObjectStore]. [DirectStore] makes the calls that
+/// kube-apiserver makes. A [Ledger] checks that the watches report every acknowledged write.
+package kv.bench.kube;

@@ -1,0 +1,87 @@
+package kv.bench.production;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import kv.bench.contest.Certificates;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
+import kv.bench.kube.DirectStore;
+import kv.bench.kube.KubeLoad;
+import kv.bench.load.Clients;
+import kv.bench.load.LoadResult;
+
+/// Starts the servers of a turn with TLS, and connects to them.
+record Site(Contest.Turn turn, Certificates certificates) {
+
+    /// A load is accepted if at most one in this many requests fails.
+    private static final int BEARABLE = 100;
+
+    /// A part of a load, and what the members have spent on it.
+    record Spent(LoadResult load, double cpuSeconds) {
+
+        double cpuMillis() {
+            return cpuSeconds * 1e3 / load.answered();
+        }
+    }
+
+    static Site of(Contest.Turn turn) throws IOException, InterruptedException {
+        return new Site(turn, Certificates.create(turn.directory().resolve("tls")));
+    }
+
+    /// Starts three members, without waiting for them. The interval is that of kubeadm.
+    ServerCluster launch() throws IOException {
+        return ServerCluster.launch(turn.binary(), turn.directory(), member -> {
+            member.secure(certificates);
+            member.addFlags("--watch-progress-notify-interval", "5s");
+        });
+    }
+
+    /// A single member that is not started yet.
+    ServerProcess member() {
+        ServerProcess member = new ServerProcess(turn.binary(), turn.directory());
+        member.secure(certificates);
+        return member;
+    }
+
+    Clients connect(List<String> endpoints, int connections) {
+        return Clients.connect(endpoints, connections, certificates.client());
+    }
+
+    DirectStore direct(ServerCluster cluster, Duration eventTtl) {
+        return new DirectStore(cluster.endpoints(), certificates.client(), eventTtl);
+    }
+
+    /// Measures a running load from now on.
+    Spent observe(ServerCluster cluster, KubeLoad load, Duration time) throws InterruptedException {
+        report(load.window().writes());
+        double cpu = cluster.cpuSeconds();
+        cluster.pause(time);
+        return new Spent(accept(load.window().writes()), cluster.cpuSeconds() - cpu);
+    }
+
+    /// Prints the failed requests of a load, and fails if they spoil its figures.
+    LoadResult accept(LoadResult result) {
+        report(result);
+        if (result.answered() == 0 || result.failures() > result.answered() / BEARABLE) {
+            throw new IllegalStateException(
+                    "only " + result.answered() + " requests have succeeded");
+        }
+        return result;
+    }
+
+    /// Prints the failed requests of a load.
+    void report(LoadResult result) {
+        if (result.failure() != null) {
+            turn.progress().accept(String.format(Locale.ROOT, "  %,d failed, the first with: %s",
+                    result.failures(), result.failure().getMessage()));
+        }
+    }
+
+    void read(Measure measure, double value) {
+        turn.read(measure, value);
+    }
+}
