@@ -27,6 +27,8 @@ import kv.raft.model.SoftState.RoleKind;
 final class Follower implements Role {
 
     private final Raft raft;
+    /// The index in the last acknowledgement of an append in this term.
+    private long acknowledged;
 
     Follower(Raft raft) {
         this.raft = raft;
@@ -51,8 +53,12 @@ final class Follower implements Role {
             acknowledge(message.from(), log.commit());
         } else if (log.matches(message.prev())) {
             raft.merge(message.entries());
-            log.commitTo(Math.min(message.commit(), message.lastIndex()));
-            acknowledge(message.from(), message.lastIndex());
+            boolean commits = log.commitTo(Math.min(message.commit(), message.lastIndex()));
+            // A commit notice needs no second acknowledgement. If the first one was lost, the
+            // leader asks again after the next heartbeat, with an append that commits nothing.
+            if (!commits || !message.entries().isEmpty() || prevIndex != acknowledged) {
+                acknowledge(message.from(), message.lastIndex());
+            }
         } else {
             EntryId hint = log.newestUpTo(prevIndex, message.prev().term());
             raft.output().sendAfterPersist(AppendResponse.reject(
@@ -130,6 +136,7 @@ final class Follower implements Role {
     }
 
     private void acknowledge(long to, long index) {
+        acknowledged = index;
         raft.output().sendAfterPersist(AppendResponse.accept(to, raft.id(), raft.term(), index));
     }
 }
