@@ -28,6 +28,7 @@ import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
 import kv.member.local.LocalCalls;
 import kv.member.loop.Clock;
+import kv.member.loop.HostedLoop;
 import kv.member.loop.Loop;
 import kv.member.loop.LoopCall;
 import kv.member.loop.LoopThread;
@@ -42,8 +43,9 @@ import kv.transport.peer.PeerVersion;
 ///
 /// A cluster with one voter runs raft, log, apply and leases on a single thread, because passing
 /// work between threads would cost more there than running them in parallel saves. As soon as there
-/// is a second voter, the log has a thread of its own, and apply and leases share another. The
-/// storage engine always has its own thread, because its commits may wait for the disk.
+/// is a second voter, raft runs on the thread that serves the links to other members, the log has a
+/// thread of its own, and apply and leases share another. The storage engine always has its own
+/// thread, because its commits may wait for the disk.
 public final class KvServer implements RunningMember {
 
     /// How long a removed member continues to run, so that it can send pending responses and the
@@ -57,11 +59,15 @@ public final class KvServer implements RunningMember {
     private final LoopThread wal;
     private final LoopThread apply;
     private final LoopThread engine;
-    private final LoopCall walCall;
-    private final LoopCall applyCall;
+    private final Optional<HostedLoop> besideLinks;
+    private final Calls calls;
     private final AtomicBoolean separated = new AtomicBoolean();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile Optional<BackupThreads> backup = Optional.empty();
+
+    /// Wake the loops that change their thread.
+    private record Calls(LoopCall raft, LoopCall wal, LoopCall apply) {
+    }
 
     private KvServer(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
@@ -70,10 +76,12 @@ public final class KvServer implements RunningMember {
         wal = thread("kvd-wal", world);
         apply = thread("kvd-apply", world);
         engine = thread("kvd-engine", world);
-        walCall = new LoopCall(raftThread);
-        applyCall = new LoopCall(raftThread);
+        besideLinks = world.network().thread()
+                .map(links -> new HostedLoop(links, world.clock(), failure::complete));
+        calls = new Calls(
+                new LoopCall(raftThread), new LoopCall(raftThread), new LoopCall(raftThread));
         member = Member.check(config, bootstrap, engines, world,
-                new MemberLoops.Wakeups(raftThread, walCall, applyCall, engine), reads);
+                new MemberLoops.Wakeups(calls.raft(), calls.wal(), calls.apply(), engine), reads);
         member.state().store().awaitEngineBy(engine::await);
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
@@ -144,19 +152,25 @@ public final class KvServer implements RunningMember {
         member.tasks().publication().begin(ready);
     }
 
-    /// Moves the log, apply and leases to threads of their own once there is a second voter: the
-    /// leader has to send heartbeats even while the disk is slow or a large change is applied.
+    /// Separates the loops once there is a second voter: the leader has to send heartbeats even
+    /// while the disk is slow or a large change is applied.
     private void separateThreads(Membership now) {
         if (now.voters().size() > 1 && separated.compareAndSet(false, true)) {
             raftThread.part(this::moveLoops);
         }
     }
 
-    private void moveLoops(List<? extends Loop> given) {
-        walCall.redirect(wal);
-        applyCall.redirect(apply);
-        wal.resume(given.subList(0, 1));
-        apply.resume(given.subList(1, given.size()));
+    private List<? extends Loop> moveLoops(List<? extends Loop> loops) {
+        calls.wal().redirect(wal);
+        calls.apply().redirect(apply);
+        wal.resume(loops.subList(1, 2));
+        apply.resume(loops.subList(2, loops.size()));
+        if (besideLinks.isEmpty()) {
+            return loops.subList(0, 1);
+        }
+        calls.raft().redirect(besideLinks.get());
+        besideLinks.get().resume(loops.getFirst());
+        return List.of();
     }
 
     private Membership membership() {
@@ -310,6 +324,7 @@ public final class KvServer implements RunningMember {
         }
         backup.ifPresent(BackupThreads::close);
         raftThread.close();
+        besideLinks.ifPresent(HostedLoop::close);
         wal.close();
         apply.close();
         member.state().store().stopReads();

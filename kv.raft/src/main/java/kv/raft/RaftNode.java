@@ -184,6 +184,18 @@ public final class RaftNode {
         raft.applied(index);
     }
 
+    /// Whether [#persisted] should be called as soon as a write is durable. Otherwise the call
+    /// delays nothing if it is made before the node's next input.
+    public boolean awaitsDisk() {
+        return raft.awaitsDisk();
+    }
+
+    /// Whether [#applied] should be called as soon as an entry is applied. Otherwise the call
+    /// delays nothing if it is made before the node's next input.
+    public boolean awaitsApply() {
+        return raft.awaitsApply();
+    }
+
     /// Reports that the entries for which [LogStorage] returned [LogStorage.NotLoaded] are now
     /// loaded.
     public void entriesLoaded() {

@@ -186,6 +186,11 @@ public final class LogTail implements LogStorage {
         }
     }
 
+    /// Index of the newest entry that is reported as applied.
+    long appliedIndex() {
+        return applied;
+    }
+
     /// Removes applied entries from memory while the limit is exceeded.
     public void applied(long index) {
         applied = Math.max(applied, index);

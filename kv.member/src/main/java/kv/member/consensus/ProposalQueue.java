@@ -33,6 +33,8 @@ final class ProposalQueue {
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int SMOOTHING = 8;
+    /// Number of batches between two that are timed, because timing costs a wake-up.
+    private static final int UNTIMED = 7;
 
     private final Mailbox<PendingProposal> arrived;
     private final BooleanSupplier engineBehind;
@@ -43,6 +45,7 @@ final class ProposalQueue {
     /// The small proposal that is being timed; null if there is none.
     private PendingProposal timed;
     private boolean timedAlone;
+    private int untimed;
     private long usualNs = MAX_BATCH_BYTES * NS_PER_BYTE / SMOOTHING;
     private long nextCheckNs = Long.MAX_VALUE;
     /// When [#large] was last empty or swept.
@@ -82,7 +85,8 @@ final class ProposalQueue {
                 bytes += next.payload().sizeBytes();
             }
         }
-        if (timed == null && bytes > 0) {
+        if (timed == null && bytes > 0 && --untimed < 0) {
+            untimed = UNTIMED;
             timed = batch.getLast();
             timedAlone = window.isEmpty();
         }
@@ -134,6 +138,11 @@ final class ProposalQueue {
             cancel.accept(proposal);
         }
         return proposal.answered();
+    }
+
+    /// Whether [#fill] must be called as soon as a proposal is applied.
+    boolean awaitsApply() {
+        return large.size() > 0 || timed != null;
     }
 
     /// When [#fill] must be called although nothing has happened; [Long#MAX_VALUE] for never.

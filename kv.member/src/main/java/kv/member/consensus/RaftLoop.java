@@ -34,7 +34,6 @@ public final class RaftLoop implements Loop {
 
     private static final Log LOG = Log.of(RaftLoop.class);
     private static final int MAX_READS = 4096;
-    private static final int MAX_EVENTS = 1024;
 
     private final RaftNode node;
     private final LogTail log;
@@ -43,7 +42,7 @@ public final class RaftLoop implements Loop {
     private final WaitingProposals waiting;
     private final ProposalQueue proposals;
     private final Mailbox<ReadRequest> reads;
-    private final Mailbox<RaftEvent> events;
+    private final RaftInbox events;
     private final ReadIndexBatches readIndex;
     private final Outbox outbox = new Outbox();
     private final LogWrites writes;
@@ -94,7 +93,7 @@ public final class RaftLoop implements Loop {
         this.waiting = new WaitingProposals(registry, outputs::timeout);
         this.proposals = new ProposalQueue(wakeup, outputs::engineBehind, this::cancel);
         this.reads = new Mailbox<>(wakeup);
-        this.events = new Mailbox<>(wakeup);
+        this.events = new RaftInbox(wakeup);
         this.readIndex = new ReadIndexBatches(
                 timing.readRetryNs(), timing.firstReadContext());
     }
@@ -149,7 +148,7 @@ public final class RaftLoop implements Loop {
     @Override
     public int doWork(long nowNs) {
         int work = tickIfDue(nowNs);
-        work += events.drain(MAX_EVENTS, this::process);
+        work += events.drain(this::process);
         confChanges.offer(node);
         work += proposeBatch(nowNs);
         work += reads.drain(MAX_READS, readIndex::join);
@@ -165,7 +164,11 @@ public final class RaftLoop implements Loop {
         }
         moves.complete(nowNs, state.view(), outbox);
         outbox.flush();
-        return work;
+        return events.await(node.awaitsDisk(), awaitsApply()) ? work + 1 : work;
+    }
+
+    private boolean awaitsApply() {
+        return node.awaitsApply() || proposals.awaitsApply() || waiting.awaitsApply(node.term());
     }
 
     @Override
@@ -449,10 +452,19 @@ public final class RaftLoop implements Loop {
         for (ReadState read : ready.readStates()) {
             ReadBatch batch = readIndex.answered(read);
             if (batch != null) {
-                outputs.confirmed(batch);
+                serve(batch);
             }
         }
         ready.losses().forEach(outputs::refused);
+    }
+
+    /// Reads go through kvd-apply only if they may have to wait for it.
+    private void serve(ReadBatch confirmed) {
+        if (confirmed.index() <= log.appliedIndex()) {
+            confirmed.readers().forEach(read -> outbox.add(read.loop(), read));
+        } else {
+            outputs.confirmed(confirmed);
+        }
     }
 
     private void send(List<Message> messages) {

@@ -53,6 +53,11 @@ final class WaitingProposals {
         }
     }
 
+    /// Whether the first entry of the given term is not yet applied.
+    boolean awaitsApply(long term) {
+        return settledTerm < term;
+    }
+
     /// Fails the proposals that have timed out or are probably lost. Called for each tick.
     ///
     /// @param refused receives each failed proposal

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// A platform thread that runs one or more loops until it is closed.
 ///
@@ -26,7 +27,7 @@ public final class LoopThread implements Wakeup, AutoCloseable {
     private boolean fresh;
     private volatile boolean resting;
     private volatile boolean stopping;
-    private volatile Consumer<List<? extends Loop>> parting;
+    private volatile UnaryOperator<List<? extends Loop>> parting;
 
     /// @param name the thread's name, such as `kvd-raft`
     /// @param onFailure called on this thread with the exception that ended it
@@ -55,11 +56,11 @@ public final class LoopThread implements Wakeup, AutoCloseable {
         thread.start();
     }
 
-    /// Hands over all loops except the first, between two rounds. Any thread; must be called only
-    /// once.
+    /// Hands over loops between two rounds. Any thread; must be called only once.
     ///
-    /// @param takers called on this thread with the loops that it no longer runs
-    public void part(Consumer<List<? extends Loop>> takers) {
+    /// @param takers called on this thread with its loops; returns those that it still runs. With
+    ///     none, the thread ends
+    public void part(UnaryOperator<List<? extends Loop>> takers) {
         parting = takers;
         wake();
     }
@@ -115,11 +116,10 @@ public final class LoopThread implements Wakeup, AutoCloseable {
             if (fresh) {
                 loops.forEach(Loop::onStart);
             }
-            while (!stopping) {
+            while (!stopping && !loops.isEmpty()) {
                 if (parting != null) {
                     giveAway();
-                }
-                if (round() == 0) {
+                } else if (round() == 0) {
                     rest();
                 }
             }
@@ -130,11 +130,9 @@ public final class LoopThread implements Wakeup, AutoCloseable {
     }
 
     private void giveAway() {
-        Consumer<List<? extends Loop>> takers = parting;
+        UnaryOperator<List<? extends Loop>> takers = parting;
         parting = null;
-        List<? extends Loop> given = loops.subList(1, loops.size());
-        loops = List.of(loops.getFirst());
-        takers.accept(given);
+        loops = List.copyOf(takers.apply(loops));
     }
 
     private int round() {

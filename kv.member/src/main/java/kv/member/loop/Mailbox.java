@@ -26,6 +26,16 @@ public final class Mailbox<T> {
         owner.wake();
     }
 
+    /// Adds an item that can wait for the owner's next turn.
+    public void leave(T item) {
+        queue.add(item);
+    }
+
+    /// Wakes the owner.
+    public void wake() {
+        owner.wake();
+    }
+
     /// Removes and returns the next item; null if the queue is empty. Only the owning loop may call
     /// this.
     public T poll() {

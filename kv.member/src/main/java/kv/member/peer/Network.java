@@ -3,8 +3,10 @@ package kv.member.peer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import kv.api.pb.raftpb.Message;
 import kv.transport.peer.PeerEvents;
@@ -31,6 +33,12 @@ public interface Network {
 
     /// Opens the links from a member to the others. Called once.
     PeerLinks links(PeerIdentity self, PeerEvents events);
+
+    /// The single thread that serves all links, if there is one. It runs until the member is
+    /// closed.
+    default Optional<ScheduledExecutorService> thread() {
+        return Optional.empty();
+    }
 
     /// Whether a transport plugin of this member dials URLs with a scheme that etcd lacks.
     default boolean dials(String scheme) {

@@ -49,8 +49,8 @@ class ProposalQueueTest {
         return batch;
     }
 
-    private void commitSmallOnes(long latencyNs) {
-        for (int i = 0; i < 100; i++) {
+    private void commitSmallOnes(int count, long latencyNs) {
+        for (int i = 0; i < count; i++) {
             put("b:1", SMALL);
             batch().forEach(PendingProposal::claim);
             nowNs += latencyNs;
@@ -78,7 +78,7 @@ class ProposalQueueTest {
 
     @Test
     void theWindowIsSmallWhereCommitsAreFast() {
-        commitSmallOnes(MS / 10);
+        commitSmallOnes(800, MS / 10);
         flood(MEDIUM, 1_000);
 
         assertEquals(16, batch().size());
@@ -86,7 +86,7 @@ class ProposalQueueTest {
 
     @Test
     void theWindowIsLargeWhereCommitsAreSlow() {
-        commitSmallOnes(50 * MS);
+        commitSmallOnes(800, 50 * MS);
         flood(MEDIUM, 1_000);
 
         assertEquals(381, batch().size(), 1);
@@ -94,10 +94,10 @@ class ProposalQueueTest {
 
     @Test
     void aFloodThatSlowsCommitsDoesNotEnlargeItsWindow() {
-        commitSmallOnes(MS / 10);
+        commitSmallOnes(800, MS / 10);
         flood(MEDIUM, 1_000);
         List<PendingProposal> first = batch();
-        commitSmallOnes(4 * MS);
+        commitSmallOnes(100, 4 * MS);
         first.forEach(PendingProposal::claim);
 
         assertEquals(first.size(), batch().size());

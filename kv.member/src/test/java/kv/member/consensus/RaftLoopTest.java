@@ -15,7 +15,6 @@ import kv.member.command.CommandPayload;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalRegistry;
-import kv.member.loop.Wakeup;
 import kv.raft.RaftNode;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;
@@ -49,6 +48,7 @@ class RaftLoopTest {
     private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
     private RaftLoop loop;
     private long nowNs = 1;
+    private int wakes;
 
     @Test
     void aLeaderWithAStalledDiskTransfersLeadership() {
@@ -134,6 +134,76 @@ class RaftLoopTest {
         turn();
         assertEquals(1, outside.confirmed.size());
         assertEquals(1, outside.confirmed.getFirst().index());
+    }
+
+    @Test
+    void aReadOfAppliedEntriesDoesNotPassThroughApply() {
+        leadAndApplyFirstEntry();
+        Read read = new Read();
+        loop.read(read);
+        turn();
+        assertFalse(read.ran);
+        receive(new HeartbeatResponse(1, 2, 1, outside.sent(Heartbeat.class).getLast().context()));
+        assertTrue(read.ran);
+        assertEquals(List.of(), outside.confirmed);
+    }
+
+    @Test
+    void theDiskWakesALeaderOnlyIfItsOwnCopyCouldCommit() {
+        leadAndApplyFirstEntry();
+        outside.diskWorks = false;
+        propose(1, 100 * TICK_NS);
+        assertFalse(wakes(new RaftEvent.Persisted(outside.written)));
+        receive(AppendResponse.accept(1, 2, 1, 2));
+        assertEquals(2, outside.applied.getLast().index());
+
+        propose(2, 100 * TICK_NS);
+        receive(AppendResponse.accept(1, 2, 1, 3));
+        assertTrue(wakes(new RaftEvent.Persisted(outside.written)));
+        turn();
+        assertEquals(3, outside.applied.getLast().index());
+    }
+
+    @Test
+    void theDiskWakesASoleVoter() {
+        lead(1);
+        outside.diskWorks = false;
+        propose(1, 100 * TICK_NS);
+        assertTrue(wakes(new RaftEvent.Persisted(outside.written)));
+    }
+
+    @Test
+    void applyWakesAFollowerOnlyForANewTermOrWhileEntriesWaitForIt() {
+        begin(1, 2, 3);
+        Payload large = CommandPayload.ofBytes(new byte[1 << 20]);
+        List<Entry> entries = List.of(new Entry(1, 1, EntryKind.NORMAL, Payload.EMPTY),
+                new Entry(1, 2, EntryKind.NORMAL, large), new Entry(1, 3, EntryKind.NORMAL, large));
+        receive(new Append(1, 2, 1, EntryId.ZERO, entries, 1));
+        assertTrue(wakes(new RaftEvent.Applied(1)));
+        receive(new Heartbeat(1, 2, 1, 3, Context.EMPTY));
+        assertEquals(2, outside.applied.size());
+        assertTrue(wakes(new RaftEvent.Applied(2)));
+        turn();
+        assertEquals(3, outside.applied.size());
+        assertFalse(wakes(new RaftEvent.Applied(3)));
+    }
+
+    private void leadAndApplyFirstEntry() {
+        lead(1, 2, 3);
+        receive(AppendResponse.accept(1, 2, 1, 1));
+        loop.tell(new RaftEvent.Applied(1));
+        turn();
+    }
+
+    private boolean wakes(RaftEvent event) {
+        int before = wakes;
+        loop.tell(event);
+        return wakes > before;
+    }
+
+    private void receive(Message message) {
+        loop.tell(new RaftEvent.Received(message, RaftLoopTest::nothing));
+        turn();
     }
 
     @Test
@@ -230,7 +300,7 @@ class RaftLoopTest {
         RaftNode node = new RaftNode(RaftConfig.of(1, bound -> 0), log, 0);
         RaftLoop.Timing timing =
                 new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, 1000 * TICK_NS, true, 100, 0);
-        loop = new RaftLoop(node, log, timing, outside, registry, Wakeup.NONE);
+        loop = new RaftLoop(node, log, timing, outside, registry, () -> wakes++);
         loop.doWork(nowNs);
     }
 
@@ -272,6 +342,8 @@ class RaftLoopTest {
 
     private static final class Read implements ReadRequest {
 
+        private boolean ran;
+
         @Override
         public Executor loop() {
             return Runnable::run;
@@ -284,7 +356,7 @@ class RaftLoopTest {
 
         @Override
         public void run() {
-            // the apply loop is not part of this test
+            ran = true;
         }
 
         @Override

@@ -64,8 +64,9 @@ class LoopThreadTest {
         CompletableFuture<Void> gone = new CompletableFuture<>();
         first.part(given -> {
             call.redirect(second);
-            second.resume(given);
+            second.resume(given.subList(1, 2));
             gone.complete(null);
+            return given.subList(0, 1);
         });
         gone.get(10, TimeUnit.SECONDS);
 

@@ -248,6 +248,14 @@ final class Leader implements Role {
         noteDurable();
     }
 
+    /// Until another member has acknowledged more, the own copy commits nothing.
+    @Override
+    public boolean awaitsDisk() {
+        ConfState membership = raft.membership();
+        return membership.voters().size() < 2 || membership.isJoint()
+                || tracker.highestMatch() > own.match() || log.commit() > own.match();
+    }
+
     private void noteDurable() {
         if (own.acknowledge(log.durableIndex())) {
             maybeCommit();
@@ -385,6 +393,11 @@ final class Leader implements Role {
     @Override
     public void applied() {
         maybeLeaveJoint();
+    }
+
+    @Override
+    public boolean awaitsApply() {
+        return lastConfIndex > log.applied();
     }
 
     /// Leaves a joint membership that ends automatically, after the change that entered it is

@@ -293,6 +293,15 @@ public final class Raft {
         role.applied();
     }
 
+    public boolean awaitsDisk() {
+        return role.awaitsDisk();
+    }
+
+    /// Without a leader, a campaign may wait.
+    public boolean awaitsApply() {
+        return lead() == 0 || log.holdsCommitted() || role.awaitsApply();
+    }
+
     /// Ignores changes that are older than an installed snapshot: its membership already contains
     /// them.
     public ConfState applyConfChange(ConfChange change) {

@@ -221,7 +221,12 @@ final class RaftLog {
     /// allows more.
     boolean hasCommitted() {
         return !loading && !unstable.hasSnapshot() && applying.totalBytes() < applyingBytesLimit
-                && handedOut < Math.min(commit, durableIndex());
+                && holdsCommitted();
+    }
+
+    /// Whether there are committed entries that could be applied, but were not handed out.
+    boolean holdsCommitted() {
+        return handedOut < Math.min(commit, durableIndex());
     }
 
     /// Returns the next committed entries to apply; none if the storage must load them first.

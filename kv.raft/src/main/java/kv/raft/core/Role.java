@@ -65,6 +65,16 @@ sealed interface Role permits Follower, Campaigner, Leader {
     default void applied() {
     }
 
+    /// Whether [#persisted] could have an effect now.
+    default boolean awaitsDisk() {
+        return true;
+    }
+
+    /// Whether something of this role waits for [#applied].
+    default boolean awaitsApply() {
+        return false;
+    }
+
     /// Called when the membership has changed.
     default void membershipChanged() {
     }

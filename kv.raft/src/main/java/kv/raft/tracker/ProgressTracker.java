@@ -76,6 +76,15 @@ public final class ProgressTracker {
         return voters.committedIndex(matches);
     }
 
+    /// The newest index that any member holds durably.
+    public long highestMatch() {
+        long highest = 0;
+        for (Progress progress : progresses) {
+            highest = Math.max(highest, progress.match());
+        }
+        return highest;
+    }
+
     /// The number of the newest read-index request that a quorum has confirmed.
     public long confirmedRead() {
         return voters.committedIndex(reads);

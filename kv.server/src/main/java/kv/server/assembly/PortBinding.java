@@ -26,6 +26,12 @@ record PortBinding(ServerConfig config, TlsPorts tls, PortAssembler assembler) {
                 (port, piece, part) -> assembly.add(part(port, piece), part)));
     }
 
+    /// Returns a binding whose connections belong to other event loops.
+    PortBinding on(EventLoops loops) {
+        return new PortBinding(config, tls, new PortAssembler(
+                assembler.plugins(), loops, assembler.metrics(), assembler.owner()));
+    }
+
     private static Part part(Port port, PortAssembler.Piece piece) {
         boolean peer = port == Port.PEER;
         return switch (piece) {

@@ -118,7 +118,8 @@ final class ServerAssembler {
         tls.bind(metrics.registry());
         var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         LOG.info("configuring peer listeners", "listen-peer-urls", config.listen().peer());
-        List<Listener> peers = binding.peers();
+        EventLoops peerLoop = assembly.add(Part.EVENT_LOOPS, EventLoops.openOne("kvd-peer"));
+        List<Listener> peers = binding.on(peerLoop).peers();
         LOG.info("configuring client listeners", "listen-client-urls", config.listen().client());
         List<Listener> clients = binding.clients("listen-client-urls", config.listen().client());
         List<Listener> http =
@@ -128,8 +129,8 @@ final class ServerAssembler {
                 urls(config.listen().client(), clients));
         EffectiveConfig.log(config);
         new MemoryReport(memory, config.storage().options()).log();
-        var network = new NettyNetwork(loops, metrics.registry(), memory.plan(), NettyNetwork
-                .dialer(config, loops, tls, config.timing().electionMs())
+        var network = new NettyNetwork(peerLoop, metrics.registry(), memory.plan(), NettyNetwork
+                .dialer(config, peerLoop, tls, config.timing().electionMs())
                 .over(plugins.byScheme()));
         ports = new Ports(peers, clients, http, metrics, binding, network, memory);
         return config.listen().client();

@@ -1,7 +1,9 @@
 package kv.server.port;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.InternalLimits;
@@ -18,7 +20,7 @@ import kv.transport.peer.client.PeerClient;
 import kv.transport.peer.client.PeerRequest;
 import kv.transport.peer.link.NettyPeerLinks;
 
-/// Connections to other members, on the process's event loops.
+/// Connections to other members, on one event loop.
 public final class NettyNetwork implements Network {
 
     private static final int DIAL_BASE_MS = 1_000;
@@ -30,6 +32,7 @@ public final class NettyNetwork implements Network {
     private final long linkBytes;
     private NettyPeerLinks opened;
 
+    /// @param loops a single loop, which also serves the peer port
     /// @param dialer opens the connections; see [#dialer]
     public NettyNetwork(EventLoops loops, MetricRegistry metrics, MemoryPlan plan, Dialer dialer) {
         this.linkBytes = InternalLimits.linkBytes(plan);
@@ -47,6 +50,11 @@ public final class NettyNetwork implements Network {
         Dialer any = new Dialer(loops, DIAL_BASE_MS + (int) electionMs, tls::toPeers)
                 .throughSystemProxies();
         return config.process().localAddress().map(any::from).orElse(any);
+    }
+
+    @Override
+    public Optional<ScheduledExecutorService> thread() {
+        return Optional.of(loops.group().next());
     }
 
     @Override

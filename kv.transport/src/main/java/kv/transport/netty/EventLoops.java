@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 /// The server's assembly owns this object and closes it after the last listener.
 public final class EventLoops implements AutoCloseable {
 
+    private static final String NAME = "kvd-net";
     private static final long STOP_LIMIT_MS = 2_000;
 
     private final EventLoopGroup group;
@@ -33,18 +34,22 @@ public final class EventLoops implements AutoCloseable {
 
     /// Starts `threads` event loops named `kvd-net-…`, with epoll if possible.
     public static EventLoops open(int threads) {
-        return Epoll.isAvailable()
-                ? open(threads, EpollIoHandler.newFactory(), true)
-                : openNio(threads);
+        return open(NAME, threads, Epoll.isAvailable());
+    }
+
+    /// Starts a single event loop whose thread has the given name, with epoll if possible.
+    public static EventLoops openOne(String name) {
+        return open(name, 1, Epoll.isAvailable());
     }
 
     /// Starts `threads` event loops with NIO, even if epoll is available.
     public static EventLoops openNio(int threads) {
-        return open(threads, NioIoHandler.newFactory(), false);
+        return open(NAME, threads, false);
     }
 
-    private static EventLoops open(int threads, IoHandlerFactory io, boolean epoll) {
-        var names = new DefaultThreadFactory("kvd-net", true);
+    private static EventLoops open(String name, int threads, boolean epoll) {
+        IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        var names = new DefaultThreadFactory(name, true);
         return new EventLoops(ShortTurnLoop.group(threads, names, io), epoll);
     }
 
