@@ -12,6 +12,12 @@ public interface LeaderLeases {
     /// Renews a lease. If this member does not lead, refuses with etcd's error text.
     void renewHere(Renewal renewal);
 
+    /// Renews many leases, if this member leads.
+    ///
+    /// @param answer receives a TTL for each id: 0 if the lease does not exist, and a negative one
+    ///     if the lease needs a request of its own
+    void renewAllHere(long[] ids, Consumer<long[]> answer, Consumer<KvException> refused);
+
     /// Reports the remaining time of a lease, if this member leads.
     ///
     /// @param answer receives the response; its granted TTL is 0 if the lease does not exist

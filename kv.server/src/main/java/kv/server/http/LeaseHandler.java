@@ -14,11 +14,13 @@ import kv.api.spi.http.HttpHandler;
 import kv.member.lease.LeaderLeases;
 import kv.member.lease.Renewal;
 import kv.member.peer.LeaseMessages;
+import kv.member.peer.RenewalBatch;
 import kv.transport.http.PlainText;
 
 /// `/leases` and `/leases/internal` on the peer port. Followers forward their clients' lease
 /// requests to the leader here. 404 means that the lease does not exist. The leader must therefore
 /// always serve these paths: otherwise followers would report live leases as expired.
+/// Followers that run kvd send their renewals as a [RenewalBatch].
 public final class LeaseHandler implements HttpHandler {
 
     private static final String RENEW = "/leases";
@@ -47,6 +49,7 @@ public final class LeaseHandler implements HttpHandler {
         try {
             switch (exchange.path()) {
                 case RENEW -> renew(exchange, LeaseKeepAliveRequest.parseFrom(exchange.body()));
+                case RenewalBatch.PATH -> renewAll(exchange);
                 case TIME_TO_LIVE -> timeToLive(exchange, LeaseTimeToLiveRequest.parseFrom(
                         LeaseMessages.unwrap(exchange.body())));
                 default -> PlainText.error(exchange, BAD_REQUEST,
@@ -74,6 +77,15 @@ public final class LeaseHandler implements HttpHandler {
                 PlainText.error(exchange, BAD_REQUEST, reason.getMessage());
             }
         }));
+    }
+
+    /// A refusal has a status of 500, because one of 400 means that batches are unknown here.
+    private void renewAll(HttpExchange exchange) {
+        RenewalBatch.decode(exchange.body()).ifPresentOrElse(
+                ids -> desk.renewAllHere(ids,
+                        ttls -> exchange.respond(200, Map.of(), RenewalBatch.encode(ttls)),
+                        refusal -> PlainText.error(exchange, FAILED, refusal.getMessage())),
+                () -> PlainText.error(exchange, BAD_REQUEST, "error unmarshalling request"));
     }
 
     private void timeToLive(HttpExchange exchange, LeaseTimeToLiveRequest request) {

@@ -6,8 +6,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
@@ -20,6 +23,7 @@ import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.member.consensus.RaftLoop;
+import kv.member.consensus.RaftView;
 import kv.member.lease.LeaderLeases;
 import kv.member.lease.LeaseLoop;
 import kv.member.lease.Renewal;
@@ -27,12 +31,13 @@ import kv.member.loop.Clock;
 import kv.member.peer.LeaseMessages;
 import kv.member.peer.Network;
 import kv.member.service.ServiceContext;
+import kv.store.schema.MemberRow;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 
 /// Answers requests about the remaining time of leases, which only the leader knows: here if this
-/// member leads, otherwise by a request to the leader's peer port. Repeats the request until it
-/// succeeds or times out. Any thread.
+/// member leads, otherwise by a request to the leader's peer port, for renewals in batches.
+/// Repeats the request until it succeeds or times out. Any thread.
 public final class LeaseRouting implements LeaderLeases {
 
     private static final long PAUSE_MS = 50;
@@ -55,6 +60,8 @@ public final class LeaseRouting implements LeaderLeases {
     /// The size of a list of keys is unknown until the leader has sent it, so few are fetched at
     /// a time, and only while there is memory for responses.
     private final Semaphore keyLists = new Semaphore(MAX_KEY_LISTS);
+    /// Null until a request is forwarded.
+    private Leader known;
 
     /// @param times creates the responses if this member leads
     /// @param raft identifies the leader
@@ -77,17 +84,23 @@ public final class LeaseRouting implements LeaderLeases {
 
     /// Renews a lease, on this member or on the leader.
     void renew(Renewal renewal) {
-        byte[] body = LeaseKeepAliveRequest.newBuilder()
-                .setID(renewal.leaseId()).build().toByteArray();
         renewing.incrementAndGet();
         Renewal.Outcome outcome = new Counted(renewal.outcome(), renewing);
-        ask(new Query("/leases", body, renewal.loop()::execute,
-                answer -> outcome.renewed(answer.status() == NOT_FOUND ? 0
-                        : LeaseKeepAliveResponse.parseFrom(answer.body()).getTTL()),
-                outcome::refused,
+        var counted = new Renewal(renewal.leaseId(), renewal.loop(), outcome);
+        ask(new Query(renewal.loop(), outcome::refused,
                 refused -> renewHere(new Renewal(renewal.leaseId(), renewal.loop(),
                         new Attempt(outcome, refused))),
-                clock.nowNs() + timeoutNs, false));
+                (query, leader) -> leader.lane().forward(new RenewalLane.Forwarded(counted,
+                        () -> renewAlone(counted, query, leader), () -> retryLater(query))),
+                clock.nowNs() + timeoutNs));
+    }
+
+    private void renewAlone(Renewal renewal, Query query, Leader leader) {
+        byte[] body = LeaseKeepAliveRequest.newBuilder()
+                .setID(renewal.leaseId()).build().toByteArray();
+        await(query, post(leader, "/leases", body),
+                answer -> renewal.outcome().renewed(answer.status() == NOT_FOUND ? 0
+                        : LeaseKeepAliveResponse.parseFrom(answer.body()).getTTL()));
     }
 
     /// Takes a renewal out of the count when it ends.
@@ -129,11 +142,22 @@ public final class LeaseRouting implements LeaderLeases {
     void timeToLive(CallContext call, LeaseTimeToLiveRequest request,
             Supplier<LeaseTimeToLiveResponse> missing,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
-        ask(new Query("/leases/internal", LeaseMessages.wrap(request), Runnable::run,
-                found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
-                        : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body()))),
-                refused, failed -> timeToLiveHere(call, request, answer, failed),
-                clock.nowNs() + timeoutNs, request.getKeys()));
+        Done done = found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
+                : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body())));
+        ask(new Query(Runnable::run, refused,
+                failed -> timeToLiveHere(call, request, answer, failed),
+                (query, leader) -> timeToLiveThere(request, query, leader, done),
+                clock.nowNs() + timeoutNs));
+    }
+
+    private void timeToLiveThere(
+            LeaseTimeToLiveRequest request, Query query, Leader leader, Done done) {
+        if (request.getKeys() && (context.pool().memory().scarce() || !keyLists.tryAcquire())) {
+            retryLater(query);
+            return;
+        }
+        await(query, post(leader, "/leases/internal", LeaseMessages.wrap(request))
+                .whenComplete((_, _) -> keyLists.release(request.getKeys() ? 1 : 0)), done);
     }
 
     @Override
@@ -144,6 +168,16 @@ public final class LeaseRouting implements LeaderLeases {
         }
         context.reads().linearizable(ClientCall.unlimited(), () -> times.leases().renew(renewal),
                 refusal -> refuse(renewal, refusal));
+    }
+
+    @Override
+    public void renewAllHere(long[] ids, Consumer<long[]> answer, Consumer<KvException> refused) {
+        if (!raft.view().leads()) {
+            refused.accept(notPrimary());
+            return;
+        }
+        context.reads().linearizable(ClientCall.unlimited(),
+                () -> BatchResults.renew(ids, times.leases(), clock, answer), refused::accept);
     }
 
     private static void refuse(Renewal renewal, KvException refusal) {
@@ -173,16 +207,21 @@ public final class LeaseRouting implements LeaderLeases {
 
     /// A request that only the leader can answer.
     ///
-    /// @param loop the executor that calls `done` or `refused`
-    /// @param done receives the leader's response, with status 200 or 404
+    /// @param loop the executor that receives the result
     /// @param refused receives the error after a timeout
     /// @param here answers the request if this member leads; if that fails, it passes the error to
     ///     its argument
-    private record Query(String path, byte[] body, Consumer<Runnable> loop, Done done,
-            Consumer<KvException> refused, Consumer<Consumer<KvException>> here, long deadlineNs,
-            boolean withKeys) {
+    /// @param there sends the request if another member leads
+    private record Query(Executor loop, Consumer<KvException> refused,
+            Consumer<Consumer<KvException>> here, BiConsumer<Query, Leader> there,
+            long deadlineNs) {
     }
 
+    /// The leader of a term, and the way to it.
+    private record Leader(long term, List<String> peerUrls, List<URI> urls, RenewalLane lane) {
+    }
+
+    /// Receives the leader's response, with status 200 or 404.
     private interface Done {
 
         void take(PeerAnswer answer) throws InvalidProtocolBufferException;
@@ -192,36 +231,44 @@ public final class LeaseRouting implements LeaderLeases {
         if (clock.nowNs() - query.deadlineNs() >= 0) {
             ErrorCode reason = raft.view().hasLeader()
                     ? ErrorCode.TIMEOUT : ErrorCode.NO_LEADER;
-            query.loop().accept(
-                    () -> query.refused().accept(new KvException(reason)));
+            query.loop().execute(() -> query.refused().accept(new KvException(reason)));
             return;
         }
-        if (raft.view().leads()) {
+        RaftView view = raft.view();
+        if (view.leads()) {
             query.here().accept(reason -> refusedHere(query, reason));
             return;
         }
-        List<URI> leader = context.cluster().membership().find(raft.view().leader())
-                .map(member -> member.peerUrls().stream().map(URI::create).toList())
-                .orElse(List.of());
-        if (leader.isEmpty() || query.withKeys() && (context.pool().memory().scarce()
-                || !keyLists.tryAcquire())) {
+        List<String> urls = context.cluster().membership().find(view.leader())
+                .map(MemberRow::peerUrls).orElse(List.of());
+        if (urls.isEmpty()) {
             retryLater(query);
-            return;
+        } else {
+            query.there().accept(query, leader(view.term(), urls));
         }
-        network.askAny(leader, url -> new PeerRequest("POST", url, query.path(),
-                        Map.of("Content-Type", "application/protobuf"), query.body(), ASK_MS)
-                        .asRepeatable())
-                .whenComplete((answer, failure) -> {
-                    if (query.withKeys()) {
-                        keyLists.release();
-                    }
-                    if (failure == null
-                            && (answer.status() == OK || answer.status() == NOT_FOUND)) {
-                        query.loop().accept(() -> take(query, answer));
-                    } else {
-                        retryLater(query);
-                    }
-                });
+    }
+
+    private synchronized Leader leader(long term, List<String> peerUrls) {
+        if (known == null || known.term() != term || !known.peerUrls().equals(peerUrls)) {
+            List<URI> urls = peerUrls.stream().map(URI::create).toList();
+            known = new Leader(term, peerUrls, urls, new RenewalLane(urls, network, ASK_MS));
+        }
+        return known;
+    }
+
+    private CompletableFuture<PeerAnswer> post(Leader leader, String path, byte[] body) {
+        return network.askAny(leader.urls(), url -> new PeerRequest("POST", url, path,
+                Map.of("Content-Type", "application/protobuf"), body, ASK_MS).asRepeatable());
+    }
+
+    private void await(Query query, CompletableFuture<PeerAnswer> response, Done done) {
+        response.whenComplete((answer, failure) -> {
+            if (failure == null && (answer.status() == OK || answer.status() == NOT_FOUND)) {
+                query.loop().execute(() -> take(query, done, answer));
+            } else {
+                retryLater(query);
+            }
+        });
     }
 
     /// Tries again if this member is no longer the leader. The error must not reach the client,
@@ -232,13 +279,13 @@ public final class LeaseRouting implements LeaderLeases {
         if (leaderChanged) {
             retryLater(query);
         } else {
-            query.loop().accept(() -> query.refused().accept(reason));
+            query.loop().execute(() -> query.refused().accept(reason));
         }
     }
 
-    private static void take(Query query, PeerAnswer answer) {
+    private static void take(Query query, Done done, PeerAnswer answer) {
         try {
-            query.done().take(answer);
+            done.take(answer);
         } catch (InvalidProtocolBufferException e) {
             query.refused().accept(new KvException(StatusCode.UNKNOWN,
                     "lease: " + e.getMessage()));

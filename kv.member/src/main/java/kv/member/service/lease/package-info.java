@@ -3,5 +3,5 @@
 ///
 /// Read [ReplicatedLease] first, then [LeaseRouting], which forwards requests to the leader.
 /// [LeaseTimes] creates the leader's responses. [KeepAliveStream] handles a client's stream of
-/// renewals.
+/// renewals. Between kvd members these travel in batches, from a [RenewalLane] to [BatchResults].
 package kv.member.service.lease;

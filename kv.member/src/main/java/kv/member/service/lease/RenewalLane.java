@@ -1,0 +1,128 @@
+package kv.member.service.lease;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kv.member.lease.Renewal;
+import kv.member.loop.Outbox;
+import kv.member.peer.Network;
+import kv.member.peer.RenewalBatch;
+import kv.transport.peer.client.PeerAnswer;
+import kv.transport.peer.client.PeerRequest;
+
+/// Sends renewals in batches to the leader of one term. Any thread.
+///
+/// A renewal leaves at once if no batch is under way. Otherwise it joins the next one, which leaves
+/// with the response, or when it is full.
+///
+/// If the leader does not know batches, each renewal gets its own request for the rest of the term.
+/// A member that comes back as another program can lead only in a later term.
+final class RenewalLane {
+
+    private static final int OK = 200;
+    private static final int FIRST_SERVER_ERROR = 500;
+    private static final Map<String, String> HEADERS =
+            Map.of("Content-Type", "application/octet-stream");
+
+    private final List<URI> leader;
+    private final Network network;
+    private final long timeoutMs;
+    private List<Forwarded> next = new ArrayList<>();
+    private int underWay;
+    private volatile boolean batches = true;
+
+    /// A renewal, and the other ways for it. It gets its result, or exactly one of them runs.
+    ///
+    /// @param alone sends it in a request of its own
+    /// @param again starts over after a pause, because the leader has failed or changed
+    record Forwarded(Renewal renewal, Runnable alone, Runnable again) {
+    }
+
+    /// @param leader the peer URLs of the leader
+    /// @param timeoutMs time limit for one request
+    RenewalLane(List<URI> leader, Network network, long timeoutMs) {
+        this.leader = leader;
+        this.network = network;
+        this.timeoutMs = timeoutMs;
+    }
+
+    void forward(Forwarded renewal) {
+        if (batches) {
+            send(join(renewal));
+        } else {
+            renewal.alone().run();
+        }
+    }
+
+    /// @return the batch that leaves now; may be empty
+    private synchronized List<Forwarded> join(Forwarded renewal) {
+        next.add(renewal);
+        return underWay == 0 || next.size() == RenewalBatch.MAX_LEASES ? start() : List.of();
+    }
+
+    private synchronized List<Forwarded> start() {
+        underWay += next.isEmpty() ? 0 : 1;
+        return take();
+    }
+
+    private synchronized List<Forwarded> take() {
+        List<Forwarded> taken = next;
+        next = new ArrayList<>();
+        return taken;
+    }
+
+    /// @param works whether the next batch may be sent
+    /// @return the renewals that have waited for this response
+    private synchronized List<Forwarded> ended(boolean works) {
+        underWay--;
+        return works ? start() : take();
+    }
+
+    private void send(List<Forwarded> batch) {
+        if (batch.isEmpty()) {
+            return;
+        }
+        byte[] body = RenewalBatch.encode(
+                batch.stream().mapToLong(one -> one.renewal().leaseId()).toArray());
+        network.askAny(leader, url -> new PeerRequest(
+                        "POST", url, RenewalBatch.PATH, HEADERS, body, timeoutMs).asRepeatable())
+                .whenComplete((answer, failure) -> {
+                    if (failure != null || answer.status() >= FIRST_SERVER_ERROR) {
+                        List<Forwarded> behind = ended(false);
+                        batch.forEach(one -> one.again().run());
+                        behind.forEach(one -> one.again().run());
+                    } else {
+                        answered(batch, answer);
+                    }
+                });
+    }
+
+    private void answered(List<Forwarded> batch, PeerAnswer answer) {
+        Optional<long[]> ttls = RenewalBatch.decode(answer.body())
+                .filter(found -> answer.status() == OK && found.length == batch.size());
+        if (ttls.isPresent()) {
+            send(ended(true));
+            deliver(batch, ttls.get());
+        } else {
+            batches = false;
+            batch.forEach(one -> one.alone().run());
+            ended(false).forEach(one -> one.alone().run());
+        }
+    }
+
+    private static void deliver(List<Forwarded> batch, long[] ttls) {
+        var outbox = new Outbox();
+        for (int at = 0; at < ttls.length; at++) {
+            Renewal renewal = batch.get(at).renewal();
+            long ttlSeconds = ttls[at];
+            if (ttlSeconds < 0) {
+                batch.get(at).alone().run();
+            } else {
+                outbox.add(renewal.loop(), () -> renewal.outcome().renewed(ttlSeconds));
+            }
+        }
+        outbox.flush();
+    }
+}
