@@ -145,7 +145,7 @@ public final class MemberServices {
                 (task, refusal) -> pool.run(task, refusal::accept),
                 new MemberTimes(member.world()).snapshots());
         leadership = new Leadership(member.loops().raft(), context.cluster()::membership,
-                member.loops().peers().links(), member.world().clock(), member.requestTimeoutNs());
+                member.loops().peers().links(), member.world().clock(), member.config().timing());
         var reconfiguration = new Reconfiguration(context.proposer(), member.loops().raft()::tell);
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(reconfiguration, rules);

@@ -12,11 +12,19 @@ import kv.raft.Status;
 final class LeaderTransfers {
 
     private final List<RaftEvent.MoveLeader> waiting = new ArrayList<>();
+    private final HeldProposals forwarded = new HeldProposals();
 
     /// Starts a leader transfer if this member leads.
     void begin(RaftEvent.MoveLeader move, RaftNode node) {
-        node.transferLeadership(move.target());
+        if (node.transferLeadership(move.target())) {
+            forwarded.holdUntil(move.deadlineNs(), node);
+        }
         waiting.add(move);
+    }
+
+    /// The proposals of other members, which wait during a transfer.
+    HeldProposals forwarded() {
+        return forwarded;
     }
 
     /// Id of the active follower with the most complete log; 0 if no follower is active.

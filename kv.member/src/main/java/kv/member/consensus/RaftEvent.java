@@ -81,7 +81,7 @@ public sealed interface RaftEvent {
     }
 
     /// Advances the election timer of a starting member, which has already connected to its peers,
-    /// by several ticks.
+    /// by several ticks. Has no effect if a leader is known by then.
     record AdvanceTicks(int ticks) implements RaftEvent {
     }
 

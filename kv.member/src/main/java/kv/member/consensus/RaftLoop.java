@@ -150,6 +150,7 @@ public final class RaftLoop implements Loop {
         int work = tickIfDue(nowNs);
         work += events.drain(this::process);
         confChanges.offer(node);
+        moves.forwarded().retry(nowNs, node);
         work += proposeBatch(nowNs);
         work += reads.drain(MAX_READS, readIndex::join);
         if (readIndex.ask(nowNs, node::readIndex)) {
@@ -271,6 +272,10 @@ public final class RaftLoop implements Loop {
                 node.step(append);
                 writes.received(taken);
             }
+            case RaftEvent.Received(Message.Propose propose, Runnable taken) -> {
+                moves.forwarded().received(propose, node);
+                taken.run();
+            }
             case RaftEvent.Received(Message message, Runnable taken) -> {
                 state.contact().received(message);
                 node.step(message);
@@ -301,7 +306,7 @@ public final class RaftLoop implements Loop {
     }
 
     private void advance(int ticks) {
-        for (int i = 0; i < ticks; i++) {
+        for (int i = 0; i < ticks && !state.view().hasLeader(); i++) {
             node.tick();
         }
     }

@@ -1,19 +1,18 @@
 package kv.member.service;
 
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.member.cluster.Membership;
+import kv.member.config.TimingConfig;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
-import kv.member.consensus.RaftView;
 import kv.member.loop.Clock;
-import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerLinks;
 
 /// Transfers the leadership, at a client's request or before this member stops. Any thread.
@@ -23,16 +22,16 @@ public final class Leadership {
     private final Supplier<Membership> membership;
     private final PeerLinks links;
     private final Clock clock;
-    private final long timeoutNs;
+    private final TimingConfig timing;
 
-    /// @param timeoutNs time limit for a transfer in nanoseconds
+    /// @param timing its request timeout limits a transfer
     public Leadership(RaftLoop raft, Supplier<Membership> membership, PeerLinks links,
-            Clock clock, long timeoutNs) {
+            Clock clock, TimingConfig timing) {
         this.raft = raft;
         this.membership = membership;
         this.links = links;
         this.clock = clock;
-        this.timeoutNs = timeoutNs;
+        this.timing = timing;
     }
 
     /// Transfers the leadership to a given member.
@@ -46,6 +45,7 @@ public final class Leadership {
         if (membership.get().find(target).filter(member -> !member.learner()).isEmpty()) {
             throw new KvException(ErrorCode.BAD_LEADER_TRANSFEREE);
         }
+        long timeoutNs = TimeUnit.MILLISECONDS.toNanos(timing.requestTimeoutMs());
         raft.tell(new RaftEvent.MoveLeader(target, clock.nowNs() + timeoutNs, loop, leads -> {
             if (leads) {
                 moved.run();
@@ -56,35 +56,10 @@ public final class Leadership {
         }));
     }
 
-    /// If this member leads, transfers the leadership to the voter that has been reachable for the
-    /// longest time.
+    /// If this member leads, transfers the leadership to another voter, see [HandOver].
     ///
-    /// @return a future that completes when another member leads, when the transfer has timed out,
-    ///     or immediately if this member does not lead
+    /// @return a future that completes when this member may stop; immediately if it does not lead
     public CompletableFuture<Void> handOver() {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        RaftView view = raft.view();
-        OptionalLong target = view.leads() ? transferTarget() : OptionalLong.empty();
-        if (target.isEmpty()) {
-            done.complete(null);
-            return done;
-        }
-        raft.tell(new RaftEvent.MoveLeader(target.getAsLong(), clock.nowNs() + timeoutNs,
-                Runnable::run, leads -> done.complete(null)));
-        return done;
-    }
-
-    private OptionalLong transferTarget() {
-        long target = 0;
-        long oldestNs = PeerLinks.NEVER;
-        for (MemberRow member : membership.get().members()) {
-            long sinceNs = links.activeSinceNs(member.id());
-            if (!member.learner() && sinceNs != PeerLinks.NEVER
-                    && (target == 0 || sinceNs - oldestNs < 0)) {
-                target = member.id();
-                oldestNs = sinceNs;
-            }
-        }
-        return target == 0 ? OptionalLong.empty() : OptionalLong.of(target);
+        return new HandOver(raft::tell, raft::view, links, clock, timing).start();
     }
 }
