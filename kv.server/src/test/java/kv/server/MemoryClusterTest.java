@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
@@ -102,6 +105,24 @@ class MemoryClusterTest {
 
         network.heal(names.get(leader));
         await(alone, "/v3/kv/range", read, "'kvs'");
+    }
+
+    @Test
+    void aFollowerRenewsLeasesInOrderAtOneLeaderAfterTheOther() throws IOException {
+        List.of("a", "b", "c").forEach(name -> start(name, "memory://" + name,
+                "--initial-cluster=a=memory://a,b=memory://b,c=memory://c"));
+        while (!members.getFirst().ask("/v3/lease/leases", "{}").contains("'ID'")) {
+            members.getFirst().ask("/v3/lease/grant", "{'ID':1,'TTL':100}");
+        }
+        for (int round = 0; round < 2; round++) {
+            int leader = awaitLeader();
+            String answers = members.get((leader + 1) % members.size())
+                    .ask("/v3/lease/keepalive", "{'ID':1}{'ID':2}".repeat(20));
+            assertEquals("'ID':'1','TTL':'100'}'ID':'2'}".repeat(20),
+                    Pattern.compile("'ID'.*?}").matcher(answers).results()
+                            .map(MatchResult::group).collect(Collectors.joining()));
+            members.remove(leader).close();
+        }
     }
 
     @Test

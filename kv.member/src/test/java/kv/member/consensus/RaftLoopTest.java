@@ -33,6 +33,7 @@ import kv.raft.model.Message.HeartbeatResponse;
 import kv.raft.model.Message.TimeoutNow;
 import kv.raft.model.Message.VoteResponse;
 import kv.raft.model.Payload;
+import kv.raft.model.Proposal;
 import kv.raft.model.RaftConfig;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
@@ -278,6 +279,75 @@ class RaftLoopTest {
         turn();
         System.gc();
         assertTrue(second.refersTo(null));
+    }
+
+    @Test
+    void proposalsForwardedDuringATransferReachTheNextLeaderOnce() {
+        beginTransfer();
+        forward(2, 1);
+        receive(new Message.Vote(1, 2, 2, new EntryId(1, 1), true));
+        forward(3, 2);
+        receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
+        forward(2, 3);
+        turn();
+        assertEquals(List.of(1, 2, 3), forwardedSizes());
+        assertTrue(outside.sent(Append.class).stream().allMatch(sent -> sent.lastIndex() <= 1));
+    }
+
+    @Test
+    void proposalsForwardedDuringATransferAreAppendedIfItFails() {
+        beginTransfer();
+        forward(3, 1);
+        stall(ELECTION_TICKS + 1);
+        assertEquals(2, outside.sent(Append.class).stream()
+                .mapToLong(Append::lastIndex).max().orElseThrow());
+        receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
+        assertEquals(List.of(), forwardedSizes());
+    }
+
+    @Test
+    void proposalsAreHeldWithinLimitsOfMemoryAndTime() {
+        beginTransfer();
+        forward(3, (int) HeldProposals.MAX_BYTES);
+        forward(3, 1);
+        receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
+        receive(new Message.Vote(1, 3, 3, new EntryId(1, 1), true));
+        forward(2, 2);
+        nowNs += 100 * TICK_NS;
+        turn();
+        receive(new Heartbeat(1, 3, 3, 0, Context.EMPTY));
+        assertEquals(List.of((int) HeldProposals.MAX_BYTES), forwardedSizes());
+    }
+
+    @Test
+    void aStartingMemberThatKnowsTheLeaderKeepsItsElectionTimeout() {
+        begin(1, 2, 3);
+        receive(new Heartbeat(1, 2, 1, 0, Context.EMPTY));
+        loop.tell(new RaftEvent.AdvanceTicks(2 * ELECTION_TICKS));
+        turn();
+        assertEquals(2, loop.view().leader());
+    }
+
+    private void beginTransfer() {
+        lead(1, 2, 3);
+        receive(AppendResponse.accept(1, 2, 1, 1));
+        loop.tell(new RaftEvent.MoveLeader(2, nowNs + 100 * TICK_NS, Runnable::run, _ -> { }));
+    }
+
+    private void forward(long from, int bytes) {
+        receive(new Message.Propose(1, from,
+                List.of(Proposal.normal(CommandPayload.ofBytes(new byte[bytes])))));
+    }
+
+    private List<Integer> forwardedSizes() {
+        return outside.sent(Message.Propose.class).stream()
+                .flatMap(sent -> sent.proposals().stream())
+                .map(proposal -> proposal.payload().sizeBytes()).toList();
+    }
+
+    private void receive(Message message) {
+        loop.tell(new RaftEvent.Received(message, RaftLoopTest::nothing));
+        turn();
     }
 
     private PendingProposal propose(long id, long timeoutNs) {

@@ -1,7 +1,6 @@
 package kv.member.service.lease;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ import kv.member.loop.Clock;
 import kv.member.peer.LeaseMessages;
 import kv.member.peer.Network;
 import kv.member.service.ServiceContext;
+import kv.member.service.lease.LeaderRoutes.Route;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
@@ -41,7 +41,6 @@ import kv.transport.peer.client.PeerRequest;
 public final class LeaseRouting implements LeaderLeases {
 
     private static final long PAUSE_MS = 50;
-    private static final long ASK_MS = 2_000;
     private static final Set<ErrorCode> MOVED =
             EnumSet.of(ErrorCode.LEADER_CHANGED, ErrorCode.NO_LEADER, ErrorCode.NOT_LEADER);
     /// A renewal that waits for the leader takes more than a kilobyte.
@@ -60,8 +59,7 @@ public final class LeaseRouting implements LeaderLeases {
     /// The size of a list of keys is unknown until the leader has sent it, so few are fetched at
     /// a time, and only while there is memory for responses.
     private final Semaphore keyLists = new Semaphore(MAX_KEY_LISTS);
-    /// Null until a request is forwarded.
-    private Leader known;
+    private final LeaderRoutes routes;
 
     /// @param times creates the responses if this member leads
     /// @param raft identifies the leader
@@ -73,6 +71,7 @@ public final class LeaseRouting implements LeaderLeases {
         this.times = times;
         this.raft = raft;
         this.network = network;
+        this.routes = new LeaderRoutes(network);
         this.clock = clock;
         this.timeoutNs = timeoutNs;
     }
@@ -95,7 +94,7 @@ public final class LeaseRouting implements LeaderLeases {
                 clock.nowNs() + timeoutNs));
     }
 
-    private void renewAlone(Renewal renewal, Query query, Leader leader) {
+    private void renewAlone(Renewal renewal, Query query, Route leader) {
         byte[] body = LeaseKeepAliveRequest.newBuilder()
                 .setID(renewal.leaseId()).build().toByteArray();
         await(query, post(leader, "/leases", body),
@@ -151,7 +150,7 @@ public final class LeaseRouting implements LeaderLeases {
     }
 
     private void timeToLiveThere(
-            LeaseTimeToLiveRequest request, Query query, Leader leader, Done done) {
+            LeaseTimeToLiveRequest request, Query query, Route leader, Done done) {
         if (request.getKeys() && (context.pool().memory().scarce() || !keyLists.tryAcquire())) {
             retryLater(query);
             return;
@@ -213,12 +212,8 @@ public final class LeaseRouting implements LeaderLeases {
     ///     its argument
     /// @param there sends the request if another member leads
     private record Query(Executor loop, Consumer<KvException> refused,
-            Consumer<Consumer<KvException>> here, BiConsumer<Query, Leader> there,
+            Consumer<Consumer<KvException>> here, BiConsumer<Query, Route> there,
             long deadlineNs) {
-    }
-
-    /// The leader of a term, and the way to it.
-    private record Leader(long term, List<String> peerUrls, List<URI> urls, RenewalLane lane) {
     }
 
     /// Receives the leader's response, with status 200 or 404.
@@ -244,21 +239,14 @@ public final class LeaseRouting implements LeaderLeases {
         if (urls.isEmpty()) {
             retryLater(query);
         } else {
-            query.there().accept(query, leader(view.term(), urls));
+            query.there().accept(query, routes.to(view.term(), urls));
         }
     }
 
-    private synchronized Leader leader(long term, List<String> peerUrls) {
-        if (known == null || known.term() != term || !known.peerUrls().equals(peerUrls)) {
-            List<URI> urls = peerUrls.stream().map(URI::create).toList();
-            known = new Leader(term, peerUrls, urls, new RenewalLane(urls, network, ASK_MS));
-        }
-        return known;
-    }
-
-    private CompletableFuture<PeerAnswer> post(Leader leader, String path, byte[] body) {
+    private CompletableFuture<PeerAnswer> post(Route leader, String path, byte[] body) {
         return network.askAny(leader.urls(), url -> new PeerRequest("POST", url, path,
-                Map.of("Content-Type", "application/protobuf"), body, ASK_MS).asRepeatable());
+                Map.of("Content-Type", "application/protobuf"), body, LeaderRoutes.ASK_MS)
+                .asRepeatable());
     }
 
     private void await(Query query, CompletableFuture<PeerAnswer> response, Done done) {

@@ -1,0 +1,115 @@
+package kv.member.service.lease;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.cluster.MemberPrograms;
+import kv.member.command.PendingProposal;
+import kv.member.lease.LeaderGate;
+import kv.member.lease.LeaseLoop;
+import kv.member.loop.Clock;
+import kv.member.loop.Wakeup;
+import kv.store.lease.Lease;
+import kv.store.lease.Lessor;
+import org.junit.jupiter.api.Test;
+
+class BatchResultsTest {
+
+    private final World world = new World();
+    private final Lessor lessor = new Lessor(2);
+    private final List<String> answers = new ArrayList<>();
+    private final LeaseLoop loop = new LeaseLoop(lessor, () -> world.leads, world,
+            LeaseLoop.Timing.from(world, 0), _ -> { }, Wakeup.NONE);
+    private final Lease brief;
+
+    /// A clock that the test sets, and a log that commits nothing.
+    private static final class World implements Clock, LeaderGate {
+
+        private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+        private long nowNs;
+        private long leads = 1;
+
+        @Override
+        public long nowNs() {
+            return nowNs;
+        }
+
+        @Override
+        public long unixMs() {
+            return 0;
+        }
+
+        @Override
+        public void after(long delayMs, Runnable task) {
+            later.add(task);
+        }
+
+        @Override
+        public void propose(long term, Executor executor, InternalRaftRequest.Builder command,
+                PendingProposal.Waiter waiter) {
+            // the test revokes leases itself
+        }
+
+        @Override
+        public MemberPrograms programs() {
+            return MemberPrograms.MIXED;
+        }
+    }
+
+    BatchResultsTest() {
+        lessor.listen(loop);
+        brief = lessor.grant(1, 5);
+        lessor.grant(2, 60);
+        loop.doWork(world.nowNs);
+    }
+
+    private void renew(long... ids) {
+        BatchResults.renew(ids, loop, world, ttls -> answers.add(Arrays.toString(ttls)));
+        loop.doWork(world.nowNs);
+    }
+
+    private void revoke() {
+        lessor.remove(brief);
+        loop.doWork(world.nowNs);
+    }
+
+    @Test
+    void eachLeaseHasItsOwnResult() {
+        renew(2, 7, 1, 2);
+        assertEquals(List.of("[60, 0, 5, 60]"), answers);
+        assertTrue(world.later.isEmpty());
+    }
+
+    @Test
+    void waitsBrieflyForTheRevocationOfAnExpiredLease() {
+        world.nowNs += TimeUnit.SECONDS.toNanos(6);
+        renew(1, 2);
+        assertEquals(List.of(), answers);
+        revoke();
+        world.later.remove().run();
+        assertEquals(List.of("[0, 60]"), answers);
+    }
+
+    @Test
+    void aSlowRevocationDoesNotHoldUpTheOtherLeases() {
+        world.nowNs += TimeUnit.SECONDS.toNanos(6);
+        renew(1, 2);
+        world.later.remove().run();
+        revoke();
+        assertEquals(List.of("[-1, 60]"), answers);
+    }
+
+    @Test
+    void aDeposedLeaderReportsNoLeaseAsMissing() {
+        world.leads = 0;
+        renew(1, 7);
+        assertEquals(List.of("[-1, -1]"), answers);
+    }
+}
