@@ -345,11 +345,6 @@ class RaftLoopTest {
                 .map(proposal -> proposal.payload().sizeBytes()).toList();
     }
 
-    private void receive(Message message) {
-        loop.tell(new RaftEvent.Received(message, RaftLoopTest::nothing));
-        turn();
-    }
-
     private PendingProposal propose(long id, long timeoutNs) {
         var proposal = new PendingProposal(id, CommandPayload.ofBytes(new byte[1]), nowNs,
                 nowNs + timeoutNs, Runnable::run, PendingProposal.Waiter.NONE);
