@@ -203,7 +203,7 @@ public final class RaftLoop implements Loop {
                 state.commitIndex());
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
         writes.handOnHeldCommit();
-        stepDownIfDiskStalled(writes.tick());
+        LeaderTransfers.stepDownIfDiskStalled(node, writes.tick(), timing.electionTicks());
         waiting.tick(nowNs, proposal -> {
             state.proposalFailed();
             outbox.add(proposal.loop(), proposal);
@@ -227,26 +227,6 @@ public final class RaftLoop implements Loop {
                         "expected-duration", Duration.ofNanos(2 * timing.tickNs()),
                         "exceeded-duration", Duration.ofNanos(exceededNs));
             }
-        }
-    }
-
-    /// Makes a leader step down if its log's disk stalls. Such a leader cannot respond to clients,
-    /// but the others would not replace it, because it still sends heartbeats. After one election
-    /// timeout it transfers its leadership; if that fails, it steps down after the second. The only
-    /// voter continues to lead.
-    private void stepDownIfDiskStalled(int ticks) {
-        int limit = timing.electionTicks();
-        if (ticks < limit || node.leadingTerm() == 0) {
-            return;
-        }
-        Status status = node.status();
-        long target = LeaderTransfers.transferTarget(status);
-        if (ticks == limit && target != 0 && node.transferLeadership(target)) {
-            LOG.warn("transferring leadership because the log's disk is stalled",
-                    "ticks", ticks, "transferee-member-id", Long.toHexString(target));
-        } else if ((ticks >= 2 * limit || target == 0) && status.confState().voters().size() > 1) {
-            LOG.warn("stepped down because the log's disk is stalled", "ticks", ticks);
-            node.resign();
         }
     }
 

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.member.command.CommandPayload;
 import kv.member.command.PendingProposal;
@@ -35,7 +33,6 @@ import kv.raft.model.Message.VoteResponse;
 import kv.raft.model.Payload;
 import kv.raft.model.Proposal;
 import kv.raft.model.RaftConfig;
-import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +42,7 @@ class RaftLoopTest {
     private static final long TICK_NS = 100;
     private static final int ELECTION_TICKS = 10;
 
-    private final Outside outside = new Outside();
+    private final RecordedOutputs outside = new RecordedOutputs();
     private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
     private RaftLoop loop;
     private long nowNs = 1;
@@ -427,95 +424,6 @@ class RaftLoopTest {
         @Override
         public void refuse(KvException refusal) {
             throw new AssertionError(refusal);
-        }
-    }
-
-    /// Records the output of the loop.
-    private static final class Outside implements RaftOutputs {
-
-        private final List<Message> sent = new ArrayList<>();
-        private final List<ReadBatch> confirmed = new ArrayList<>();
-        private final List<Entry> applied = new ArrayList<>();
-        private long syncedCommit;
-        private boolean diskWorks = true;
-        private long written;
-        private long reported;
-
-        /// Reports the writes as durable, unless the disk is stalled.
-        void report(RaftLoop loop) {
-            if (diskWorks && written > reported) {
-                reported = written;
-                loop.tell(new RaftEvent.Persisted(written));
-            }
-        }
-
-        <M extends Message> List<M> sent(Class<M> kind) {
-            return sent.stream().filter(kind::isInstance).map(kind::cast).toList();
-        }
-
-        @Override
-        public void write(Ready.Persist write) {
-            written = write.sequence();
-        }
-
-        @Override
-        public void syncCommit(HardState state) {
-            syncedCommit = state.commit();
-        }
-
-        @Override
-        public void apply(List<Entry> committed) {
-            applied.addAll(committed);
-        }
-
-        @Override
-        public void confirmed(ReadBatch batch) {
-            confirmed.add(batch);
-        }
-
-        @Override
-        public void mark(SnapshotMeta at, long releaseBelow) {
-            throw new AssertionError("nothing is cut");
-        }
-
-        @Override
-        public void install(SnapshotMeta snapshot) {
-            throw new AssertionError("no snapshot came");
-        }
-
-        @Override
-        public void ignore(SnapshotMeta snapshot) {
-            throw new AssertionError("no snapshot came");
-        }
-
-        @Override
-        public void load(LogTail.Missing missing) {
-            throw new AssertionError("everything is in memory");
-        }
-
-        @Override
-        public void send(List<Message> messages) {
-            sent.addAll(messages);
-        }
-
-        @Override
-        public void refused(Ready.LogLoss loss) {
-            throw new AssertionError(loss);
-        }
-
-        @Override
-        public boolean engineBehind() {
-            return false;
-        }
-
-        @Override
-        public boolean reaches(long id) {
-            return true;
-        }
-
-        @Override
-        public ErrorCode timeout(long startNs) {
-            return ErrorCode.TIMEOUT;
         }
     }
 }

@@ -1,0 +1,99 @@
+package kv.member.consensus;
+
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.ErrorCode;
+import kv.raft.model.Entry;
+import kv.raft.model.HardState;
+import kv.raft.model.Message;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+
+/// Records the output of a raft loop, and plays its disk.
+final class RecordedOutputs implements RaftOutputs {
+
+    final List<Message> sent = new ArrayList<>();
+    final List<ReadBatch> confirmed = new ArrayList<>();
+    final List<Entry> applied = new ArrayList<>();
+    long syncedCommit;
+    boolean diskWorks = true;
+    long written;
+    private long reported;
+
+    /// Reports the writes as durable, unless the disk is stalled.
+    void report(RaftLoop loop) {
+        if (diskWorks && written > reported) {
+            reported = written;
+            loop.tell(new RaftEvent.Persisted(written));
+        }
+    }
+
+    <M extends Message> List<M> sent(Class<M> kind) {
+        return sent.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    @Override
+    public void write(Ready.Persist write) {
+        written = write.sequence();
+    }
+
+    @Override
+    public void syncCommit(HardState state) {
+        syncedCommit = state.commit();
+    }
+
+    @Override
+    public void apply(List<Entry> committed) {
+        applied.addAll(committed);
+    }
+
+    @Override
+    public void confirmed(ReadBatch batch) {
+        confirmed.add(batch);
+    }
+
+    @Override
+    public void mark(SnapshotMeta at, long releaseBelow) {
+        throw new AssertionError("nothing is cut");
+    }
+
+    @Override
+    public void install(SnapshotMeta snapshot) {
+        throw new AssertionError("no snapshot came");
+    }
+
+    @Override
+    public void ignore(SnapshotMeta snapshot) {
+        throw new AssertionError("no snapshot came");
+    }
+
+    @Override
+    public void load(LogTail.Missing missing) {
+        throw new AssertionError("everything is in memory");
+    }
+
+    @Override
+    public void send(List<Message> messages) {
+        sent.addAll(messages);
+    }
+
+    @Override
+    public void refused(Ready.LogLoss loss) {
+        throw new AssertionError(loss);
+    }
+
+    @Override
+    public boolean engineBehind() {
+        return false;
+    }
+
+    @Override
+    public boolean reaches(long id) {
+        return true;
+    }
+
+    @Override
+    public ErrorCode timeout(long startNs) {
+        return ErrorCode.TIMEOUT;
+    }
+}
