@@ -34,7 +34,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--rounds",
-            description = "A round measures puts without, with, with and without a backup.",
+            description = "A round measures puts on two new clusters, one with a backup.",
             defaultValue = "2")
     private int rounds;
 
@@ -51,6 +51,10 @@ public final class BackupCommand implements Callable<Integer> {
             defaultValue = "1000000,10000000")
     private List<Integer> entries;
 
+    @Option(names = "--single",
+            description = "Measures puts on one member without TLS, not on three with TLS.")
+    private boolean single;
+
     @Spec
     private CommandSpec spec;
 
@@ -60,7 +64,7 @@ public final class BackupCommand implements Callable<Integer> {
         Path own = Files.createTempDirectory(directory, "kvd-bench").toAbsolutePath();
         BackupTrial trial = new BackupTrial(kvd, own.resolve("trial"), out);
         if (rounds > 0) {
-            trial.puts(rounds, requests);
+            trial.puts(rounds, requests, single);
         }
         for (int count : entries) {
             if (count > 0) {

@@ -5,11 +5,15 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.service.KvService;
+import kv.bench.contest.Certificates;
 import kv.bench.contest.Contest;
 import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
@@ -18,55 +22,65 @@ import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
 import kv.bench.process.ProcessCosts;
 
-/// Runs single members with a backup in a directory. Used by one thread.
+/// Runs members with a backup in a directory. Used by one thread.
 ///
 /// @param directory is created and deleted for each run
 record BackupTrial(String kvd, Path directory, PrintWriter out) {
 
-    private static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
-    private static final int CLIENTS = 100;
-    private static final int CONNECTIONS = 10;
+    static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
+    static final int CLIENTS = 100;
+    static final int CONNECTIONS = 10;
+
+    private static final int PUTS_PER_TURN = 20_000;
     private static final int PUTS_PER_COMPACTION = 100_000;
     private static final long POLL_MS = 20;
+    private static final long QUESTION_MS = 2_000;
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /// Compares the CPU time of a put with and without a backup.
-    void puts(int rounds, int requests) throws IOException, InterruptedException {
-        double with = 0;
-        double without = 0;
+    /// Compares the CPU time of a put with and without a backup, after as many puts for warming up.
+    ///
+    /// @param single whether there is one member without TLS instead of three with TLS
+    void puts(int rounds, int requests, boolean single) throws IOException, InterruptedException {
+        DoubleSummaryStatistics added = new DoubleSummaryStatistics();
         for (int round = 0; round < rounds; round++) {
-            without += putMicros(false, requests);
-            with += putMicros(true, requests) + putMicros(true, requests);
-            without += putMicros(false, requests);
+            added.accept(addedPercent(requests, single));
+            Contest.wipe(directory);
         }
-        print("the backup adds %.1f %% to the CPU time of a put (target: at most 5 %%)",
-                (with / without - 1) * 100);
+        print("the backup adds %.1f %% (%.1f to %.1f) to the CPU time of a put (target: 5 %%)",
+                added.getAverage(), added.getMin(), added.getMax());
     }
 
-    private double putMicros(boolean backup, int requests)
+    private double addedPercent(int requests, boolean single)
             throws IOException, InterruptedException {
-        double micros;
-        try (ServerProcess server = start(backup);
-                Clients clients = Clients.connect(server.endpoint(), CONNECTIONS)) {
-            double cpuSeconds = 0;
-            for (int load = 1; load <= 2; load++) {
-                cpuSeconds = server.costs().cpuSeconds();
-                LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENTS, requests);
-                if (backup) {
-                    awaitBackup(server, 1L + (long) load * requests);
+        Files.createDirectories(directory.resolve("backup"));
+        Optional<Certificates> tls = single ? Optional.empty()
+                : Optional.of(Certificates.create(directory.resolve("tls")));
+        try (PutCost without = PutCost.start(kvd, directory.resolve("without"), tls);
+                PutCost with = PutCost.start(
+                        kvd, directory.resolve("with"), tls, "--backup-url", url())) {
+            double percent = 0;
+            long revision = 1;
+            for (String phase : List.of("warm-up", "measured")) {
+                for (int done = 0; done < requests; done += PUTS_PER_TURN) {
+                    without.put(PUTS_PER_TURN);
+                    with.put(PUTS_PER_TURN);
+                    revision += PUTS_PER_TURN;
                 }
+                awaitBackup(with.members(), revision);
+                double plain = without.takeMicros();
+                double backedUp = with.takeMicros();
+                print("%-8s put without a backup %.2f us of CPU, with one %.2f us",
+                        phase, plain, backedUp);
+                percent = (backedUp / plain - 1) * 100;
             }
-            micros = (server.costs().cpuSeconds() - cpuSeconds) * 1e6 / requests;
+            return percent;
         }
-        Contest.wipe(directory);
-        print("put %-7s a backup: %6.2f us of CPU", backup ? "with" : "without", micros);
-        return micros;
     }
 
     /// Writes a backup with this number of puts after its snapshot, and restores it.
     void restore(int entries) throws IOException, InterruptedException {
         double memberMegabytes;
-        try (ServerProcess server = start(true);
+        try (ServerProcess server = start();
                 Clients clients = Clients.connect(server.endpoint(), CONNECTIONS)) {
             for (int done = 0; done < entries;) {
                 int count = Math.min(PUTS_PER_COMPACTION, entries - done);
@@ -78,7 +92,7 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
                     print("  %,d of %,d puts", done, entries);
                 }
             }
-            awaitBackup(server, entries + 1L);
+            awaitBackup(List.of(server), entries + 1L);
             memberMegabytes = server.costs().peakMegabytes();
             server.stop();
         }
@@ -112,17 +126,13 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         return megabytes;
     }
 
-    private ServerProcess start(boolean backup) throws IOException, InterruptedException {
+    private ServerProcess start() throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("backup"));
         ServerProcess server = new ServerProcess(kvd, directory);
-        if (backup) {
-            server.addFlags("--backup-url", url());
-        }
+        server.addFlags("--backup-url", url());
         try {
             server.start();
-            if (backup) {
-                awaitBackup(server, 1);
-            }
+            awaitBackup(List.of(server), 1);
             return server;
         } catch (IllegalStateException failed) {
             server.close();
@@ -134,15 +144,19 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         return "file://" + directory.resolve("backup");
     }
 
-    private static void awaitBackup(ServerProcess server, long revision)
+    private static void awaitBackup(List<ServerProcess> members, long revision)
             throws InterruptedException {
         long startNs = System.nanoTime();
-        while (server.metric("kvd_backup_revision").orElse(0) < revision) {
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new IllegalStateException("the backup does not reach revision " + revision);
+        while (System.nanoTime() - startNs < PATIENCE_NS) {
+            // Rarely, because each question costs the member CPU time.
+            members.getFirst().pause(QUESTION_MS);
+            for (ServerProcess member : members) {
+                if (member.metric("kvd_backup_revision").orElse(0) >= revision) {
+                    return;
+                }
             }
-            server.pause(25 * POLL_MS); // rarely, because each question costs the server CPU time
         }
+        throw new IllegalStateException("the backup does not reach revision " + revision);
     }
 
     private void print(String format, Object... values) {

@@ -24,8 +24,8 @@ import net.jpountz.xxhash.XXHashFactory;
 /// The bytes of a piece: a file of LZ4, whose first frame is a skippable one with the header.
 ///
 /// Deflate would cost a put several times the CPU that a backup may add, and LZ4 in plain Java
-/// three times as much as the native library. So that compresses, if it can be loaded. Bytes from
-/// the target are only given to Java code.
+/// three times as much as the native library. So that compresses and checksums, if it can be
+/// loaded. Bytes from the target are only given to Java code.
 final class PieceCodec {
 
     private static final int SKIPPABLE_FRAME = 0x184D2A5B;
@@ -45,7 +45,7 @@ final class PieceCodec {
                 .putInt(checksum(json)).put(json).array());
         return new LZ4FrameOutputStream(out, BLOCKSIZE.SIZE_64KB, -1,
                 LZ4Factory.fastestInstance().fastCompressor(),
-                XXHashFactory.safeInstance().hash32(),
+                XXHashFactory.fastestInstance().hash32(),
                 FLG.Bits.BLOCK_INDEPENDENCE, FLG.Bits.BLOCK_CHECKSUM);
     }
 
