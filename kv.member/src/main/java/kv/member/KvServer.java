@@ -146,8 +146,9 @@ public final class KvServer implements RunningMember {
         behind.add(member.tasks().sampler());
         engine.start(behind);
         separateThreads(membership()); // before the first round, which may apply a large entry
+        // The log is last, so that committed entries do not wait for the sync of later ones.
         raftThread.start(
-                List.of(loops.raft(), loops.wal(), loops.apply(), member.services().leases()));
+                List.of(loops.raft(), loops.apply(), member.services().leases(), loops.wal()));
         backup.ifPresent(BackupThreads::start);
         member.tasks().publication().begin(ready);
     }
@@ -163,8 +164,8 @@ public final class KvServer implements RunningMember {
     private List<? extends Loop> moveLoops(List<? extends Loop> loops) {
         calls.wal().redirect(wal);
         calls.apply().redirect(apply);
-        wal.resume(loops.subList(1, 2));
-        apply.resume(loops.subList(2, loops.size()));
+        wal.resume(loops.subList(3, 4));
+        apply.resume(loops.subList(1, 3));
         if (besideLinks.isEmpty()) {
             return loops.subList(0, 1);
         }

@@ -185,7 +185,8 @@ public final class MemberServices {
                         member.config().limits().maxRequestBytes(), member.requestTimeoutNs(),
                         growth.check(new OldestMemberCheck(
                                 survey, state.cluster(), state.alarms(), state.store()::view))));
-        Reads reads = new Reads(member.loops().raft(), world.clock(), member.requestTimeoutNs());
+        Reads reads = new Reads(member.loops().raft(), member.loops().apply(), world.clock(),
+                member.requestTimeoutNs());
         return new ServiceContext(proposer, callers, reads, pool,
                 state.store()::view, state.cluster(), state.headers());
     }

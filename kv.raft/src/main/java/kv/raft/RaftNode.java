@@ -184,6 +184,13 @@ public final class RaftNode {
         raft.applied(index);
     }
 
+    /// Whether this member leads and is the only voter.
+    public boolean leadsAlone() {
+        ConfState members = raft.membership();
+        return leadingTerm() != 0 && members.voters().size() == 1 && members.contains(raft.id())
+                && !members.isJoint();
+    }
+
     /// Whether [#persisted] should be called as soon as a write is durable. Otherwise the call
     /// delays nothing if it is made before the node's next input.
     public boolean awaitsDisk() {

@@ -100,6 +100,15 @@ public final class ApplyLoop implements Loop {
         confirmed.put(batch);
     }
 
+    /// Runs a read on its loop once its read index is applied, which may be now. Any thread.
+    public void confirmed(long index, ReadRequest read) {
+        if (index <= store.view().appliedIndex()) {
+            read.loop().execute(read);
+        } else {
+            confirmed(new ReadBatch(index, List.of(read)));
+        }
+    }
+
     /// Runs a task between two batches of entries, when all applied entries are published. Any
     /// thread.
     public void run(Runnable task) {

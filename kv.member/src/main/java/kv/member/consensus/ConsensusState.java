@@ -6,6 +6,8 @@ import kv.raft.model.SoftState;
 /// The state of consensus for other threads. Written on kvd-raft; any thread may read it.
 public final class ConsensusState {
 
+    private static final long NOT_ALONE = Long.MIN_VALUE;
+
     private final LeaderContact contact = new LeaderContact();
     private volatile RaftView view = RaftView.UNKNOWN;
     private volatile long commitIndex;
@@ -15,6 +17,7 @@ public final class ConsensusState {
     private volatile long readsAskedAgain;
     private volatile long readsFailed;
     private volatile long heartbeatsLate;
+    private volatile long aloneUntilNs = NOT_ALONE;
     private boolean elected;
 
     ConsensusState() {
@@ -29,6 +32,21 @@ public final class ConsensusState {
     /// Index of the newest entry known to be committed.
     public long commitIndex() {
         return commitIndex;
+    }
+
+    /// Whether the member leads as the only voter, and has committed an entry of its term. Then the
+    /// [#commitIndex()] after this call is a read index. The time plays no part in that: it only
+    /// makes reads fail once the raft loop hangs.
+    public boolean alone(long nowNs) {
+        return nowNs < aloneUntilNs;
+    }
+
+    void aloneUntil(long endNs) {
+        aloneUntilNs = endNs;
+    }
+
+    void notAlone() {
+        aloneUntilNs = NOT_ALONE;
     }
 
     /// How recently the member has heard what is committed.
@@ -92,6 +110,7 @@ public final class ConsensusState {
                 leaderChanges = leaderChanges + 1;
                 elected = true;
             }
+            notAlone();
             view = new RaftView(hard.term(), soft.lead(), soft.role());
         }
     }

@@ -179,6 +179,7 @@ public final class RaftLoop implements Loop {
 
     @Override
     public void onClose() {
+        state.notAlone();
         writes.handOnHeldCommit();
         waiting.takeAll().forEach(p -> refuse(p, ErrorCode.STOPPED));
         moves.failAll(outbox);
@@ -201,6 +202,9 @@ public final class RaftLoop implements Loop {
         node.tick();
         state.contact().tick(nowNs, timing.electionTicks() * timing.tickNs(), state.view(),
                 state.commitIndex());
+        if (node.leadsAlone() && !waiting.awaitsApply(node.term())) {
+            state.aloneUntil(nowNs + timing.electionTicks() * timing.tickNs());
+        }
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
         writes.handOnHeldCommit();
         LeaderTransfers.stepDownIfDiskStalled(node, writes.tick(), timing.electionTicks());
@@ -239,7 +243,10 @@ public final class RaftLoop implements Loop {
                 log.applied(index);
                 waiting.applied(log.term(index));
             }
-            case RaftEvent.ConfChanged changed -> node.applyConfChange(changed.change());
+            case RaftEvent.ConfChanged changed -> {
+                state.notAlone();
+                node.applyConfChange(changed.change());
+            }
             case RaftEvent.Listed(ConfState members) -> requireSame(members);
             case RaftEvent.Removed(Runnable known) -> {
                 node.leave();

@@ -3,6 +3,7 @@ package kv.member.service;
 import java.util.concurrent.Executor;
 import kv.api.KvException;
 import kv.api.service.CallContext;
+import kv.member.apply.ApplyLoop;
 import kv.member.command.FollowedCall;
 import kv.member.command.Stage;
 import kv.member.consensus.RaftLoop;
@@ -14,12 +15,14 @@ import kv.member.loop.Clock;
 public final class Reads {
 
     private final RaftLoop raft;
+    private final ApplyLoop apply;
     private final Clock clock;
     private final long timeoutNs;
 
     /// @param timeoutNs time limit for a read in nanoseconds
-    public Reads(RaftLoop raft, Clock clock, long timeoutNs) {
+    public Reads(RaftLoop raft, ApplyLoop apply, Clock clock, long timeoutNs) {
         this.raft = raft;
+        this.apply = apply;
         this.clock = clock;
         this.timeoutNs = timeoutNs;
     }
@@ -30,7 +33,13 @@ public final class Reads {
         if (call instanceof FollowedCall followed) {
             followed.stages().enter(Stage.CONSENSUS, nowNs);
         }
-        raft.read(new Waiting(call, nowNs + timeoutNs, read, refusal));
+        Waiting waiting = new Waiting(call, nowNs + timeoutNs, read, refusal);
+        if (raft.state().alone(nowNs)) {
+            // The raft loop would say the same, but its thread may be in a sync of the log.
+            apply.confirmed(raft.commitIndex(), waiting);
+        } else {
+            raft.read(waiting);
+        }
     }
 
     /// Receives the error of a read that cannot be served.

@@ -186,6 +186,38 @@ class RaftLoopTest {
         assertFalse(wakes(new RaftEvent.Applied(3)));
     }
 
+    @Test
+    void aSoleVoterIsAloneFromItsFirstEntryUntilItsLoopHangs() {
+        lead(1);
+        stall(1);
+        assertFalse(loop.state().alone(nowNs), "the entry of its term is not applied");
+        loop.tell(new RaftEvent.Applied(1));
+        stall(2 * ELECTION_TICKS);
+        assertTrue(loop.state().alone(nowNs));
+        assertFalse(loop.state().alone(nowNs + ELECTION_TICKS * TICK_NS));
+    }
+
+    @Test
+    void aSecondVoterOrAHigherTermEndsBeingAlone() {
+        List<RaftEvent> ends = List.of(
+                new RaftEvent.ConfChanged(ConfChange.single(ConfChange.Kind.ADD_VOTER, 2)),
+                new RaftEvent.Received(
+                        new Heartbeat(1, 2, 2, 0, Context.EMPTY), RaftLoopTest::nothing));
+        for (RaftEvent end : ends) {
+            outside.reported = 0;
+            outside.written = 0;
+            lead(1);
+            loop.tell(new RaftEvent.Applied(1));
+            stall(2);
+            assertTrue(loop.state().alone(nowNs));
+            loop.tell(end);
+            turn();
+            assertFalse(loop.state().alone(nowNs));
+            stall(2);
+            assertFalse(loop.state().alone(nowNs));
+        }
+    }
+
     private void leadAndApplyFirstEntry() {
         lead(1, 2, 3);
         receive(AppendResponse.accept(1, 2, 1, 1));
