@@ -10,15 +10,18 @@ import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.peer.TickAdvance;
 import kv.member.service.Publication;
+import kv.member.service.ReadLane;
 import kv.member.service.ServiceContext;
+import kv.member.storage.IndexFile;
+import kv.member.storage.IndexSaver;
 import kv.member.timeline.RevisionSampler;
 import kv.member.upkeep.AutoCompactor;
 import kv.member.upkeep.CompactionProposals;
 import kv.member.upkeep.CompactionSchedule;
 
 /// Periodic tasks of a member besides its main loops: watching for a leader, agreeing on the
-/// cluster version, comparing data with other members, ending stalled responses, and automatic
-/// compaction.
+/// cluster version, comparing data with other members, ending stalled responses, saving the key
+/// index, and automatic compaction.
 public final class BackgroundTasks {
 
     private final Publication publication;
@@ -26,8 +29,8 @@ public final class BackgroundTasks {
     private final RevisionSampler sampler;
     private final List<Loop> loops = new ArrayList<>();
 
-    /// @param thread wakes the thread that runs the tasks
-    BackgroundTasks(OpenedMember member, MemberServices services, Wakeup thread) {
+    /// @param thread wakes the thread that runs the tasks, which is that of the engine
+    BackgroundTasks(OpenedMember member, MemberServices services, IndexFile index, Wakeup thread) {
         ServiceContext context = services.context();
         publication = new Publication(context, services.versions(), member.world().clock(),
                 member.config().member().name(),
@@ -44,6 +47,10 @@ public final class BackgroundTasks {
                 () -> context.cluster().membership().version()));
         loops.add(checks.monitor(services.unchecked().find(MaintenanceService.class).orElseThrow(),
                 context.reads(), context.proposer()));
+        loops.add(new IndexSaver(new IndexSaver.Parts(index, member.state().store(),
+                () -> member.loops().engine().sizes().totalBytes(),
+                context.pool().threads(ReadLane.INDEX), thread),
+                member.world().limits().unsavedBytes()));
         var integrity = new MemberIntegrity(member, context.pool());
         loops.addAll(integrity.loops());
         services.tracking().localCalls()

@@ -15,11 +15,13 @@ import kv.store.wal.WalDirectory;
 ///     before they are applied
 /// @param valueCacheBytes size of the cache for values, outside of the heap
 /// @param batchBytes size of the applied changes that go to the storage engine in one commit
+/// @param unsavedBytes the key index is not saved to spare a start the reading of fewer bytes
 /// @param consensus limits of the raft core
 public record InternalLimits(long segmentBytes, long tailBytes, long backlogBytes,
-        long valueCacheBytes, long batchBytes, RaftConfig.Limits consensus) {
+        long valueCacheBytes, long batchBytes, long unsavedBytes, RaftConfig.Limits consensus) {
 
     private static final long MAX_TAIL_BYTES = 4L << 20;
+    private static final long UNSAVED_BYTES = 64L << 20;
     /// The proposals of this many members fit into a leader's log before they are committed.
     private static final int PROPOSING_MEMBERS = 5;
 
@@ -31,6 +33,7 @@ public record InternalLimits(long segmentBytes, long tailBytes, long backlogByte
         // The entries of this member's proposals are in memory anyway.
         return new InternalLimits(WalDirectory.SEGMENT_BYTES, Math.min(MAX_TAIL_BYTES, log / 4),
                 log / 2 + proposals, plan.bytes(Share.VALUE_CACHE), MvccOptions.batchBytes(plan),
+                UNSAVED_BYTES,
                 new RaftConfig.Limits(etcd.messageBytes(), etcd.inflightMessages(), linkBytes(plan),
                         etcd.applyingBytes(), PROPOSING_MEMBERS * proposals));
     }

@@ -333,9 +333,7 @@ public final class KvServer implements RunningMember {
         engine.close();
         member.state().recoveredLog().wal().close(); // its loop may have failed, or never run
         reads.close();
-        if (!failure.isDone()) {
-            member.saveIndex();
-        }
+        member.leaveIndex(failure.isDone());
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
     }
 

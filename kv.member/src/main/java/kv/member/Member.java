@@ -54,14 +54,14 @@ public final class Member {
 
     private Member(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, ReadPool pool) {
-        indexFile = new IndexFile(world.files(), config.member().dataDirectory());
+        indexFile = new IndexFile(world.files(), config.member().dataDirectory(), engines);
         state = open(config, bootstrap, engines, world);
         loops = new MemberLoops(state, config, new PeerIdentity(state.recoveredLog().clusterId(),
                 state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups);
         connect(bootstrap);
         opened = new OpenedMember(config, world, state, loops);
         services = new MemberServices(opened, pool, wakeups.apply());
-        tasks = new BackgroundTasks(opened, services, wakeups.engine());
+        tasks = new BackgroundTasks(opened, services, indexFile, wakeups.engine());
         MemberMetrics.bind(world.metrics(), state, loops);
         MemberMetrics.bind(world.metrics(), state.store().lessor(), services.leases());
     }
@@ -76,8 +76,8 @@ public final class Member {
         try {
             Headers headers =
                     new Headers(found.clusterId(), found.memberId(), () -> loops.raft().view());
-            MvccStore store = MvccStore.open(engines.current(), indexFile.read(engines.current()),
-                    options(config, world), headers);
+            MvccStore store = MvccStore.open(engines.current(),
+                    indexFile.read(found, world.memory().plan()), options(config, world), headers);
             if (forced) { // it writes to the log, so invalid options must be refused before
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0);
             }
@@ -138,7 +138,7 @@ public final class Member {
                 "removed an incomplete write from the end of the log",
                 "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
                 "last-index", torn.lastIndex()));
-        indexFile.delete();
+        indexFile.beginWriting();
         writing = true;
     }
 
@@ -177,9 +177,12 @@ public final class Member {
                 .writer(target, blocking, thread);
     }
 
-    /// Makes the next start faster. Called after all loops have ended without a failure.
-    void saveIndex() {
-        if (writing && state.engines().durable()) {
+    /// Saves the key index for the next start. After a failure it deletes it instead, so that the
+    /// next start finds damaged rows before it changes anything. Called after all loops have ended.
+    void leaveIndex(boolean failed) {
+        if (writing && failed) {
+            indexFile.delete();
+        } else if (writing) {
             indexFile.save(state.store());
         }
     }

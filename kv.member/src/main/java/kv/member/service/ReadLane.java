@@ -19,6 +19,8 @@ public enum ReadLane {
     HASH("kvd-hash", 1),
     /// Computation of password hashes, which are slow by design.
     PASSWORD("kvd-password", 2),
+    /// Saving of the key index.
+    INDEX("kvd-index", 1),
     /// Defragmentations, which may take minutes.
     UPKEEP("kvd-upkeep", 1);
 

@@ -149,6 +149,14 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         return found.durable();
     }
 
+    @Override
+    public String name(StorageEngine engine) {
+        synchronized (open) {
+            return open.stream().filter(opened -> opened.engine() == engine).findFirst()
+                    .orElseThrow().files().getFileName().toString();
+        }
+    }
+
     /// Name of the file of a snapshot at this position in the log.
     public static String fileName(WalPosition at) {
         return EngineFiles.snapshotName(at);

@@ -22,6 +22,10 @@ public interface Engines {
     /// each start, so the file must not be deleted.
     boolean durable();
 
+    /// A name for an open engine. It stays the same after a restart, and differs from that of every
+    /// engine that replaces it. Any thread.
+    String name(StorageEngine engine);
+
     /// Creates a second engine and loads data into it. It is durable on return. The name of its
     /// directory contains its position in the log; the next start ignores it unless the log has a
     /// snapshot record for this position. This takes long, so it must run on a thread that nothing

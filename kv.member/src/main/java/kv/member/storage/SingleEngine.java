@@ -21,6 +21,11 @@ record SingleEngine(StorageEngine current) implements Engines {
     }
 
     @Override
+    public String name(StorageEngine engine) {
+        return "";
+    }
+
+    @Override
     public StorageEngine prepare(WalPosition at, Consumer<StorageEngine> fill) throws IOException {
         throw new IOException("this member cannot install snapshots");
     }

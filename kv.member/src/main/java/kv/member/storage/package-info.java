@@ -5,7 +5,8 @@
 /// [DirectoryEngines][kv.member.storage.DirectoryEngines] implements it on disk, and completes an
 /// interrupted replacement at start. [ReadOnlyEngine][kv.member.storage.ReadOnlyEngine] opens the
 /// engine of a stopped member. [LoadedSnapshot][kv.member.storage.LoadedSnapshot] fills an engine
-/// with a database file.
+/// with a database file. [IndexSaver][kv.member.storage.IndexSaver] keeps the saved key index of
+/// the engine recent.
 ///
 /// Not here: how a snapshot is received (kv.member.snapshot).
 package kv.member.storage;

@@ -7,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
@@ -14,11 +15,13 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import kv.store.file.FileAccess.OpenMode;
 
-/// A file whose content is followed by its CRC-32C, for data that can be computed again. It is not
-/// synced: the checksum shows if a power failure has left it incomplete.
+/// A file whose content is followed by its CRC-32C, for data that can be computed again. The
+/// checksum shows if a power failure has left it incomplete.
 public record CheckedFile(FileAccess files, Path path) {
 
     private static final int BUFFER_BYTES = 256 << 10;
+    /// A sync of the log may have to wait for that of another file, so none writes more than this.
+    private static final int SYNCED_BYTES = 4 << 20;
 
     /// Writes the content of a file.
     public interface Encoder {
@@ -36,17 +39,29 @@ public record CheckedFile(FileAccess files, Path path) {
         T decode(DataInputStream in) throws IOException;
     }
 
-    /// Replaces the file. If that fails, no file is left.
+    /// Replaces the file, without a sync. If that fails, no file is left.
     public void write(Encoder content) throws IOException {
+        write(content, false);
+    }
+
+    /// Like [#write(Encoder)], and syncs the content, piece by piece.
+    public void writeDurably(Encoder content) throws IOException {
+        write(content, true);
+    }
+
+    private void write(Encoder content, boolean synced) throws IOException {
         files.delete(path);
         try (StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
-            var checked = new CheckedOutputStream(new Output(file), new CRC32C());
+            var checked = new CheckedOutputStream(new Output(file, synced), new CRC32C());
             var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
             content.encode(out);
             out.flush();
             out.writeInt((int) checked.getChecksum().getValue());
             out.flush();
-        } catch (BrokenStore failed) {
+            if (synced) {
+                file.sync();
+            }
+        } catch (BrokenStore | IOException | UncheckedIOException failed) {
             files.delete(path);
             throw cause(failed);
         }
@@ -69,7 +84,10 @@ public record CheckedFile(FileAccess files, Path path) {
     }
 
     /// The server can do without such a file, so a failure does not break the store.
-    private static IOException cause(BrokenStore failed) {
+    private static IOException cause(Throwable failed) {
+        if (failed instanceof IOException itself) {
+            return itself;
+        }
         return failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
     }
 
@@ -81,9 +99,11 @@ public record CheckedFile(FileAccess files, Path path) {
 
         private final StoreFile file;
         private long offset;
+        private long syncOffset;
 
-        Output(StoreFile file) {
+        Output(StoreFile file, boolean synced) {
             this.file = file;
+            syncOffset = synced ? SYNCED_BYTES : Long.MAX_VALUE;
         }
 
         @Override
@@ -95,6 +115,10 @@ public record CheckedFile(FileAccess files, Path path) {
         public void write(byte[] bytes, int from, int size) {
             file.write(ByteBuffer.wrap(bytes, from, size), offset);
             offset += size;
+            if (offset >= syncOffset) {
+                file.sync();
+                syncOffset = offset + SYNCED_BYTES;
+            }
         }
     }
 

@@ -164,9 +164,14 @@ public final class DataDirectory implements AutoCloseable {
         return directory.resolve("member").resolve(ENGINE_RECORD);
     }
 
-    /// The file in which a member saves its key index when it stops.
+    /// The file in which a member saves its key index.
     public static Path savedIndex(Path directory) {
         return directory.resolve("member").resolve("keys.index");
+    }
+
+    /// The file in which the next [#savedIndex] is prepared.
+    public static Path unfinishedIndex(Path directory) {
+        return directory.resolve("member").resolve("keys.index.tmp");
     }
 
     /// The file with the times of revisions, and the one in which it is prepared.

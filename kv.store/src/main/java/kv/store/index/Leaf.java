@@ -1,7 +1,6 @@
 package kv.store.index;
 
 import java.io.DataInput;
-import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import kv.store.schema.Varints;
@@ -345,15 +344,7 @@ final class Leaf extends LeafLayout implements Node {
         return this;
     }
 
-    /// Writes the leaf in the [IndexFormat]. Only for the writer.
-    void save(DataOutput out) throws IOException {
-        for (int number : new int[] {prefix, shape().capacity(), slots(), counts}) {
-            out.writeInt(number);
-        }
-        writeBytes(out);
-    }
-
-    /// Reads a leaf that [#save] has written.
+    /// Reads a leaf in the [FormerFormat].
     static Leaf load(DataInput in) throws IOException {
         Leaf leaf = new Leaf(new Shape(in.readInt(), in.readInt(), in.readInt()), -1);
         leaf.counts = in.readInt();

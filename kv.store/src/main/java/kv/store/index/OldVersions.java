@@ -1,7 +1,6 @@
 package kv.store.index;
 
 import java.io.DataInput;
-import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -88,17 +87,14 @@ final class OldVersions {
         return low - 1;
     }
 
-    /// Writes the versions in the [IndexFormat].
-    void save(DataOutput out) throws IOException {
-        out.writeInt(chunks.length);
+    /// Passes the chunks to a writer, oldest first.
+    void forEachChunk(IndexWriter writer) {
         for (Chunk chunk : chunks) {
-            out.writeInt(chunk.bytes.length);
-            out.writeInt(chunk.newest);
-            out.write(chunk.bytes);
+            writer.versions(chunk.bytes, chunk.newest);
         }
     }
 
-    /// Reads what [#save] has written.
+    /// Reads versions in the [FormerFormat].
     static OldVersions load(DataInput in) throws IOException {
         Chunk[] chunks = new Chunk[in.readInt()];
         for (int i = 0; i < chunks.length; i++) {

@@ -1,15 +1,14 @@
 package kv.store.mvcc;
 
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
-import kv.store.file.CheckedFile;
 import kv.store.lease.Lessor;
 import kv.store.memory.Footprint;
 import kv.store.memory.Share;
@@ -18,7 +17,6 @@ import kv.store.range.Pins;
 import kv.store.restore.Restored;
 import kv.store.restore.SavedIndex;
 import kv.store.rows.PendingBatch;
-import kv.store.rows.UnfinishedRevision;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MetaRows;
 import kv.store.watch.WatchFeed;
@@ -40,7 +38,7 @@ import kv.store.watch.WatchFeed;
 ///
 /// Invariants: the revisions of changes have no gaps; a published view never changes; the engine
 /// contains exactly the effects of the entries up to its consistent index, apart from an
-/// [UnfinishedRevision].
+/// [kv.store.rows.UnfinishedRevision].
 public final class MvccStore {
 
     private static final int SLICE_LEAVES = 4;
@@ -78,19 +76,22 @@ public final class MvccStore {
         return open(engine, Optional.empty(), options, headers);
     }
 
-    /// Loads the state, and uses the key index that [#saveIndex] has written if there is one.
+    /// Loads the state, and uses a saved key index if there is one.
     public static MvccStore open(StorageEngine engine, Optional<SavedIndex> saved,
             MvccOptions options, Headers headers) {
         return new MvccStore(engine, saved, options, headers);
     }
 
-    /// Saves the key index for the next start, if the engine contains every applied entry. Called
-    /// after kvd-apply and kvd-engine have ended.
-    public void saveIndex(CheckedFile file) throws IOException {
-        if (state.engine().lastCommit().consistentIndex() == appliedIndex()
-                && !UnfinishedRevision.isIn(state.engine())) {
-            new SavedIndex(state.keys().index, state.keys().revision).write(file, state.engine());
-        }
+    /// The newest published state, for saving its key index; empty while a snapshot replaces it.
+    /// Any thread.
+    ///
+    /// @param owner returns the [kv.store.restore.IndexOrigin#owner] for an engine
+    public Optional<IndexCheckpoint> checkpoint(Function<StorageEngine, String> owner) {
+        EngineState current = state;
+        ReadView shown = view;
+        Pins pins = shown.reads().pins();
+        return pins != current.keys().pins || pins.retired() ? Optional.empty()
+                : Optional.of(new IndexCheckpoint(current, shown, owner.apply(current.engine())));
     }
 
     /// An engine with a snapshot from another member, which can replace the current state.

@@ -29,22 +29,26 @@ import kv.store.schema.MetaRows;
 public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
         long compactRevision, long finishedRevision) {
 
+    private record Keys(KeyIndex index, long revision) {
+    }
+
     /// Reads all tables of an engine.
     ///
     /// @param saved takes the place of table `key`
     public static Restored from(StorageReads engine, Optional<SavedIndex> saved,
             long minLeaseTtlSeconds, MemoryPlan plan) {
-        return from(engine, minLeaseTtlSeconds, plan, keys -> saved.orElseGet(
-                () -> new SavedIndex(keys.read(RestoredKeys.threads(plan)), keys.newest())));
+        return from(engine, minLeaseTtlSeconds, plan, keys -> saved
+                .map(found -> new Keys(found.index(), found.revision()))
+                .orElseGet(() -> new Keys(keys.read(RestoredKeys.threads(plan)), keys.newest())));
     }
 
     /// Reads each table in one scan, on this thread, for rows in which a scan cannot seek.
     public static Restored sequentially(StorageReads rows, MemoryPlan plan) {
-        return from(rows, 0, plan, keys -> new SavedIndex(keys.readInOneScan(), keys.newest()));
+        return from(rows, 0, plan, keys -> new Keys(keys.readInOneScan(), keys.newest()));
     }
 
     private static Restored from(StorageReads stored, long minLeaseTtlSeconds, MemoryPlan plan,
-            Function<RestoredKeys, SavedIndex> loadIndex) {
+            Function<RestoredKeys, Keys> loadIndex) {
         StorageReads engine = UnfinishedRevision.hiddenIn(stored);
         TableRows tables = TableRows.load(engine);
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
@@ -55,8 +59,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
             leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
             return true;
         });
-        SavedIndex keys =
-                loadIndex.apply(new RestoredKeys(engine, leases::contains, finished, plan));
+        Keys keys = loadIndex.apply(new RestoredKeys(engine, leases::contains, finished, plan));
         Lessor lessor = new Lessor(
                 minLeaseTtlSeconds, leases, keys.index(), plan.bytes(Share.RECOVERY));
         // A compaction may have deleted the rows of the newest revisions.

@@ -12,6 +12,7 @@ import kv.store.index.VersionSorter;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.Share;
 import kv.store.range.InconsistentStore;
+import kv.store.rows.RowCount;
 import kv.store.schema.BigEndian;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
@@ -40,6 +41,7 @@ final class RestoredKeys {
     private long next;
     private boolean ended;
     private long newest;
+    private RowCount count = RowCount.NONE;
 
     /// @param leaseExists called by several threads
     /// @param compacted revision of the newest finished compaction, whose tombstones are skipped
@@ -57,6 +59,16 @@ final class RestoredKeys {
 
     /// Reads all rows. When it returns or fails, no helper uses the engine any more.
     KeyIndex read(int threads) {
+        return readAfter(-1, threads).finish();
+    }
+
+    /// Reads the rows of later revisions, like [#read].
+    ///
+    /// @return their versions
+    IndexLoader readAfter(long revision, int threads) {
+        synchronized (this) {
+            next = revision + 1;
+        }
         Scan own = new Scan();
         boolean more = true;
         while (more && own.rows < SLICE_ROWS) {
@@ -76,7 +88,7 @@ final class RestoredKeys {
             }
             throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
         }
-        return loader.finish();
+        return loader;
     }
 
     /// Reads all rows in one scan, on this thread.
@@ -101,6 +113,11 @@ final class RestoredKeys {
     /// The newest revision of all rows, 0 if there are none.
     synchronized long newest() {
         return newest;
+    }
+
+    /// The rows that were read.
+    synchronized RowCount count() {
+        return count;
     }
 
     /// Reserves the next `width` revisions.
@@ -135,6 +152,7 @@ final class RestoredKeys {
         private long last;
         private long following;
         private long rows;
+        private long sizeBytes;
 
         @Override
         public void run() {
@@ -142,6 +160,9 @@ final class RestoredKeys {
                 // until the table ends, or another thread fails
             }
             sorter.flush();
+            synchronized (RestoredKeys.this) {
+                count = count.plus(rows, sizeBytes);
+            }
         }
 
         /// Reads the next slice.
@@ -179,6 +200,7 @@ final class RestoredKeys {
             }
             last = main;
             rows++;
+            sizeBytes += valueSize;
             return true;
         }
 

@@ -1,57 +1,90 @@
 package kv.store.restore;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Supplier;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.file.CheckedFile;
-import kv.store.index.IndexFormat;
+import kv.store.index.FormerFormat;
+import kv.store.index.IndexRoot;
+import kv.store.index.IndexWriter;
 import kv.store.index.KeyIndex;
+import kv.store.memory.MemoryPlan;
+import kv.store.rows.RowCount;
+import kv.store.rows.UnfinishedRevision;
 import kv.store.schema.MetaRows;
 
-/// The key index as an orderly stop leaves it in a file, so that the next start need not read all
-/// keys and values. The file is only a cache: without it, the index is built from the engine.
+/// The key index from a file and the engine's later rows, so that a start need not read all keys
+/// and values. The file is only a cache: without it, the index is built from the engine.
 ///
-/// It is valid for exactly one commit of the engine. The file names this commit and the
-/// [IndexFormat], and is ignored if the commit differs or the format is unknown.
+/// It has the number of its format, an [IndexOrigin], and what an [IndexWriter] writes.
 ///
 /// @param index all keys
 /// @param revision the newest revision of the store
-public record SavedIndex(KeyIndex index, long revision) {
+/// @param origin that of the file; empty if the next commit makes the file useless
+/// @param later the rows that were read from the engine
+public record SavedIndex(
+        KeyIndex index, long revision, Optional<IndexOrigin> origin, RowCount later) {
 
-    /// Writes the file.
+    /// Must be raised with every change of the file's bytes. Releases ignore unknown formats.
+    static final int FORMAT = 4;
+
+    /// Writes the file and syncs it. Any thread.
     ///
-    /// @param engine contains the rows of exactly this index, and gets no more commits
-    public void write(CheckedFile file, StorageEngine engine) throws IOException {
-        file.write(out -> {
-            out.writeLong(IndexFormat.VERSION);
-            out.write(header(engine));
-            out.writeLong(revision);
-            IndexFormat.write(index, out);
+    /// @param rows contain the origin's revision
+    /// @param trees returns the newest tree, which has the origin's history
+    public static void write(CheckedFile file, IndexOrigin origin, StorageReads rows,
+            Supplier<IndexRoot> trees) throws IOException {
+        file.writeDurably(out -> {
+            out.writeLong(FORMAT);
+            origin.write(rows, trees.get(), out);
+            IndexWriter.write(trees, origin.compactRevision(), origin.revision(), out);
         });
     }
 
-    /// Reads the file.
+    /// Reads the file, and the rows of later revisions.
     ///
-    /// @throws IOException if it is damaged, or does not belong to the engine's last commit
-    public static SavedIndex read(CheckedFile file, StorageEngine engine) throws IOException {
+    /// @param owner see [IndexOrigin#owner]
+    /// @throws IOException if the file is damaged, or does not belong to the engine
+    public static SavedIndex read(CheckedFile file, StorageEngine engine, String owner,
+            MemoryPlan plan) throws IOException {
         return file.read(in -> {
-            byte[] header = header(engine);
-            if (!IndexFormat.understands(in.readLong())
-                    || !Arrays.equals(header, in.readNBytes(header.length))) {
-                throw new IOException("it is from another version, or the data has changed since");
-            }
-            long revision = in.readLong();
-            return new SavedIndex(IndexFormat.read(in), revision);
+            long format = in.readLong();
+            return format == FORMAT ? read(in, IndexOrigin.read(in, engine, owner), engine, plan)
+                    : readFormer(in, format, engine);
         });
     }
 
-    private static byte[] header(StorageEngine engine) {
+    private static SavedIndex read(DataInputStream in, IndexOrigin origin, StorageEngine engine,
+            MemoryPlan plan) throws IOException {
+        // This member has written the later rows, so the lease of each existing key exists.
+        RestoredKeys later =
+                new RestoredKeys(UnfinishedRevision.hiddenIn(engine), _ -> true, -1, plan);
+        long compacted = IndexOrigin.compactRevision(engine);
+        KeyIndex index = later.readAfter(origin.revision(), RestoredKeys.threads(plan))
+                .finish(in, compacted > origin.compactRevision() ? compacted : -1);
+        return new SavedIndex(index, Math.max(origin.revision(), later.newest()),
+                Optional.of(origin), later.count());
+    }
+
+    /// Earlier releases wrote the file when they stopped, for exactly one commit of the engine.
+    private static SavedIndex readFormer(DataInputStream in, long format, StorageEngine engine)
+            throws IOException {
         CommitPoint commit = engine.lastCommit();
         long term = MetaRows.number(engine.get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
-        return ByteBuffer.allocate(3 * Long.BYTES)
+        byte[] header = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(commit.sequence()).putLong(commit.consistentIndex()).putLong(term).array();
+        if (!FormerFormat.understands(format)
+                || !Arrays.equals(header, in.readNBytes(header.length))) {
+            throw new IOException("it is from another version, or the data has changed since");
+        }
+        long revision = in.readLong();
+        return new SavedIndex(FormerFormat.read(in), revision, Optional.empty(), RowCount.NONE);
     }
 }

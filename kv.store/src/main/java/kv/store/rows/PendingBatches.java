@@ -26,6 +26,7 @@ public final class PendingBatches {
     private PendingBatch open;
     private long openedNs;
     private long sealedIndex;
+    private RowCount committedRows = RowCount.NONE;
 
     /// Limits at which a batch is sealed, that is passed to the storage engine; the first
     /// one reached counts.
@@ -141,7 +142,13 @@ public final class PendingBatches {
     /// Called on kvd-engine when new reads of the storage engine see the batch's rows.
     public void committed(PendingBatch batch) {
         batch.forEachRow(batch.rowCount(), cache::put);
+        committedRows = committedRows.plus(batch.operations(), batch.sizeBytes());
         committedSequence = batch.sequence();
+    }
+
+    /// The changes of all committed batches. Called on kvd-engine.
+    public RowCount committedRows() {
+        return committedRows;
     }
 
     /// Number of the newest batch that is committed to the storage engine. Any thread.

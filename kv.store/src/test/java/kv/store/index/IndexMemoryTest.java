@@ -154,9 +154,9 @@ class IndexMemoryTest {
 
     private KeyIndex savedAndLoaded() throws IOException {
         var bytes = new ByteArrayOutputStream();
-        IndexFormat.write(index, new DataOutputStream(bytes));
-        return IndexFormat.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())),
-                new Pages(PAGE_BYTES));
+        IndexWriter.write(index::publish, -1, rows.size(), new DataOutputStream(bytes));
+        return new IndexLoader(0, new Pages(PAGE_BYTES))
+                .finish(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), -1);
     }
 
     private static void compact(KeyIndex of, long revision) {

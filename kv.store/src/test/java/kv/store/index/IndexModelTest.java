@@ -90,7 +90,7 @@ class IndexModelTest {
             if (step % 5_000 == 4_999) {
                 restart(random);
             } else if (step % 5_000 == 2_499) {
-                saveAndLoad();
+                saveAndLoad(keys, random);
             }
             if (random.nextInt(800) == 0) {
                 views.forEach(view -> compare(view, keys, random));
@@ -142,13 +142,33 @@ class IndexModelTest {
         publish();
     }
 
-    private void saveAndLoad() throws IOException {
+    /// Saves the index while it changes and its leaves are joined, and continues with the saved
+    /// versions and the later ones, after a further compaction.
+    private void saveAndLoad(Keys keys, Random random) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        IndexFormat.write(index, new DataOutputStream(bytes));
+        long saved = main;
+        compacted += random.nextLong(saved - compacted);
+        IndexWriter.write(() -> {
+            for (int left = random.nextInt(40); left > 0; left--) {
+                change(keys.next.apply(random), random.nextBoolean());
+            }
+            index.compact(keys.next.apply(random), compacted);
+            if (random.nextInt(5) == 0) {
+                compact(compacted);
+            }
+            return index.publish();
+        }, compacted, saved, new DataOutputStream(bytes));
+        IndexLoader loader = new IndexLoader(random.nextInt(1 << 16), new Pages(PAGE_BYTES));
+        VersionSorter later = loader.sorter();
+        model.values().forEach(all -> all.tailMap(saved, false).values().forEach(later::add));
+        later.flush();
+        compacted += random.nextLong(saved - compacted);
         var in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
-        index = IndexFormat.read(in, new Pages(PAGE_BYTES));
+        index = loader.finish(in, compacted);
+        views.clear();
         assertEquals(0, in.available());
         publish();
+        compare(views.getLast(), keys, random);
     }
 
     private void publish() {

@@ -94,18 +94,25 @@ final class LiveStore {
         store.committer().finishBatches(log::size);
         CheckedFile file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
         try {
-            store.saveIndex(file);
-            engine = new HeapEngine(engine.state());
-            store = MvccStore.open(engine, Optional.of(SavedIndex.read(file, engine)), options,
-                    Headers.REVISION_ONLY);
+            store.checkpoint(_ -> "").orElseThrow().write(file, () -> false);
+            crash(Optional.of(SavedIndex.read(file, engine, "", options.memory().plan())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    /// What a crash would leave.
+    HeapState engineState() {
+        return engine.state();
+    }
+
     void crash() {
+        crash(Optional.empty());
+    }
+
+    void crash(Optional<SavedIndex> saved) {
         engine = new HeapEngine(engine.state());
-        store = MvccStore.open(engine, options, Headers.REVISION_ONLY);
+        store = MvccStore.open(engine, saved, options, Headers.REVISION_ONLY);
         for (long index = store.appliedIndex() + 1; index <= log.size(); index++) {
             replay(index);
         }

@@ -1,6 +1,7 @@
 package kv.store.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
@@ -8,14 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.zip.GZIPInputStream;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.file.CheckedFile;
 import kv.store.file.DiskFiles;
+import kv.store.index.FormerFormat;
 import kv.store.index.Hit;
-import kv.store.index.IndexFormat;
+import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
+import kv.store.memory.MemoryPlan;
 import kv.store.rows.EngineBatch;
 import kv.store.schema.BigEndian;
 import kv.store.schema.RevisionKey;
@@ -39,40 +44,57 @@ class SavedIndexTest {
                     main - main % 5, main % 4, main % 11));
         }
         file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
-        new SavedIndex(index, 3 * KEYS).write(file, engine);
+        SavedIndex.write(file, new IndexOrigin("m", 0, 0, 3 * KEYS, -1), engine, index::publish);
+    }
+
+    private SavedIndex read() throws IOException {
+        return SavedIndex.read(file, engine, "m", MemoryPlan.ofProcess());
     }
 
     @Test
-    void hasTheSameBytesAsLongAsTheVersionIsTheSame() throws IOException {
-        assertEquals(List.of(3, -619_694_786),
-                List.of(IndexFormat.VERSION, Arrays.hashCode(Files.readAllBytes(file.path()))),
-                "raise IndexFormat.VERSION, so that files of earlier releases are ignored");
+    void hasTheSameBytesAsLongAsTheFormatIsTheSame() throws IOException {
+        assertEquals(List.of(4, 1_420_479_624),
+                List.of(SavedIndex.FORMAT, Arrays.hashCode(Files.readAllBytes(file.path()))),
+                "raise SavedIndex.FORMAT, so that earlier releases ignore the file");
+        assertFalse(FormerFormat.understands(SavedIndex.FORMAT));
     }
 
     @Test
-    void isReadInThePreviousVersionButInNoOther() throws IOException {
-        setVersion(2);
-        assertEquals(-1_225_310_792, Arrays.hashCode(Files.readAllBytes(file.path())));
-        assertEquals(3 * KEYS, SavedIndex.read(file, engine).revision());
-        for (long unknown : List.of(1, IndexFormat.VERSION + 1)) {
-            setVersion(unknown);
-            assertThrows(IOException.class, () -> SavedIndex.read(file, engine));
+    void isRefusedInAnUnknownFormat() throws IOException {
+        assertEquals(3 * KEYS, read().revision());
+        for (long unknown : List.of(1, SavedIndex.FORMAT + 1)) {
+            setFormat(unknown);
+            assertThrows(IOException.class, this::read);
         }
     }
 
-    private void setVersion(long version) throws IOException {
-        byte[] content = file.read(
-                in -> in.readNBytes((int) Files.size(file.path()) - Integer.BYTES));
-        BigEndian.put(content, 0, version);
-        file.write(out -> out.write(content));
-    }
-
+    /// The file has 600 keys with one version, and a key with the revisions 601 to 5,000.
     @Test
-    void isRefusedAfterAnotherCommit() throws IOException {
-        assertEquals(3 * KEYS, SavedIndex.read(file, engine).revision());
+    void isReadInTheFormatsOfEarlierReleasesUntilTheNextCommit() throws IOException {
+        try (var in = new GZIPInputStream(getClass().getResourceAsStream("version-3.index.gz"))) {
+            Files.write(file.path(), in.readAllBytes());
+        }
+        IndexRoot tree = read().index().publish();
+        assertEquals(601, tree.liveKeys());
+        for (int main = 1; main <= 5_000; main++) {
+            byte[] key = BigEndian.of(main <= 600 ? main : 0);
+            assertEquals(
+                    new Hit(key, main, main % 2, main, 1, main <= 600 ? main % 4 : 0, main % 11),
+                    tree.find(key, main));
+        }
+        setFormat(2);
+        assertEquals(5_000, read().revision());
+        assertEquals(Optional.empty(), read().origin());
         engine.commit(EngineBatch.deleting(
                 List.of(RevisionKey.of(1, 0)), null, engine.lastCommit()));
-        assertThrows(IOException.class, () -> SavedIndex.read(file, engine));
+        assertThrows(IOException.class, this::read);
+    }
+
+    private void setFormat(long format) throws IOException {
+        byte[] content = file.read(
+                in -> in.readNBytes((int) Files.size(file.path()) - Integer.BYTES));
+        BigEndian.put(content, 0, format);
+        file.write(out -> out.write(content));
     }
 
     @Test
@@ -90,6 +112,6 @@ class SavedIndexTest {
 
     private void assertRefused(byte[] content) throws IOException {
         Files.write(file.path(), content);
-        assertThrows(IOException.class, () -> SavedIndex.read(file, engine));
+        assertThrows(IOException.class, this::read);
     }
 }

@@ -144,6 +144,7 @@ public final class ReturnInPlace {
                     Pattern.quote(engine.get()) + "(\\." + POSITION + ")?");
             deleteAll(directory.snapDirectory(), POSITION + "\\.snap\\.db(\\.tmp)?");
             files.delete(DataDirectory.savedIndex(directory.root()));
+            files.delete(DataDirectory.unfinishedIndex(directory.root()));
             for (Path times : DataDirectory.revisionTimes(directory.root())) {
                 files.delete(times);
             }

@@ -30,11 +30,14 @@ class SavedIndexIT {
     private Path directory;
 
     @Test
-    void isUsedOnlyWithTheDataForWhichItWasSaved() throws IOException {
+    void isUsedWithTheLaterRowsUnlessItIsDamaged() throws IOException {
         Path file = directory.resolve("member/keys.index");
         run(KEYS, "start-up plan");
         byte[] outdated = Files.readAllBytes(file);
         run(1, "loaded the saved key index");
+        Files.write(file, outdated);
+        run(0, "\"later-rows\":1");
+        outdated[outdated.length / 2]++;
         Files.write(file, outdated);
         run(0, "ignored the saved key index");
     }

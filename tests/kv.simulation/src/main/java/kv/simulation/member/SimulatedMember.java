@@ -20,6 +20,7 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Loop;
 import kv.member.peer.Network;
+import kv.member.storage.IndexSaver;
 import kv.server.flags.Flags;
 import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeap;
@@ -41,6 +42,7 @@ final class SimulatedMember {
     private final ServerConfig config;
     private final ArrayDeque<Runnable> eventLoop = new ArrayDeque<>();
     private long segmentBytes = WalDirectory.SEGMENT_BYTES;
+    private long unsavedBytes = Long.MAX_VALUE;
     private Member member;
     private List<Loop> loops;
     private CompletableFuture<Void> ready;
@@ -84,8 +86,12 @@ final class SimulatedMember {
                 ClusterBootstrap.of(config.member().name(), config.cluster()), engine,
                 environment(memory), MemberLoops.Wakeups.NONE, Runnable::run);
         MemberLoops parts = member.loops();
-        loops = List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
-                member.services().snapshots(), member.services().leases());
+        loops = new ArrayList<>(List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
+                member.services().snapshots(), member.services().leases()));
+        if (unsavedBytes < Long.MAX_VALUE) {
+            member.tasks().loops().stream().filter(IndexSaver.class::isInstance)
+                    .forEach(loops::add);
+        }
         loops.forEach(Loop::onStart);
         ready = new CompletableFuture<>();
         member.tasks().publication().begin(ready);
@@ -97,13 +103,23 @@ final class SimulatedMember {
         return new MemberEnvironment(disk, clock, elections::nextInt, MetricRegistry.none(),
                 Network.NONE, ConsensusInterceptor.NONE,
                 new InternalLimits(segmentBytes, usual.tailBytes(), usual.backlogBytes(),
-                        usual.valueCacheBytes(), usual.batchBytes(), usual.consensus()),
+                        usual.valueCacheBytes(), usual.batchBytes(), unsavedBytes,
+                        usual.consensus()),
                 memory, Map.of());
     }
 
     /// Sets the size of the log's segments for the next start.
     void useSegmentsOf(long sizeBytes) {
         segmentBytes = sizeBytes;
+    }
+
+    /// Makes the member save its key index from the next start on.
+    void saveIndexAfter(long sizeBytes) {
+        unsavedBytes = sizeBytes;
+    }
+
+    SimulatedDisk disk() {
+        return disk;
     }
 
     /// Creates the memory of a simulated member. A run must not depend on the heap of its JVM.

@@ -1,0 +1,200 @@
+package kv.member.storage;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import kv.member.loop.Loop;
+import kv.member.loop.Wakeup;
+import kv.store.mvcc.IndexCheckpoint;
+import kv.store.mvcc.MvccStore;
+import kv.store.rows.RowCount;
+
+/// Saves the key index while the member runs, so that a start after a crash reads few rows. Runs on
+/// `kvd-engine`, after the engine's loop; another thread uses the disk.
+///
+/// A file is due when the rows that a start would read cost as many bytes as the index has. With
+/// small values, that is when a twentieth of the versions are new. It replaces the previous file
+/// only when the engine has synced its state, so a crash leaves a file that fits.
+public final class IndexSaver implements Loop {
+
+    /// The pause after a file is this many times as long as writing it took.
+    private static final int PAUSE_FACTOR = 32;
+    /// Under load the engine is synced within this time anyway.
+    private static final long SYNC_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
+    /// The disk must have room for this many times the due bytes, so that the file does not take
+    /// the last room from the log and the engine.
+    private static final int ROOM_FACTOR = 4;
+
+    private final Parts parts;
+    private final long minCostBytes;
+    /// Null while no file is being made.
+    private Attempt attempt;
+    /// The cost of the engine's commits up to the file. Negative for a file of an earlier run.
+    private long savedCostBytes;
+    private long pauseEndNs = Long.MIN_VALUE;
+    private long retryNs = Long.MIN_VALUE;
+    private long deadlineNs = Long.MAX_VALUE;
+    private volatile boolean closed;
+
+    /// What the saver works with.
+    ///
+    /// @param engineBytes the size of the engine on disk
+    /// @param disk runs the tasks that use the disk
+    /// @param wakeup wakes the thread of this loop
+    public record Parts(IndexFile file, MvccStore store, LongSupplier engineBytes, Executor disk,
+            Wakeup wakeup) {
+    }
+
+    private enum Step { COMMIT, WRITE, SYNC, RENAME }
+
+    /// The making of one file.
+    private static final class Attempt {
+
+        final IndexCheckpoint state;
+        final long costBytes;
+        Step step = Step.COMMIT;
+        long stepStartNs;
+        long writeNs;
+        /// Whether the latest task for the disk has succeeded.
+        CompletableFuture<Boolean> task = CompletableFuture.completedFuture(true);
+
+        Attempt(IndexCheckpoint state) {
+            this.state = state;
+            costBytes = state.committedRows().costBytes();
+        }
+    }
+
+    /// @param minCostBytes no file is written to spare a start less, see [RowCount#costBytes]
+    public IndexSaver(Parts parts, long minCostBytes) {
+        this.parts = parts;
+        this.minCostBytes = minCostBytes;
+        savedCostBytes = -parts.file.startCostBytes();
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-index";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        deadlineNs = Long.MAX_VALUE;
+        if (attempt == null) {
+            return begin(nowNs) ? 1 : 0;
+        }
+        if (!attempt.task.isDone()) {
+            return 0;
+        }
+        if (!attempt.task.join() || attempt.state.replaced()) {
+            parts.file.discard();
+            boolean overtaken = attempt.state.replaced() || parts.store.view().compactRevision()
+                    > attempt.state.origin().compactRevision();
+            retryNs = overtaken ? nowNs : nowNs + RETRY_NS;
+            attempt = null;
+            return 1;
+        }
+        return advance(nowNs) ? 1 : 0;
+    }
+
+    private boolean begin(long nowNs) {
+        IndexCheckpoint state = parts.file.checkpoint(parts.store).orElse(null);
+        if (state == null || parts.file.has(state.origin())) {
+            return false;
+        }
+        boolean served = parts.file.serves(state.origin());
+        long costBytes = served ? state.committedRows().costBytes() - savedCostBytes
+                : new RowCount(parts.store.view().keyCount(), parts.engineBytes.getAsLong())
+                        .costBytes();
+        if (costBytes < dueBytes()) {
+            return false;
+        }
+        // No pause after a compaction that has passed the file: it costs much more than a new one.
+        long earliestNs = served ? Math.max(retryNs, pauseEndNs) : retryNs;
+        if (nowNs < earliestNs) {
+            deadlineNs = earliestNs;
+            return false;
+        }
+        attempt = new Attempt(state);
+        return true;
+    }
+
+    private long dueBytes() {
+        return Math.max(minCostBytes, parts.store.footprint().usedBytes());
+    }
+
+    /// Goes to the next step, if the current one has ended.
+    private boolean advance(long nowNs) {
+        IndexCheckpoint state = attempt.state;
+        switch (attempt.step) {
+            case COMMIT -> {
+                if (!state.committed()) {
+                    return false;
+                }
+                long freeBytes = ROOM_FACTOR * dueBytes();
+                enter(Step.WRITE, nowNs);
+                run(() -> parts.file.write(state, freeBytes, () -> closed));
+            }
+            case WRITE -> {
+                attempt.writeNs = nowNs - attempt.stepStartNs;
+                enter(Step.SYNC, nowNs);
+            }
+            case SYNC -> {
+                if (!synced(nowNs)) {
+                    return false;
+                }
+                enter(Step.RENAME, nowNs);
+                run(() -> parts.file.adopt(state));
+            }
+            case RENAME -> {
+                savedCostBytes = attempt.costBytes;
+                pauseEndNs = nowNs + PAUSE_FACTOR * attempt.writeNs;
+                attempt = null;
+            }
+        }
+        return true;
+    }
+
+    private void enter(Step step, long nowNs) {
+        attempt.step = step;
+        attempt.stepStartNs = nowNs;
+    }
+
+    private boolean synced(long nowNs) {
+        IndexCheckpoint state = attempt.state;
+        if (state.synced()) {
+            return true;
+        }
+        if (nowNs < attempt.stepStartNs + SYNC_WAIT_NS) {
+            deadlineNs = attempt.stepStartNs + SYNC_WAIT_NS;
+            return false;
+        }
+        state.sync();
+        return true;
+    }
+
+    private void run(BooleanSupplier task) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        attempt.task = result;
+        parts.disk.execute(() -> {
+            try {
+                result.complete(task.getAsBoolean());
+            } finally {
+                result.complete(false);
+                parts.wakeup.wake();
+            }
+        });
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return deadlineNs;
+    }
+
+    @Override
+    public void onClose() {
+        closed = true;
+    }
+}

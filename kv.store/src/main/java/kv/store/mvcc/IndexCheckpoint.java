@@ -1,0 +1,80 @@
+package kv.store.mvcc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.BooleanSupplier;
+import kv.store.file.CheckedFile;
+import kv.store.index.IndexRoot;
+import kv.store.restore.IndexOrigin;
+import kv.store.restore.SavedIndex;
+import kv.store.rows.RowCount;
+
+/// A published state whose key index is to be saved. It keeps no view, which under writes would
+/// become a second index. Immutable; any thread, except where a method says otherwise.
+public final class IndexCheckpoint {
+
+    private final EngineState state;
+    private final IndexOrigin origin;
+
+    IndexCheckpoint(EngineState state, ReadView view, String owner) {
+        this.state = state;
+        origin = new IndexOrigin(
+                owner, view.appliedIndex(), view.term(), view.revision(), view.compactRevision());
+    }
+
+    /// Which state this is.
+    public IndexOrigin origin() {
+        return origin;
+    }
+
+    /// All changes that the engine has got since it was opened. Called on kvd-engine.
+    public RowCount committedRows() {
+        return state.keys().batches.committedRows();
+    }
+
+    /// Whether the engine is known to keep this state in a power failure.
+    public boolean synced() {
+        return state.committer().syncedIndex() >= origin.appliedIndex();
+    }
+
+    /// Syncs the engine, and releases no part of the log. Called on kvd-engine.
+    public void sync() {
+        state.engine().sync();
+    }
+
+    /// Whether the engine contains this state. It must not have been closed.
+    public boolean committed() {
+        return state.engine().lastCommit().consistentIndex() >= origin.appliedIndex();
+    }
+
+    /// Whether a snapshot has replaced the state. Its engine may then be closed.
+    public boolean replaced() {
+        return state.keys().pins.retired();
+    }
+
+    /// Writes the [SavedIndex] of a state that is [#committed]. Later compactions wait meanwhile.
+    ///
+    /// @param canceled asked again and again
+    /// @return false if it was canceled, or a compaction or a snapshot has removed the state
+    public boolean write(CheckedFile file, BooleanSupplier canceled) throws IOException {
+        if (!state.keys().pins.pin(origin.compactRevision())) {
+            return false;
+        }
+        try {
+            SavedIndex.write(file, origin, state.engine(), () -> newestTree(canceled));
+            return true;
+        } catch (IOException failed) {
+            if (canceled.getAsBoolean() || replaced()) {
+                return false;
+            }
+            throw failed;
+        } finally {
+            state.keys().pins.unpin(origin.compactRevision());
+        }
+    }
+
+    private IndexRoot newestTree(BooleanSupplier canceled) {
+        return state.keys().index.published().filter(_ -> !canceled.getAsBoolean() && !replaced())
+                .orElseThrow(() -> new UncheckedIOException(new IOException("canceled")));
+    }
+}
