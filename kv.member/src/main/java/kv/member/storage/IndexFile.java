@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.consensus.RecoveredLog;
 import kv.member.log.Log;
+import kv.store.file.BrokenStore;
 import kv.store.file.CheckedFile;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
@@ -87,10 +88,8 @@ public final class IndexFile {
                 .filter(state -> !has(state.origin()) && store.sizeBytes() >= MIN_STORE_BYTES);
         if (last.isPresent() && write(last.get(), 0, () -> false)) {
             adopt(last.get());
-        } else if (origin.filter(saved -> saved.passedBy(store.view().compactRevision()))
-                .isPresent()) {
-            delete();
         }
+        checkpoint(store).ifPresent(state -> deleteIfUseless(state.origin()));
     }
 
     /// Deletes the file, so that the next start reads all rows, and finds any damage in them.
@@ -121,6 +120,13 @@ public final class IndexFile {
     boolean serves(IndexOrigin state) {
         return origin.filter(saved -> saved.owner().equals(state.owner())
                 && !saved.passedBy(state.compactRevision())).isPresent();
+    }
+
+    /// Deletes a file that a compaction or a snapshot has made useless for this state.
+    void deleteIfUseless(IndexOrigin state) {
+        if (origin.isPresent() && !serves(state)) {
+            delete();
+        }
     }
 
     /// Whether the file has the same versions as this state.
@@ -157,9 +163,10 @@ public final class IndexFile {
         try {
             files.rename(unfinished, path);
             origin = Optional.of(state.origin());
+            files.syncDirectory(path.getParent());
             LOG.debug("saved the key index", "path", path, "revision", state.origin().revision());
             return true;
-        } catch (IOException failed) {
+        } catch (IOException | BrokenStore failed) {
             warn(failed);
             discard();
             return false;
@@ -171,7 +178,7 @@ public final class IndexFile {
         delete(unfinished);
     }
 
-    private void warn(IOException failed) {
+    private void warn(Throwable failed) {
         LOG.warn("could not save the key index; the next start takes longer",
                 "path", path, "error", failed.getMessage());
     }

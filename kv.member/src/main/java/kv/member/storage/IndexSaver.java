@@ -109,6 +109,7 @@ public final class IndexSaver implements Loop {
                 : new RowCount(parts.store.view().keyCount(), parts.engineBytes.getAsLong())
                         .costBytes();
         if (costBytes < dueBytes()) {
+            parts.file.deleteIfUseless(state.origin());
             return false;
         }
         // No pause after a compaction that has passed the file: it costs much more than a new one.

@@ -85,7 +85,7 @@ final class Cluster {
         int scale = random.nextInt(8);
         long tailBytes = 2_000L << random.nextInt(6);
         return new InternalLimits(16_000L << scale, tailBytes, tailBytes, 1 << 16, 1L << 3 * scale,
-                tailBytes,
+                tailBytes / 16,
                 new RaftConfig.Limits(1_000L << random.nextInt(11), 1 + random.nextInt(64),
                         1_000L << random.nextInt(11), 1_000L << random.nextInt(11),
                         Long.MAX_VALUE));

@@ -56,7 +56,6 @@ class IndexSaverTest {
         rest();
         assertArrayEquals(first, world.disk().bytes(FILE));
 
-        world.disk().syncDirectory(FILE.getParent());
         world.loseAndRestorePower();
         restart();
         assertArrayEquals(first, world.disk().bytes(FILE));
@@ -86,7 +85,6 @@ class IndexSaverTest {
             while (!world.disk().exists(FILE)) {
                 put(1);
             }
-            world.disk().syncDirectory(FILE.getParent());
             world.loseAndRestorePower();
             world.start();
             assertTrue(read().revision() > 10);
