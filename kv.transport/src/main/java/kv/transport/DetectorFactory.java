@@ -37,6 +37,10 @@ final class DetectorFactory {
         protocols = inOrder;
     }
 
+    boolean inUse() {
+        return !protocols.isEmpty();
+    }
+
     /// The ALPN names of all protocols of the listener, in the order of the protocols.
     List<String> applicationProtocols() {
         return protocols.stream()

@@ -121,6 +121,11 @@ public final class Listener implements AutoCloseable {
         return connections.size();
     }
 
+    /// Closes each new connection until [#serve] is called. Otherwise their clients wait.
+    public void turnAway() {
+        server.config().setAutoRead(true);
+    }
+
     /// Starts to accept connections for these protocols. Called once.
     ///
     /// @throws IllegalArgumentException if a protocol does not implement [NettyProtocol]
@@ -186,6 +191,10 @@ public final class Listener implements AutoCloseable {
 
         @Override
         protected void initChannel(Channel channel) {
+            if (!detectors.inUse()) {
+                channel.close();
+                return;
+            }
             connections.add(channel);
             config.tls().ifPresent(port -> port.secure(channel, config.name(),
                     detectors.applicationProtocols(), detectors::handshakeFailed));

@@ -139,6 +139,22 @@ class ListenerTest {
         }
 
         @Test
+        void turnsClientsAwayUntilItServes() throws IOException {
+            var http = new HttpProtocol(HttpConfig.standard(AccessControl.none()),
+                    List.of(TestPort.handler("/hi", TestPort.says("hello"))),
+                    MetricRegistry.none());
+            try (Listener listener = bind("http://127.0.0.1:0");
+                    RawClient early = RawClient.to(listener.url())) {
+                listener.turnAway();
+                assertEquals("", early.hearAll());
+                listener.serve(List.of(http));
+                try (RawClient later = RawClient.to(listener.url())) {
+                    assertTrue(later.say(LAST_GET).hearAll().endsWith("hello"));
+                }
+            }
+        }
+
+        @Test
         void servesExistingConnectionsButRejectsNewOnes() throws IOException {
             try (TestPort port = port().open(); RawClient client = port.client()) {
                 client.say(GET).hearUntil("hello");

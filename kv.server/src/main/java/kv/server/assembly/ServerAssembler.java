@@ -169,7 +169,7 @@ final class ServerAssembler {
         final Optional<BackupTarget> backup = config.storage().backup().map(given -> assembly.add(
                 Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
         backup.ifPresent(BackupProbe::start);
-        ClusterBootstrap founding = new ClusterStart(files, ports.network()).check(config);
+        ClusterBootstrap founding = checkCluster();
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
         converts = initialized && !guarded();
@@ -206,6 +206,17 @@ final class ServerAssembler {
         new MemoryReport(ports.memory(), config.storage().options())
                 .bind(registry(), engines::current);
         return member;
+    }
+
+    /// A member without a log asks the others before it serves them. Members that start together
+    /// would each wait for the others until their requests time out. It has nothing to tell, so it
+    /// closes their connections instead.
+    private ClusterBootstrap checkCluster() {
+        if (config.cluster().initial().size() > 1
+                && !WalDirectory.of(files, config.member().walDirectory()).holdsLog()) {
+            ports.peers().forEach(Listener::turnAway);
+        }
+        return new ClusterStart(files, ports.network()).check(config);
     }
 
     private boolean guarded() {
