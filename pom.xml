@@ -90,6 +90,8 @@
     <grpc.version>1.86.0</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
+    <!-- The one in Netty's BOM. -->
+    <tcnative.version>2.0.86.Final</tcnative.version>
     <guava.version>33.8.0-jre</guava.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.15.0</gson.version>

@@ -16,8 +16,8 @@
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <!-- A test reads what the JVM logs. -->
-    <kvd.test.jvm>--add-reads kv.transport=java.logging</kvd.test.jvm>
+    <!-- A test reads what the JVM logs, and Netty needs BoringSSL's classes. -->
+    <kvd.test.jvm>--add-reads kv.transport=java.logging --add-reads io.netty.handler=ALL-UNNAMED</kvd.test.jvm>
   </properties>
 
   <dependencies>
@@ -84,6 +84,30 @@
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
+    </dependency>
+    <!-- BoringSSL is used if it is there. The image has it; as a library, kvd does not need it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-classes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 </project>

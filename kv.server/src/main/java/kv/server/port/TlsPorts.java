@@ -163,7 +163,7 @@ public final class TlsPorts {
     public synchronized TlsContext toPeers() {
         if (toPeers == null) {
             try {
-                toPeers = TlsContext.forClient(peers.caller());
+                toPeers = TlsContext.forMember(peers.caller());
             } catch (BadTlsFile e) {
                 throw unusable(e);
             }

@@ -1,6 +1,7 @@
 package kv.transport.tls;
 
 import java.net.Socket;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -111,8 +112,8 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
-            throws Refusal {
-        checkClientTrusted(chain, authType);
+            throws CertificateException {
+        checkClientTrusted(TlsConnections.parsed(chain), authType);
     }
 
     @Override
@@ -131,14 +132,18 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
-            throws Refusal {
-        checkServerTrusted(chain, authType);
-        checkHost(chain[0], engine.getSSLParameters(), engine.getHandshakeSession());
+            throws CertificateException {
+        X509Certificate[] parsed = TlsConnections.parsed(chain);
+        checkServerTrusted(parsed, authType);
+        checkHost(parsed[0], engine.getSSLParameters(), engine.getHandshakeSession());
     }
 
     /// The authorities that a server names to clients. As in Go, those of the system are not named.
+    /// Nor are malformed ones, which are not trusted, and which BoringSSL could not read.
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return content.authorities().toArray(X509Certificate[]::new);
+        return content.authorities().stream()
+                .filter(authority -> ChainRules.malformation(authority).isEmpty())
+                .toArray(X509Certificate[]::new);
     }
 }

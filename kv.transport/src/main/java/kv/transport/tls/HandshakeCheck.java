@@ -72,7 +72,8 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
         });
     }
 
-    private void refuse(ChannelHandlerContext ctx, Throwable cause) {
+    /// Logs and counts a refusal.
+    void refuse(ChannelHandlerContext ctx, Throwable cause) {
         boolean left = cause instanceof ClosedChannelException;
         if (!left) {
             refused.run();

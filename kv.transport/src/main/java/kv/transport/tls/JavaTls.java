@@ -1,5 +1,6 @@
 package kv.transport.tls;
 
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import javax.net.ssl.SSLEngine;
 import kv.transport.tls.file.Certificates;
 
@@ -28,9 +29,10 @@ final class JavaTls {
 
     /// Makes further handshakes on an accepted connection fail. Otherwise a TLS 1.2 client may
     /// repeat the handshake as often as it likes, which costs the server far more CPU time than the
-    /// client. TLS 1.3 has no second handshake.
+    /// client. TLS 1.3 has no second handshake, and BoringSSL refuses it by itself.
     static void endHandshakes(SSLEngine engine) {
-        if (!engine.getSession().getProtocol().equals("TLSv1.3")) {
+        if (!(engine instanceof ReferenceCountedOpenSslEngine)
+                && !engine.getSession().getProtocol().equals("TLSv1.3")) {
             engine.setEnabledCipherSuites(new String[0]);
         }
     }

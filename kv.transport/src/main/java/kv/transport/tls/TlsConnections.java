@@ -2,9 +2,12 @@ package kv.transport.tls;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.util.LazyX509Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import kv.transport.tls.file.Certificates;
 
 /// Facts about a connection's TLS session for protocols. Call after the handshake, on the channel's
 /// event loop.
@@ -37,10 +40,22 @@ public final class TlsConnections {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    (X509Certificate) tls.engine().getSession().getPeerCertificates()[0]);
+            return Optional.of(parsed(
+                    (X509Certificate) tls.engine().getSession().getPeerCertificates()[0])[0]);
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
+        } catch (CertificateException e) {
+            throw new IllegalStateException("a malformed certificate was admitted", e);
         }
+    }
+
+    /// Parses the certificates that come from BoringSSL, which has only their bytes.
+    static X509Certificate[] parsed(X509Certificate... chain) throws CertificateException {
+        var parsed = new X509Certificate[chain.length];
+        for (int i = 0; i < chain.length; i++) {
+            parsed[i] = chain[i] instanceof LazyX509Certificate
+                    ? Certificates.parse(chain[i].getEncoded()) : chain[i];
+        }
+        return parsed;
     }
 }

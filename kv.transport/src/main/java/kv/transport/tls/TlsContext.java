@@ -1,5 +1,6 @@
 package kv.transport.tls;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -24,7 +26,7 @@ import kv.transport.tls.file.BadTlsFile;
 /// cannot be used, for example because the certificate was replaced and its key not yet, a warning
 /// is logged and its previous content stays in use. Any thread.
 ///
-/// Java resumes a session without a look at its certificates. So all sessions also end as soon as
+/// A session is resumed without a look at its certificates. So all sessions also end as soon as
 /// the chain of one of them has expired.
 public final class TlsContext {
 
@@ -37,17 +39,21 @@ public final class TlsContext {
     private final TlsSettings settings;
     private final boolean server;
     private final InstantSource clock;
+    private final TlsProvider provider;
     /// State of the files when they were last loaded, see [#state()].
     private List<Object> seen;
     private TlsContent content;
     private CheckedTrust trust;
     private SSLContext context;
+    private Optional<BoringTls> boring = Optional.empty();
 
-    TlsContext(TlsSettings settings, boolean server, InstantSource clock) throws BadTlsFile {
+    TlsContext(TlsSettings settings, boolean server, InstantSource clock, TlsProvider provider)
+            throws BadTlsFile {
         JavaTls.adjust();
         this.settings = settings;
         this.server = server;
         this.clock = clock;
+        this.provider = provider;
         seen = state();
         List<BadTlsFile> failures = new ArrayList<>();
         TlsContent first = TlsContent.NONE.reread(settings, failures);
@@ -61,14 +67,20 @@ public final class TlsContext {
     ///
     /// @throws BadTlsFile if a file cannot be used; the message names it
     public static TlsContext forClient(TlsSettings settings) throws BadTlsFile {
-        return new TlsContext(settings, false, InstantSource.system());
+        return new TlsContext(settings, false, InstantSource.system(), TlsProvider.JAVA);
+    }
+
+    /// Like [#forClient], for a process that makes enough use of its connections to load a native
+    /// library for them. See [#connectNatively].
+    public static TlsContext forMember(TlsSettings settings) throws BadTlsFile {
+        return new TlsContext(settings, false, InstantSource.system(), TlsProvider.chosen());
     }
 
     /// Loads the files for accepted connections.
     ///
     /// @throws BadTlsFile if a file cannot be used; the message names it
     public static TlsContext forServer(TlsSettings settings) throws BadTlsFile {
-        return new TlsContext(settings, true, InstantSource.system());
+        return new TlsContext(settings, true, InstantSource.system(), TlsProvider.chosen());
     }
 
     private void use(TlsContent next) {
@@ -77,13 +89,21 @@ public final class TlsContext {
         endSessions();
     }
 
-    /// Creates a new context of Java, with its own sessions and ticket keys.
+    /// Creates new contexts, with their own sessions and ticket keys.
     private void endSessions() {
         trust = new CheckedTrust(settings, content, clock);
+        TrustManager judge = settings.trustsAnybody() ? new TrustAll() : trust;
+        boring.ifPresent(BoringTls::close);
+        boring = provider == TlsProvider.JAVA || server && content.identity().isEmpty()
+                ? Optional.empty() : BoringTls.of(content.identity(), judge, settings.protocols());
+        if (boring.isEmpty() && provider == TlsProvider.BORINGSSL) {
+            LOG.log(System.Logger.Level.WARNING, "Java's TLS is used, because BoringSSL is missing,"
+                    + " or lacks a cipher suite or the kind of key in " + settings.files());
+        }
         try {
             context = SSLContext.getInstance("TLS");
             context.init(content.identity().stream().map(OwnKeys::new).toArray(KeyManager[]::new),
-                    new TrustManager[] {settings.trustsAnybody() ? new TrustAll() : trust}, null);
+                    new TrustManager[] {judge}, null);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java cannot use the certificates", e);
         }
@@ -124,6 +144,13 @@ public final class TlsContext {
     public synchronized Optional<Instant> expiry() {
         return content.chain().stream().findFirst()
                 .map(certificate -> certificate.getNotAfter().toInstant());
+    }
+
+    /// Returns a test of whether a connection that is opened now has outlived its certificates: a
+    /// file has changed since, or a certificate of one of the two sides has expired.
+    public BooleanSupplier outdated() {
+        SSLContext first = current();
+        return () -> current() != first || expiry().filter(clock.instant()::isAfter).isPresent();
     }
 
     /// Returns a context for libraries that keep one, such as Java's HTTP client. Each of its new
@@ -191,11 +218,29 @@ public final class TlsContext {
         return new SslHandler(engine(asksClients, applicationProtocols));
     }
 
+    /// Like [#accept(boolean, List)], but with BoringSSL if that suits the client. The handler must
+    /// be added to a pipeline, which frees it.
+    ///
+    /// @param hello the first bytes of the connection
+    synchronized SslHandler accept(
+            boolean asksClients, List<String> applicationProtocols, ByteBuf hello) {
+        SSLContext java = current();
+        return boring.filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
+                        || BoringTls.invitedBy(hello))
+                .flatMap(tls -> tls.accept(asksClients, applicationProtocols))
+                .orElseGet(() -> new SslHandler(engine(java, asksClients, applicationProtocols)));
+    }
+
     /// Creates the server side of a TLS connection, for servers that do not use Netty.
     ///
     /// @see #accept(boolean, List)
     public SSLEngine engine(boolean asksClients, List<String> applicationProtocols) {
-        SSLEngine engine = current().createSSLEngine();
+        return engine(current(), asksClients, applicationProtocols);
+    }
+
+    private SSLEngine engine(
+            SSLContext java, boolean asksClients, List<String> applicationProtocols) {
+        SSLEngine engine = java.createSSLEngine();
         engine.setUseClientMode(false);
         SSLParameters parameters = engine.getSSLParameters();
         settings.protocols().apply(parameters);
@@ -220,5 +265,15 @@ public final class TlsContext {
         }
         engine.setSSLParameters(parameters);
         return new SslHandler(engine);
+    }
+
+    /// Like [#connect], with BoringSSL and only for HTTP/1.1. BoringSSL refuses some valid
+    /// certificates, so if the handshake fails, the caller tries a connection with [#connect]. The
+    /// handler must be added to a pipeline, which frees it.
+    ///
+    /// @return empty if BoringSSL cannot be used
+    public synchronized Optional<SslHandler> connectNatively(String host, int port) {
+        current();
+        return boring.flatMap(tls -> tls.connect(host, port, !settings.trustsAnybody()));
     }
 }

@@ -1,7 +1,10 @@
 package kv.transport.tls;
 
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,7 +15,10 @@ import javax.net.ssl.SSLException;
 /// Readable reasons for failed TLS handshakes.
 public final class TlsFailures {
 
-    private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
+    private static final Pattern ALERT = Pattern.compile("(?:Received fatal alert: "
+            + "|OPENSSL_internal:(?:SSLV3|TLSV1)_ALERT_)(\\w+)");
+    /// BoringSSL's other errors have a number and a library before their name.
+    private static final Pattern NATIVE = Pattern.compile("OPENSSL_internal:(\\w+)");
     /// Go's texts for alerts, where they are not the alert's name. Java's server sends
     /// `certificate_unknown` for every certificate that it refuses.
     private static final Map<String, String> GO_TEXTS = Map.of(
@@ -43,8 +49,22 @@ public final class TlsFailures {
                 .findFirst().or(() -> causes(failure).reduce((_, last) -> last)).orElseThrow();
         String text = reason.getMessage() == null ? "malformed handshake" : reason.getMessage();
         Matcher alert = ALERT.matcher(text);
-        return alert.find() ? "remote error: tls: "
-                + GO_TEXTS.getOrDefault(alert.group(1), alert.group(1).replace('_', ' ')) : text;
+        if (alert.find()) {
+            String name = alert.group(1).toLowerCase(Locale.ROOT);
+            return "remote error: tls: " + GO_TEXTS.getOrDefault(name, name.replace('_', ' '));
+        }
+        Matcher error = NATIVE.matcher(text);
+        return reason instanceof SSLException && error.find()
+                ? "tls: " + error.group(1).toLowerCase(Locale.ROOT).replace('_', ' ') : text;
+    }
+
+    /// Whether a handshake has failed because of what one side has sent, not because of the
+    /// connection or the time.
+    public static boolean refused(Throwable failure) {
+        return failure instanceof SSLException
+                && !(failure instanceof SslHandshakeTimeoutException)
+                && causes(failure).filter(IOException.class::isInstance)
+                        .allMatch(SSLException.class::isInstance);
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

@@ -39,13 +39,18 @@ public final class TlsNames {
     /// @param client an engine that was created for a host
     /// @return that engine
     public static SSLEngine indicate(SSLEngine client) {
-        String host = client.getPeerHost().replaceFirst("\\.+$", "");
-        if (!host.isEmpty() && IpAddresses.parse(host).isEmpty()) {
+        indicated(client.getPeerHost()).ifPresent(host -> {
             SSLParameters parameters = client.getSSLParameters();
             parameters.setServerNames(List.of(new SNIServerName(
                     StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.UTF_8)) { }));
             client.setSSLParameters(parameters);
-        }
+        });
         return client;
+    }
+
+    /// The name that a client sends for a host; empty for an IP address.
+    static Optional<String> indicated(String host) {
+        return Optional.of(host.replaceFirst("\\.+$", ""))
+                .filter(name -> !name.isEmpty() && IpAddresses.parse(name).isEmpty());
     }
 }

@@ -1,7 +1,6 @@
 package kv.transport.tls;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import java.util.List;
 
 /// TLS settings of one listening port.
@@ -27,13 +26,8 @@ public record TlsPort(
     /// @param endpoint the port in the log, such as `client` or `peer`
     public void secure(
             Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
-        ChannelHandler[] handlers = {
-            context.accept(asksClients, applicationProtocols),
-            new HandshakeCheck(endpoint, checksAddresses, refused)};
-        if (takesPlain) {
-            channel.pipeline().addLast(new TlsOrPlain(handlers));
-        } else {
-            channel.pipeline().addLast(handlers);
-        }
+        channel.pipeline().addLast(new FirstRecord(takesPlain,
+                hello -> context.accept(asksClients, applicationProtocols, hello),
+                new HandshakeCheck(endpoint, checksAddresses, refused)));
     }
 }

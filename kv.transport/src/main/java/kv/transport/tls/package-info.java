@@ -1,4 +1,5 @@
-/// TLS with the JDK's implementation and certificates in PEM files, as etcd uses them.
+/// TLS with certificates in PEM files, as etcd uses them. The implementation is Java's, or
+/// BoringSSL where [BoringTls][kv.transport.tls.BoringTls] allows it.
 ///
 /// Read [TlsSettings] (the configuration of one side), then [TlsContext], which creates the TLS
 /// handler of each connection and reloads changed files. [TlsContent][kv.transport.tls.TlsContent]

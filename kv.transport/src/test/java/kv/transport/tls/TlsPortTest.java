@@ -28,6 +28,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,16 +54,23 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@ParameterizedClass
+@EnumSource(value = TlsProvider.class, names = {"JAVA", "BORINGSSL"})
 class TlsPortTest {
 
     private static final String GET = "GET /hi HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
     private static final int PATIENCE_MS = 10_000;
 
+    @Parameter
+    private TlsProvider provider;
     @TempDir
     private Path directory;
     private TestAuthority authority;
@@ -73,8 +81,12 @@ class TlsPortTest {
         authority.issue("server", "server", "127.0.0.1");
     }
 
+    private TlsContext server(TlsSettings settings) throws IOException {
+        return new TlsContext(settings, true, InstantSource.system(), provider);
+    }
+
     private TestPort port(TlsSettings settings, boolean asksClients) throws IOException {
-        return port(new TlsPort(TlsContext.forServer(settings), asksClients, false, false));
+        return port(new TlsPort(server(settings), asksClients, false, false));
     }
 
     private static TestPort port(TlsPort tls) throws IOException {
@@ -210,8 +222,8 @@ class TlsPortTest {
         authority.issue("alice", "alice");
         authority.issue(ofClient ? "alice" : "server", start.minusSeconds(60),
                 start.plusSeconds(600), "brief", "127.0.0.1");
-        var server = new TlsContext(authority.settings("server"), true, now::get);
-        var client = new TlsContext(authority.settings("alice"), false, now::get);
+        var server = new TlsContext(authority.settings("server"), true, now::get, provider);
+        var client = new TlsContext(authority.settings("alice"), false, now::get, provider);
         try (TestPort port = port(new TlsPort(server, true, false, false))) {
             assertTrue(fullHandshake(port, client, version));
             now.set(start.plusSeconds(590));
@@ -284,7 +296,7 @@ class TlsPortTest {
     void predictsTheRefusalOfTheCertificateThatIsUsed() throws IOException {
         Instant now = Instant.now();
         authority.issue("old", now.minusSeconds(60), now.minusSeconds(30), "old");
-        TlsContext port = TlsContext.forServer(authority.settings("server"));
+        TlsContext port = server(authority.settings("server"));
         TlsContext caller = TlsContext.forClient(authority.settings("old"));
         assertEquals(Optional.empty(), port.refusalBy(caller));
         assertTrue(caller.refusalBy(port).orElseThrow().contains("old.pem: the certificate of"));
@@ -308,7 +320,7 @@ class TlsPortTest {
     /// Operators may copy files with their old timestamps, or correct permissions later.
     @Test
     void noticesAFileWithTheSameSizeAndTime() throws IOException {
-        TlsContext context = TlsContext.forServer(authority.settings("server"));
+        TlsContext context = server(authority.settings("server"));
         SSLContext before = context.current();
         assertSame(before, context.current());
         Path file = authority.file("crl.pem");
@@ -398,7 +410,7 @@ class TlsPortTest {
         authority.issue("here", "here", "127.0.0.1");
         authority.issue("elsewhere", "elsewhere", "192.0.2.1");
         authority.issue("nowhere", "nowhere");
-        TlsContext context = TlsContext.forServer(authority.settings("server"));
+        TlsContext context = server(authority.settings("server"));
         try (TestPort port = port(new TlsPort(context, true, true, false))) {
             assertServes(port, authority.settings("here"));
             assertServes(port, authority.settings("nowhere"));
@@ -422,7 +434,7 @@ class TlsPortTest {
 
     @Test
     void servesPlaintextClientsIfAllowed() throws IOException {
-        TlsContext context = TlsContext.forServer(authority.settings("server"));
+        TlsContext context = server(authority.settings("server"));
         try (TestPort port = port(new TlsPort(context, false, false, true));
                 RawClient plain = port.client()) {
             assertServes(port, authority.strangerSettings());
@@ -475,7 +487,7 @@ class TlsPortTest {
 
     private TestPort unopened() throws IOException {
         return unopened(new TlsPort(
-                TlsContext.forServer(authority.settings("server")), false, false, false));
+                server(authority.settings("server")), false, false, false));
     }
 
     /// Moves the server to another authority, file by file, while a client connects again and

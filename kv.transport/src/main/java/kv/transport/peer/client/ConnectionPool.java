@@ -25,8 +25,8 @@ final class ConnectionPool {
     ///
     /// @param home the event loop that owns the pools
     /// @param maxConnections limit for each URL
-    /// @param afterLifetime runs a task when a connection that is new now must no longer be reused
-    record Setup(Dialer dialer, EventLoop home, int maxConnections, Executor afterLifetime) {
+    /// @param later runs a task when it is time to look at a connection again
+    record Setup(Dialer dialer, EventLoop home, int maxConnections, Executor later) {
     }
 
     private record Call(
@@ -40,6 +40,8 @@ final class ConnectionPool {
     private final ArrayDeque<PeerConnection> idle = new ArrayDeque<>();
     /// The connections, idle or busy, that may take another request.
     private final Set<PeerConnection> reusable = new HashSet<>();
+    /// The connections that have taken a request since they were last looked at.
+    private final Set<PeerConnection> used = new HashSet<>();
     private int busy;
     private int dialing;
     private boolean closed;
@@ -74,9 +76,12 @@ final class ConnectionPool {
             PeerConnection connection = idle.removeLast();
             if (connection.isOpen()) {
                 send(waiting.remove(), connection);
+            } else {
+                reusable.remove(connection);
             }
         }
-        while (dialing < Math.min(waiting.size(), MAX_DIALING)
+        // One at first: a peer that is down or starting does not get several handshakes at once.
+        while (dialing < Math.min(waiting.size(), busy == 0 ? 1 : MAX_DIALING)
                 && dialing + busy < setup.maxConnections()) {
             dialing++;
             PeerConnection.open(setup.dialer(), url).whenCompleteAsync(this::dialed, setup.home());
@@ -105,16 +110,27 @@ final class ConnectionPool {
         } else {
             reusable.add(connection);
             idle.add(connection);
-            setup.afterLifetime().execute(() -> setup.home().execute(() -> {
-                retire(connection);
-                advance();
-            }));
+            reviewLater(connection);
         }
         advance();
     }
 
+    /// Keeps a connection while it is needed and its certificates hold.
+    private void reviewLater(PeerConnection connection) {
+        setup.later().execute(() -> setup.home().execute(() -> {
+            boolean needed = used.remove(connection) || !idle.contains(connection);
+            if (needed && reusable.contains(connection) && !connection.outdated()) {
+                reviewLater(connection);
+            } else {
+                retire(connection);
+                advance();
+            }
+        }));
+    }
+
     private void send(Call call, PeerConnection connection) {
         busy++;
+        used.add(connection);
         connection.ask(call.request()).whenCompleteAsync((answer, failure) -> {
             busy--;
             if (failure == null) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kv.net.HttpProxies;
@@ -113,41 +114,65 @@ public final class Dialer {
 
     /// Connects to any address that the URL's transport finds.
     ///
-    /// @param handlers the handlers for the new channel's pipeline
+    /// @param handlers are added to the new channel's pipeline after the TLS handshake
     /// @return completes with the channel after the TLS handshake; fails if the URL is invalid or
     ///         the connection cannot be opened
     public CompletableFuture<Channel> dial(URI url, ChannelHandler... handlers) {
         CompletableFuture<Channel> dialed = new CompletableFuture<>();
-        CompletableFuture<Channel> connected = new CompletableFuture<>();
-        try {
-            Optional<SslHandler> handshake = handshake(url);
-            Optional<Url> proxy = route.proxies().apply(Url.of(url));
-            List<ChannelHandler> all = new ArrayList<>(List.of(handlers));
-            if (proxy.isPresent() && handshake.isEmpty()) {
-                all.add(new ProxyRequests(proxy.get(), hostHeader(url)));
-            }
-            connected.thenAccept(channel -> attach(dialed, channel, handshake, all))
-                    .exceptionally(failure -> {
-                        dialed.completeExceptionally(failure.getCause());
-                        connected.thenAccept(Channel::close);
-                        return null;
-                    });
-            begin(url, proxy, connected);
-        } catch (RuntimeException e) {
-            dialed.completeExceptionally(e);
-        }
+        attempt(url, List.of(handlers), true, dialed);
         return dialed;
     }
 
-    Optional<SslHandler> handshake(URI uri) {
-        Url url = Url.of(uri);
-        if (!url.secure()) {
-            return Optional.empty();
+    /// @param first false if a handshake with BoringSSL has failed, so that Java's TLS decides
+    private void attempt(URI uri, List<ChannelHandler> handlers, boolean first,
+            CompletableFuture<Channel> dialed) {
+        CompletableFuture<Channel> connected = new CompletableFuture<>();
+        try {
+            Url url = Url.of(uri);
+            Optional<TlsContext> context = url.secure() ? Optional.of(tls.get()) : Optional.empty();
+            Optional<Url> proxy = route.proxies().apply(url);
+            List<ChannelHandler> all = new ArrayList<>(handlers);
+            if (proxy.isPresent() && context.isEmpty()) {
+                all.add(new ProxyRequests(proxy.get(), hostHeader(uri)));
+            }
+            connected.thenCompose(channel -> context.isEmpty() ? connected
+                            : Handshake.run(channel, handler(url, context.get(), first)))
+                    .thenApply(channel -> attach(channel, all))
+                    .whenComplete((channel, failure) -> {
+                        if (failure == null) {
+                            dialed.complete(channel);
+                            return;
+                        }
+                        connected.thenAccept(Channel::close);
+                        if (failure.getCause() instanceof Handshake.NativeFailure) {
+                            attempt(uri, handlers, false, dialed);
+                        } else {
+                            dialed.completeExceptionally(failure.getCause());
+                        }
+                    });
+            begin(uri, proxy, connected);
+        } catch (RuntimeException e) {
+            dialed.completeExceptionally(e);
         }
+    }
+
+    SslHandler handler(Url url, TlsContext context, boolean first) {
         String host = url.isUnix() || url.host().isEmpty() ? "localhost" : url.host();
-        SslHandler handshake = tls.get().connect(host, url.address().port());
-        handshake.setHandshakeTimeoutMillis(Math.max(timeoutMs, HANDSHAKE_MS));
-        return Optional.of(handshake);
+        int port = url.address().port();
+        SslHandler handler = (first ? context.connectNatively(host, port)
+                : Optional.<SslHandler>empty()).orElseGet(() -> context.connect(host, port));
+        handler.setHandshakeTimeoutMillis(Math.max(timeoutMs, HANDSHAKE_MS));
+        return handler;
+    }
+
+    private static Channel attach(Channel channel, List<ChannelHandler> handlers) {
+        handlers.forEach(channel.pipeline()::addLast);
+        return channel;
+    }
+
+    /// Returns a test of whether a connection that is opened now has outlived its certificates.
+    BooleanSupplier outdated(URI url) {
+        return Url.of(url).secure() ? tls.get().outdated() : () -> false;
     }
 
     private void begin(URI uri, Optional<Url> proxy, CompletableFuture<Channel> connected) {
@@ -195,25 +220,6 @@ public final class Dialer {
         } catch (IOException | RuntimeException e) {
             connected.completeExceptionally(e);
         }
-    }
-
-    private static void attach(CompletableFuture<Channel> dialed, Channel channel,
-            Optional<SslHandler> handshake, List<ChannelHandler> handlers) {
-        handshake.ifPresent(channel.pipeline()::addLast);
-        handlers.forEach(channel.pipeline()::addLast);
-        handshake.ifPresentOrElse(secure -> awaitHandshake(dialed, secure, channel),
-                () -> dialed.complete(channel));
-    }
-
-    private static void awaitHandshake(
-            CompletableFuture<Channel> dialed, SslHandler handshake, Channel channel) {
-        handshake.handshakeFuture().addListener(done -> {
-            if (done.isSuccess()) {
-                dialed.complete(channel);
-            } else {
-                dialed.completeExceptionally(done.cause());
-            }
-        });
     }
 
     /// Returns the `Host` header for a URL. It is empty for Unix sockets (RFC 9110 §7.2).

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 /// Sends requests to peers, on connections that it keeps for reuse. Any thread; never blocks.
 ///
 /// A connection carries one request at a time, so a slow request delays no other. There are at most
-/// 256 connections to a URL; further requests wait for one. A connection is reused for 30 seconds
-/// after it was opened and then closed, so that renewed certificates and changed addresses take
-/// effect under constant load too. All connections end with the dialer's event loops.
+/// 256 connections to a URL; further requests wait for one. Every 30 seconds, a connection is
+/// closed if it has not been used, or if its certificates have been replaced or have expired. All
+/// connections end with the dialer's event loops.
 public final class PeerClient {
 
     private static final int MAX_CONNECTIONS = 256;
-    private static final long LIFETIME_MS = 30_000;
+    private static final long REVIEW_MS = 30_000;
 
     private final ConnectionPool.Setup setup;
     /// Confined to the home event loop, like `closed`.
@@ -35,7 +35,7 @@ public final class PeerClient {
     private static ConnectionPool.Setup standard(Dialer dialer) {
         EventLoop home = dialer.loops().group().next();
         return new ConnectionPool.Setup(dialer, home, MAX_CONNECTIONS,
-                task -> home.schedule(task, LIFETIME_MS, TimeUnit.MILLISECONDS));
+                task -> home.schedule(task, REVIEW_MS, TimeUnit.MILLISECONDS));
     }
 
     /// Sends a request. The peer may close an idle connection at that moment, so a
@@ -46,12 +46,12 @@ public final class PeerClient {
     ///         [java.util.concurrent.TimeoutException] if it does not arrive in time
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
-        answer.orTimeout(request.timeoutMs(), TimeUnit.MILLISECONDS);
         try {
             setup.home().execute(() -> {
                 if (closed) {
                     answer.completeExceptionally(ConnectionPool.closedFailure());
                 } else {
+                    PeerConnection.limit(answer, request, setup.home());
                     pools.computeIfAbsent(request.url(), this::pool).ask(request, answer);
                 }
             });

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -13,10 +14,15 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /// An HTTP/1.1 connection to a peer that handles one request after the other. Any thread, but only
 /// one request at a time.
@@ -29,22 +35,31 @@ public final class PeerConnection {
 
     private final URI url;
     private final Answers answers = new Answers();
+    private final String host;
+    private final BooleanSupplier outdated;
     private Channel channel;
 
-    private PeerConnection(URI url) {
+    private PeerConnection(URI url, BooleanSupplier outdated) {
         this.url = url;
+        this.host = Dialer.hostHeader(url);
+        this.outdated = outdated;
     }
 
     /// Connects to a peer.
     ///
     /// @return the open connection; fails if it cannot be opened
     static CompletableFuture<PeerConnection> open(Dialer dialer, URI url) {
-        PeerConnection connection = new PeerConnection(url);
-        return dialer.dial(url, new HttpClientCodec(), new HttpObjectAggregator(MAX_ANSWER_BYTES),
-                connection.answers).thenApply(channel -> {
-                    connection.channel = channel;
-                    return connection;
-                });
+        try {
+            var connection = new PeerConnection(url, dialer.outdated(url));
+            return dialer.dial(url, new HttpClientCodec(),
+                    new HttpObjectAggregator(MAX_ANSWER_BYTES), connection.answers)
+                    .thenApply(channel -> {
+                        connection.channel = channel;
+                        return connection;
+                    });
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(new CompletionException(e));
+        }
     }
 
     /// The peer's URL.
@@ -57,6 +72,11 @@ public final class PeerConnection {
         return channel.isActive();
     }
 
+    /// Whether its certificates have been replaced or have expired.
+    boolean outdated() {
+        return outdated.getAsBoolean();
+    }
+
     /// Sends a request to this connection's URL.
     ///
     /// @return the response, completed on the connection's event loop. Fails with an [IOException]
@@ -64,7 +84,7 @@ public final class PeerConnection {
     ///         [java.util.concurrent.TimeoutException] if it does not arrive in time
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
-        answer.orTimeout(request.timeoutMs(), TimeUnit.MILLISECONDS);
+        limit(answer, request, channel.eventLoop());
         answer.whenComplete((_, failure) -> {
             if (failure != null) {
                 close();
@@ -79,11 +99,29 @@ public final class PeerConnection {
         return answer;
     }
 
-    private static DefaultFullHttpRequest encoded(PeerRequest request) {
+    /// Fails an answer that takes too long. With `orTimeout`, each request would wake another
+    /// thread twice.
+    static void limit(CompletableFuture<PeerAnswer> answer, PeerRequest request, EventLoop loop) {
+        try {
+            Future<?> timer = loop.schedule(() -> answer.completeExceptionally(
+                    new TimeoutException()), request.timeoutMs(), TimeUnit.MILLISECONDS);
+            answer.whenComplete((_, _) -> timer.cancel(false));
+            // A loop that stops cancels its timers.
+            timer.addListener(_ -> {
+                if (!answer.isDone()) {
+                    answer.completeExceptionally(ConnectionPool.closedFailure());
+                }
+            });
+        } catch (RejectedExecutionException _) {
+            answer.completeExceptionally(ConnectionPool.closedFailure());
+        }
+    }
+
+    private DefaultFullHttpRequest encoded(PeerRequest request) {
         var http = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1,
                 HttpMethod.valueOf(request.method()), request.path(),
                 Unpooled.wrappedBuffer(request.body()));
-        http.headers().set(HttpHeaderNames.HOST, Dialer.hostHeader(request.url()));
+        http.headers().set(HttpHeaderNames.HOST, host);
         if (request.body().length > 0 || request.method().equals("POST")) {
             http.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
         }

@@ -43,6 +43,11 @@ public final class Certificates {
         }
     }
 
+    /// Parses one certificate in DER, like those in files.
+    public static X509Certificate parse(byte[] encoded) throws CertificateException {
+        return CertificateParser.parse(encoded);
+    }
+
     /// Reads the serial numbers of the revoked certificates from a revocation list (CRL), in PEM or
     /// DER.
     ///

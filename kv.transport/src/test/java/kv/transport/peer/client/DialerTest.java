@@ -164,7 +164,7 @@ class DialerTest {
     void givesAHandshakeAsMuchTimeAsEtcd() throws Exception {
         TlsContext tls = TlsContext.forClient(TlsSettings.STANDARD);
         assertEquals(10_000, new Dialer(loops, 2_000, () -> tls)
-                .handshake(URI.create("https://a:1")).orElseThrow().getHandshakeTimeoutMillis());
+                .handler(Url.parse("https://a:1"), tls, true).getHandshakeTimeoutMillis());
     }
 
     @Test

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -16,17 +18,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import kv.transport.TestPort;
 import kv.transport.netty.EventLoops;
 import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,15 +45,16 @@ class PeerClientTest {
 
     private static final int PATIENCE_MS = 20_000;
 
-    /// The tasks that end the lifetimes of connections.
-    private final List<Runnable> expiries = new CopyOnWriteArrayList<>();
+    /// The tasks that review connections.
+    private final List<Runnable> reviews = new CopyOnWriteArrayList<>();
+    private final EventLoop home = TestPort.LOOPS.group().next();
     private PeerClient client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS));
     private ServerSocket server;
     private URI url;
 
     private PeerClient client(Dialer dialer) {
         return new PeerClient(
-                new ConnectionPool.Setup(dialer, TestPort.LOOPS.group().next(), 2, expiries::add));
+                new ConnectionPool.Setup(dialer, home, 2, reviews::add));
     }
 
     @BeforeEach
@@ -225,9 +231,51 @@ class PeerClientTest {
     }
 
     @Test
-    void connectionsEndAfterTheirLifetimeAndTheirResponse() throws IOException {
-        assertConnectionsEnd(() -> expiries.forEach(Runnable::run));
+    void aConnectionStaysUntilItIsNoLongerUsed() throws IOException {
+        try (Socket peer = used()) {
+            for (int i = 0; i < 3; i++) {
+                review();
+                var next = get("/next");
+                echo(peer);
+                assertEquals("/next", next.join().text());
+            }
+            review();
+            review();
+            assertClosed(peer);
+        }
         used().close();
+    }
+
+    /// Lets the time pass after which the connections are reviewed.
+    private void review() {
+        List<Runnable> due = List.copyOf(reviews);
+        reviews.clear();
+        due.forEach(Runnable::run);
+        home.submit(() -> { }).syncUninterruptibly();
+    }
+
+    @Test
+    void opensOneConnectionUntilThePeerHasAcceptedIt() {
+        var dials = new AtomicInteger();
+        // The peer never answers the handshake.
+        client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, PeerClientTest::anyCertificates)
+                .with(new Dialer.Route(_ -> {
+                    dials.incrementAndGet();
+                    return Optional.empty();
+                }, Optional.empty())));
+        url = URI.create("https://127.0.0.1:" + server.getLocalPort());
+        get("/a");
+        get("/b");
+        home.submit(() -> { }).syncUninterruptibly();
+        assertEquals(1, dials.get());
+    }
+
+    private static TlsContext anyCertificates() {
+        try {
+            return TlsContext.forClient(TlsSettings.STANDARD);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
@@ -267,7 +315,7 @@ class PeerClientTest {
     }
 
     @Test
-    void aRenewedCertificateIsUsedAfterTheLifetime(@TempDir Path directory) throws IOException {
+    void aRenewedCertificateIsUsedAfterAReview(@TempDir Path directory) throws IOException {
         TestAuthority authority = new TestAuthority(directory);
         authority.issue("server", "server", "127.0.0.1");
         authority.issue("client", "old");
@@ -281,7 +329,7 @@ class PeerClientTest {
         try (SSLSocket before = (SSLSocket) used()) {
             assertEquals("CN=old", before.getSession().getPeerPrincipal().getName());
             authority.issue("client", "new");
-            expiries.forEach(Runnable::run);
+            review();
             try (SSLSocket after = (SSLSocket) used()) {
                 assertEquals("CN=new", after.getSession().getPeerPrincipal().getName());
             }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import kv.transport.TestPort;
+import kv.transport.tls.MemberCall;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsPort;
 import kv.transport.tls.TlsProtocols;
@@ -32,12 +34,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Makes real handshakes with each generated chain, and compares the outcome with that of etcd
-/// 3.7.1 in `tests/golden/tls`.
+/// 3.7.1 in `tests/golden/tls`: first with Java's TLS alone, then between members with BoringSSL.
 @Timeout(300)
 class RecordedChainsTest {
 
     private static final Path ROOT = Path.of(System.getProperty("kvd.root"));
     private static final String GET = "GET /hi HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
+    private static final String PROVIDER = "kvd.tls.provider";
     /// The chains that only kvd refuses: a part of their recipe, and their row in the manual.
     private static final Map<String, String> DIFFERENCES = Map.of(
             "key=EC,secp224r1", "An authority with a key on the curve P-224",
@@ -51,6 +54,13 @@ class RecordedChainsTest {
 
     @TempDir
     private Path directory;
+    private final List<String> outcomes = Collections.synchronizedList(new ArrayList<>());
+
+    /// How a client connects.
+    @FunctionalInterface
+    private interface Caller {
+        boolean served(TestPort port, TlsContext client, String host) throws IOException;
+    }
 
     @Test
     void admitsWhomEtcdAdmits() throws IOException {
@@ -62,10 +72,25 @@ class RecordedChainsTest {
                 .stream().skip(1).map(line -> line.split("\t")).toList();
         assertEquals(recipes, recorded.stream().map(row -> row[3]).toList(), "record them again");
 
-        List<List<Boolean>> verdicts = verdicts(chains);
+        System.setProperty(PROVIDER, "java");
+        try {
+            compare(recipes, recorded, verdicts(chains, RecordedChainsTest::served));
+        } finally {
+            System.clearProperty(PROVIDER);
+        }
+        if (MemberCall.hasLibrary()) {
+            compare(recipes, recorded, verdicts(chains, this::servedAsMember));
+            // Only a few chains need Java's TLS.
+            int natively = Collections.frequency(outcomes, MemberCall.NATIVE);
+            assertTrue(natively > outcomes.size() * 0.8, natively + " of " + outcomes.size());
+        }
+    }
+
+    private static void compare(List<String> recipes, List<String[]> recorded,
+            List<List<Boolean>> verdicts) throws IOException {
         List<String> wrong = new ArrayList<>();
         Set<String> listed = new TreeSet<>();
-        for (int i = 0; i < chains.size(); i++) {
+        for (int i = 0; i < recipes.size(); i++) {
             String recipe = recipes.get(i);
             List<Boolean> kvd = verdicts.get(i);
             List<Boolean> etcd = List.of(recorded.get(i)).subList(0, 3).stream()
@@ -85,24 +110,24 @@ class RecordedChainsTest {
 
     /// For each chain, whether a client port, a peer port and a client accept it. They trust the
     /// authorities of all chains.
-    private List<List<Boolean>> verdicts(List<Chain> chains) throws IOException {
+    private List<List<Boolean>> verdicts(List<Chain> chains, Caller caller) throws IOException {
         TlsSettings judge = settings(chains.getFirst(), Optional.of(authorities(chains)));
         TlsContext server = TlsContext.forServer(judge);
-        TlsContext client = TlsContext.forClient(judge);
-        try (TestPort clients = port(new TlsPort(server, true, false, false));
-                TestPort peers = port(new TlsPort(server, true, true, false))) {
+        TlsContext client = TlsContext.forMember(judge);
+        try (TestPort clients = MemberCall.port(new TlsPort(server, true, false, false));
+                TestPort peers = MemberCall.port(new TlsPort(server, true, true, false))) {
             return chains.parallelStream()
-                    .map(chain -> verdicts(chain, clients, peers, client)).toList();
+                    .map(chain -> verdicts(chain, clients, peers, client, caller)).toList();
         }
     }
 
     private static List<Boolean> verdicts(
-            Chain chain, TestPort clients, TestPort peers, TlsContext client) {
+            Chain chain, TestPort clients, TestPort peers, TlsContext client, Caller caller) {
         try {
-            TlsContext own = TlsContext.forClient(settings(chain, Optional.empty()));
-            try (TestPort presenting = port(new TlsPort(own, false, false, false))) {
-                return List.of(served(clients, own, "h"), served(peers, own, "h"),
-                        served(presenting, client, chain.host()));
+            TlsContext own = TlsContext.forMember(settings(chain, Optional.empty()));
+            try (TestPort presenting = MemberCall.port(new TlsPort(own, false, false, false))) {
+                return List.of(caller.served(clients, own, "h"), caller.served(peers, own, "h"),
+                        caller.served(presenting, client, chain.host()));
             }
         } catch (BadTlsFile e) {
             return List.of(false, false, false); // the same parser reads the certificates of peers
@@ -140,9 +165,9 @@ class RecordedChainsTest {
                 Set.of(), authorities.isEmpty(), TlsProtocols.STANDARD);
     }
 
-    private static TestPort port(TlsPort tls) throws IOException {
-        return new TestPort().at("https://127.0.0.1:0").with(tls)
-                .with("/hi", TestPort.says("hello")).open();
+    private boolean servedAsMember(TestPort port, TlsContext client, String host) {
+        return MemberCall.ask(port, client, host).thenApply(outcomes::add)
+                .exceptionally(_ -> false).join();
     }
 
     private static boolean served(TestPort port, TlsContext client, String host)

@@ -1,0 +1,83 @@
+package kv.transport.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.concurrent.Future;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// Waits for the first record of an accepted connection, and replaces itself in the pipeline by the
+/// TLS handlers that suit it. On a port that also takes plain connections, it only removes itself
+/// if the first byte is not the type of a handshake record. Confined to the channel's event loop.
+final class FirstRecord extends ByteToMessageDecoder {
+
+    private static final byte HANDSHAKE = 22;
+    private static final int LENGTH_OFFSET = 3;
+    private static final int HEADER_BYTES = 5;
+    private static final int MAX_RECORD_BYTES = 16 << 10;
+    private static final long LIMIT_MS = 10_000;
+
+    private final boolean takesPlain;
+    private final Function<ByteBuf, SslHandler> tls;
+    private final HandshakeCheck check;
+    private Future<?> limit;
+
+    /// @param tls creates the handler for a connection that begins with these bytes
+    FirstRecord(boolean takesPlain, Function<ByteBuf, SslHandler> tls, HandshakeCheck check) {
+        this.takesPlain = takesPlain;
+        this.tls = tls;
+        this.check = check;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        if (!takesPlain) {
+            startLimit(ctx);
+        }
+    }
+
+    private void startLimit(ChannelHandlerContext ctx) {
+        limit = ctx.executor().schedule(() -> {
+            check.refuse(ctx, new SslHandshakeTimeoutException(
+                    "handshake timed out after " + LIMIT_MS + "ms"));
+            ctx.close();
+        }, LIMIT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext ctx) {
+        if (limit != null) {
+            limit.cancel(false);
+        }
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        boolean handshake = in.getByte(in.readerIndex()) == HANDSHAKE;
+        if (handshake && incomplete(in)) {
+            if (limit == null) {
+                startLimit(ctx);
+            }
+            return;
+        }
+        if (handshake || !takesPlain) {
+            ctx.pipeline().addAfter(ctx.name(), null, check)
+                    .addAfter(ctx.name(), null, tls.apply(in));
+        }
+        // Removing this handler passes the received bytes on to the next one.
+        ctx.pipeline().remove(this);
+    }
+
+    /// A record that is too long is not awaited; the TLS handler refuses it.
+    private static boolean incomplete(ByteBuf in) {
+        if (in.readableBytes() < HEADER_BYTES) {
+            return true;
+        }
+        int length = in.getUnsignedShort(in.readerIndex() + LENGTH_OFFSET);
+        return length <= MAX_RECORD_BYTES && in.readableBytes() < HEADER_BYTES + length;
+    }
+}
