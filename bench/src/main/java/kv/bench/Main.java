@@ -1,11 +1,14 @@
 package kv.bench;
 
+import java.util.ArrayList;
+import java.util.List;
 import kv.bench.backup.BackupCommand;
 import kv.bench.compare.BudgetCommand;
 import kv.bench.compare.ClusterCommand;
 import kv.bench.compare.CompareCommand;
 import kv.bench.compare.CompareLeasesCommand;
 import kv.bench.compare.SecureCommand;
+import kv.bench.contest.ReportCommand;
 import kv.bench.flood.FloodCommand;
 import kv.bench.kube.KubeCommand;
 import kv.bench.large.LargeCommand;
@@ -14,6 +17,7 @@ import kv.bench.load.LoadCommand;
 import kv.bench.micro.IndexCommand;
 import kv.bench.micro.MicroCommand;
 import kv.bench.production.ProductionCommand;
+import kv.bench.production.SoakCommand;
 import kv.bench.watch.WatchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,7 +28,7 @@ import picocli.CommandLine.Command;
         description = "Measures kvd and etcd with the same client.",
         mixinStandardHelpOptions = true,
         subcommands = {
-            ProductionCommand.class, KubeCommand.class,
+            ProductionCommand.class, SoakCommand.class, KubeCommand.class, ReportCommand.class,
             LoadCommand.class, LeaseCommand.class, WatchCommand.class, BudgetCommand.class,
             CompareCommand.class, ClusterCommand.class, CompareLeasesCommand.class,
             LargeCommand.class, SecureCommand.class, FloodCommand.class, MicroCommand.class,
@@ -34,14 +38,22 @@ public final class Main {
     private Main() {
     }
 
-    /// Runs a command and exits with its exit code.
+    /// Runs a command and exits with its exit code. Options without a command are those of
+    /// `production`.
     public static void main(String... args) {
+        List<String> words = new ArrayList<>(List.of(args));
+        if (args.length > 0 && args[0].matches("--(?!help|version).*")) {
+            words.addFirst("production");
+        }
+        // The servers of a run must not outlive it, if it is ended by a signal.
+        Runtime.getRuntime().addShutdownHook(new Thread(
+                () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
         System.exit(new CommandLine(new Main())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     command.getErr().println("bench: " + failure.getMessage());
                     return 1;
                 })
-                .execute(args));
+                .execute(words.toArray(String[]::new)));
     }
 }

@@ -1,12 +1,19 @@
 package kv.bench.contest;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
 import kv.api.spi.client.ClientTls;
+import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsProtocols;
+import kv.transport.tls.TlsSettings;
+import kv.transport.tls.file.TlsFile;
 
 /// An authority and its certificates for 127.0.0.1, all with RSA 2048, as kubeadm makes them.
 ///
@@ -42,6 +49,21 @@ public record Certificates(Path directory) {
     /// The path of a file such as `ca.crt`, `server.crt` or `client.key`.
     public String file(String name) {
         return directory.resolve(name).toString();
+    }
+
+    /// A new context with the client's certificate. It knows no earlier session.
+    public SSLContext newContext() {
+        try {
+            return TlsContext.forClient(new TlsSettings(tlsFile("client.crt"),
+                    tlsFile("client.key"), tlsFile("ca.crt"), Optional.empty(), Set.of(), Set.of(),
+                    false, TlsProtocols.STANDARD)).current();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Optional<TlsFile> tlsFile(String name) {
+        return Optional.of(new TlsFile(name, directory.resolve(name)));
     }
 
     /// The settings of a client that shows its certificate.

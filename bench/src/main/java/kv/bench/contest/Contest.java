@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,8 +45,17 @@ public final class Contest {
     @Option(names = "--alone", description = "Runs only kvd.")
     private boolean alone;
 
+    @Option(
+            names = "--results",
+            description = "A file that keeps the measurements. Its rows that are not measured again"
+                    + " stay, and appear in the table and the chart.")
+    private Path file;
+
+    @Option(names = "--chart", description = "Draws the ratios and their targets into an SVG file.")
+    private Path chart;
+
     /// The defaults of a command whose data belongs on a disk.
-    public static final class OnDisk implements IDefaultValueProvider {
+    public static class OnDisk implements IDefaultValueProvider {
 
         @Override
         public String defaultValue(ArgSpec argument) {
@@ -69,7 +79,7 @@ public final class Contest {
         public void read(Measure measure, double value) {
             readings.add(measure, value);
             progress.accept(String.format(
-                    Locale.ROOT, "  %-48s %,12.2f %s", measure.title(), value, measure.unit()));
+                    Locale.ROOT, "  %-52s %,12.2f %s", measure.title(), value, measure.unit()));
         }
     }
 
@@ -79,40 +89,62 @@ public final class Contest {
         void run(Turn turn) throws IOException, InterruptedException;
     }
 
-    /// Runs all trials. Prints each measurement immediately, and the medians at the end.
+    /// Runs a trial on both servers. Prints each measurement immediately, and the medians at the
+    /// end.
     ///
     /// @return the exit code of the program
     public int run(PrintWriter out, PrintWriter err, Trial trial)
             throws IOException, InterruptedException {
-        Path own = Files.createTempDirectory(directory, "kvd-bench");
-        try {
-            takeTurns(out, own, trial);
-            Files.delete(own);
-            return 0;
-        } catch (RuntimeException failure) {
-            err.println("bench: " + failure.getMessage()
-                    + "; the files of the server are in " + own);
-            return 1;
-        }
+        return run(out, err, List.of(trial));
     }
 
-    private void takeTurns(PrintWriter out, Path own, Trial trial)
+    /// Runs all turns of one trial, then those of the next. A turn that fails leaves its files, and
+    /// the others go on.
+    ///
+    /// @return the exit code of the program
+    public int run(PrintWriter out, PrintWriter err, List<Trial> trials)
             throws IOException, InterruptedException {
-        Consumer<String> progress = line -> {
-            out.println(line);
-            out.flush();
-        };
-        Readings theirs = new Readings();
-        Readings ours = new Readings();
-        for (char server : order().toCharArray()) {
-            boolean isKvd = server == 'k';
-            String binary = isKvd ? kvd : peer;
-            progress.accept(binary);
-            trial.run(new Turn(
-                    binary, own.resolve("trial"), isKvd ? ours : theirs, theirs, progress));
+        Results all = file != null && Files.exists(file) ? Results.read(file) : new Results();
+        Results now = new Results();
+        Path own = Files.createTempDirectory(directory, "kvd-bench");
+        int failures = 0;
+        for (Trial trial : trials) {
+            for (char server : order().toCharArray()) {
+                Turn turn = new Turn(server == 'k' ? kvd : peer, own.resolve("trial" + failures),
+                        server == 'k' ? now.kvd() : now.peer(), now.peer(), line -> {
+                            out.println(line);
+                            out.flush();
+                        });
+                failures += succeeds(trial, turn, err) ? 0 : 1;
+                all.update(now);
+                if (file != null) {
+                    all.write(file);
+                }
+            }
         }
-        progress.accept("");
-        progress.accept(RatioTable.of(theirs, ours));
+        out.println();
+        all.show(out, chart);
+        if (failures > 0) {
+            err.println("bench: failed turns: " + failures + "; their files are in " + own);
+            return 1;
+        }
+        Files.delete(own);
+        return 0;
+    }
+
+    private static boolean succeeds(Trial trial, Turn turn, PrintWriter err)
+            throws InterruptedException {
+        turn.progress().accept(turn.binary());
+        long from = System.nanoTime();
+        try {
+            trial.run(turn);
+            turn.progress().accept("  in " + (System.nanoTime() - from) / 1_000_000_000 + " s");
+            return true;
+        } catch (IOException | RuntimeException failure) {
+            err.println("bench: " + turn.directory() + ": " + failure);
+            err.flush();
+            return false;
+        }
     }
 
     private String order() {

@@ -1,16 +1,46 @@
 package kv.bench.contest;
 
+import java.util.OptionalDouble;
+
 /// All measurements, in the order of the table. The target is the intended ratio to etcd 3.7; `-`
 /// if there is none.
 public enum Measure {
-    DIRECT_CPU("kube-apiserver's calls: CPU for a write", "ms", "-"),
-    DIRECT_P99("  p99 of a write", "ms", "0.5"),
-    DIRECT_RSS("  RSS of the largest member", "MB", "-"),
-    SCALED_CPU("the same, scaled up: CPU for a write", "ms", "-"),
-    SCALED_P99("  p99 of a write", "ms", "0.5"),
-    SCALED_RSS("  RSS of the largest member", "MB", "-"),
-    HIGHEST_RATE("the same in a closed loop: writes per second", "", "2.5"),
-    HIGHEST_CPU("  CPU for a write", "ms", "-"),
+    API_CPU("kube-apiserver, second minute: CPU for a write", "ms", "0.6"),
+    API_LATE_CPU("kube-apiserver, from the sixth minute: CPU", "ms", "0.35"),
+    API_P99("kube-apiserver, second minute: p99 of a write", "ms", "1"),
+    API_LATE_P99("kube-apiserver, from the sixth minute: p99", "ms", "-"),
+    API_RSS("kube-apiserver, second minute: largest RSS", "MB", "1.5"),
+    API_LATE_RSS("kube-apiserver, at the end: largest RSS", "MB", "1.5"),
+    FIRST_WRITE("start of three members until the first write", "s", "1.5"),
+    ROLLING_GAP("rolling restart: longest gap in writes", "ms", "1"),
+    ROLLING_SLOWEST("rolling restart: slowest write", "ms", "-"),
+    DIRECT_CPU("direct load: CPU for a write", "ms", "-"),
+    DIRECT_P99("direct load: p99 of a write", "ms", "0.5"),
+    DIRECT_RSS("direct load: largest RSS", "MB", "-"),
+    SCALED_CPU("direct load, scaled up: CPU for a write", "ms", "-"),
+    SCALED_P99("direct load, scaled up: p99 of a write", "ms", "0.5"),
+    SCALED_RSS("direct load, scaled up: largest RSS", "MB", "-"),
+    HIGHEST_RATE("direct load, closed loop: writes per second", "", "2.5"),
+    HIGHEST_CPU("direct load, closed loop: CPU for a write", "µs", "-"),
+    RENEWAL_CPU("lease renewal: CPU", "µs", "0.4"),
+    EARLY_PUT_CPU("put, 100 clients, soon after the start: CPU", "µs", "0.5"),
+    WARM_PUT_CPU("put, 100 clients, warm: CPU", "µs", "0.3"),
+    LIGHT_PUT_CPU("put at a light, fixed rate: CPU", "µs", "0.6"),
+    LIGHT_PUT_P99("put at a light, fixed rate: p99", "ms", "0.6"),
+    LONE_PUT_TIME("put, one client: mean time", "ms", "0.8"),
+    IDLE_CPU("three idle members: CPU in a second", "ms", "1"),
+    EMPTY_RSS("an empty member: RSS", "MB", "4"),
+    LARGE_RANGE_CPU("one range over values of 8 KB: CPU", "ms", "0.7"),
+    LARGE_RANGE_TIME("one range over values of 8 KB: time", "ms", "0.7"),
+    LARGE_PUT_CPU("put of 1 MB: CPU", "ms", "0.7"),
+    EVENT_GAP("watch beside large ranges: longest gap", "ms", "1"),
+    CONNECTION_CPU("new TLS connection: CPU", "ms", "1"),
+    CRASH_RESTART("restart after kill -9 with many keys", "s", "0.15"),
+    SHELL_GET("kvsh get against etcdctl get: time", "ms", "10"),
+    SHELL_TLS_GET("kvsh get against etcdctl get, with TLS: time", "ms", "10"),
+    SOAK_RSS("soak, last quarter: largest RSS", "MB", "-"),
+    SOAK_DISK("soak, last quarter: largest directory", "MB", "-"),
+    SOAK_FILES("soak, last quarter: most open files", "", "-"),
     START("start until healthy, empty directory", "s", "1 s"),
     RSS_EMPTY("RSS after start, empty", "MB", "130 MB"),
     PUT_FIRST_CPU("put, the first 100,000 after a start: CPU", "µs", "1"),
@@ -137,5 +167,16 @@ public enum Measure {
 
     public String target() {
         return target;
+    }
+
+    /// The target, if it is a ratio.
+    OptionalDouble targetRatio() {
+        return target.matches("[0-9.]+") && Double.parseDouble(target) > 0
+                ? OptionalDouble.of(Double.parseDouble(target)) : OptionalDouble.empty();
+    }
+
+    /// Whether more is better.
+    boolean isRate() {
+        return name().endsWith("_RATE");
     }
 }

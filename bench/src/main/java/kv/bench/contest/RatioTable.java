@@ -1,26 +1,24 @@
 package kv.bench.contest;
 
-import java.util.DoubleSummaryStatistics;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.Column.Overflow;
 import picocli.CommandLine.Help.TextTable;
 
-/// The result table, with a row for each measurement that exists for both servers.
+/// The result table, with a row for each measurement that exists for a server.
 final class RatioTable {
 
-    private static final int TITLE_WIDTH = 48;
+    private static final int TITLE_WIDTH = 52;
     private static final int NUMBER_WIDTH = 12;
 
     private RatioTable() {
     }
 
-    static String of(Readings peer, Readings kvd) {
+    static String of(Results results) {
         TextTable table = TextTable.forColumns(
                 Help.defaultColorScheme(Ansi.OFF),
                 new Column(TITLE_WIDTH, 0, Overflow.TRUNCATE),
@@ -28,19 +26,22 @@ final class RatioTable {
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE),
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE),
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE),
+                new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE),
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE));
-        table.addRowValues("medians", "peer", "kvd", "ratio", "from-to", "target");
+        table.addRowValues("medians", "peer", "kvd", "ratio", "from-to", "target", "");
         for (Measure measure : Measure.values()) {
-            OptionalDouble theirs = peer.median(measure);
-            OptionalDouble ours = kvd.median(measure);
+            OptionalDouble theirs = results.peer().median(measure);
+            OptionalDouble ours = results.kvd().median(measure);
             if (theirs.isPresent() || ours.isPresent()) {
+                Optional<Ratio> ratio = results.ratio(measure);
                 table.addRowValues(
                         measure.title(),
                         number(theirs, measure.unit()),
                         number(ours, measure.unit()),
-                        ratio(ours, theirs),
-                        spread(kvd.of(measure), peer.of(measure)),
-                        measure.target());
+                        ratio.map(known -> Ratio.text(known.value())).orElse("-"),
+                        ratio.map(Ratio::spread).orElse("-"),
+                        measure.target(),
+                        ratio.map(Ratio::verdict).orElse(""));
             }
         }
         return table.toString();
@@ -52,22 +53,5 @@ final class RatioTable {
         }
         String format = value.getAsDouble() < 10 ? "%.2f" : "%,.0f";
         return String.format(Locale.ROOT, format, value.getAsDouble()) + " " + unit;
-    }
-
-    private static String ratio(OptionalDouble ours, OptionalDouble theirs) {
-        if (ours.isEmpty() || theirs.isEmpty() || theirs.getAsDouble() == 0) {
-            return "-";
-        }
-        return String.format(Locale.ROOT, "%.2f", ours.getAsDouble() / theirs.getAsDouble());
-    }
-
-    /// Formats the lowest and the highest ratio between two consecutive runs.
-    private static String spread(List<Double> ours, List<Double> theirs) {
-        DoubleSummaryStatistics ratios = IntStream.range(0, Math.min(ours.size(), theirs.size()))
-                .filter(turn -> theirs.get(turn) != 0)
-                .mapToDouble(turn -> ours.get(turn) / theirs.get(turn))
-                .summaryStatistics();
-        return ratios.getCount() < 2 ? "-" : String.format(
-                Locale.ROOT, "%.2f-%.2f", ratios.getMin(), ratios.getMax());
     }
 }

@@ -15,6 +15,11 @@ public final class Readings {
         values.computeIfAbsent(measure, unused -> new ArrayList<>()).add(value);
     }
 
+    /// Takes over the measurements that `newer` has, in place of the own ones.
+    void update(Readings newer) {
+        newer.values.forEach((measure, all) -> values.put(measure, new ArrayList<>(all)));
+    }
+
     /// All values of a measurement, in order.
     public List<Double> of(Measure measure) {
         return values.getOrDefault(measure, List.of());

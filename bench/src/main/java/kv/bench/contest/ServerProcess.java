@@ -121,7 +121,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /// Waits until `/health` reports that the server is healthy.
-    void awaitHealth() throws InterruptedException {
+    public void awaitHealth() throws InterruptedException {
         long from = System.nanoTime();
         while (!healthy()) {
             pause(POLL_MS);

@@ -9,9 +9,12 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
-/// A minimal HTTP/2 client (RFC 9113) on a plain socket. It opens calls, sends requests and passes
-/// received frames to a handler. Used by one thread.
+/// A minimal HTTP/2 client (RFC 9113) on a blocking socket. It opens calls, sends requests and
+/// passes received frames to a handler. Used by one thread.
 ///
 /// Flow-control windows have the maximum size, so that only the socket limits the server. For a
 /// client that never reads, they have the minimum size.
@@ -38,6 +41,8 @@ public final class FrameSocket implements AutoCloseable {
     private static final int WINDOW = Integer.MAX_VALUE;
     private static final int USUAL_WINDOW = 65_535;
     private static final int LARGE_BUFFER = 512 << 10;
+    /// A read with TLS returns one record of 16 KiB.
+    private static final int SMALL_BUFFER = 64 << 10;
     private static final byte[] PREFACE =
             "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
@@ -75,7 +80,21 @@ public final class FrameSocket implements AutoCloseable {
     public static FrameSocket connect(String endpoint, boolean listens, int bufferBytes)
             throws IOException {
         URI uri = URI.create(endpoint);
-        Socket socket = new Socket(uri.getHost(), uri.getPort());
+        return start(new Socket(uri.getHost(), uri.getPort()), uri, listens, bufferBytes);
+    }
+
+    /// Connects to a server with TLS, as a client that reads.
+    public static FrameSocket connect(String endpoint, SSLContext tls) throws IOException {
+        URI uri = URI.create(endpoint);
+        var socket = (SSLSocket) tls.getSocketFactory().createSocket(uri.getHost(), uri.getPort());
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(parameters);
+        return start(socket, uri, true, SMALL_BUFFER);
+    }
+
+    private static FrameSocket start(Socket socket, URI uri, boolean listens, int bufferBytes)
+            throws IOException {
         socket.setTcpNoDelay(true);
         FrameSocket frames = new FrameSocket(socket, uri.getAuthority(), bufferBytes);
         socket.getOutputStream().write(PREFACE);

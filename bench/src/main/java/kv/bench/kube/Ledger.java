@@ -1,5 +1,6 @@
 package kv.bench.kube;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -7,8 +8,6 @@ import java.util.concurrent.TimeUnit;
 /// Matches the acknowledged writes of one kind with the events of its watch, by their revisions. It
 /// keeps only what has no match yet. Thread-safe.
 final class Ledger {
-
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final Set<Long> onlyAcknowledged = new HashSet<>();
     private final Set<Long> onlySeen = new HashSet<>();
@@ -47,8 +46,8 @@ final class Ledger {
     /// Waits for the remaining events, and fails unless everything matches.
     ///
     /// @return whether the outcome of every write is known
-    synchronized boolean settle(Kind kind) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE_NS;
+    synchronized boolean settle(Kind kind, Duration patience) throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
         while (!onlyAcknowledged.isEmpty() && System.nanoTime() < end) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }

@@ -1,5 +1,6 @@
 package kv.bench.kube;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -7,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// The objects of one kind, which are written in turn. Used by one thread at a time.
 final class Resource {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final ObjectStore store;
     private final Kind kind;
@@ -60,7 +63,7 @@ final class Resource {
 
     /// Fails unless the watch has reported every acknowledged write, and a list has the latest.
     void verify() throws InterruptedException {
-        boolean certain = ledger.settle(kind);
+        boolean certain = ledger.settle(kind, PATIENCE);
         if (!revisions.isEmpty()) {
             long acknowledged = revisions.stream().mapToLong(CompletableFuture::join).sum();
             long listed = store.list(kind).join();

@@ -2,5 +2,6 @@
 /// lists and compactions.
 ///
 /// [KubeLoad] has the schedule, and writes to an [ObjectStore]. [DirectStore] makes the calls that
-/// kube-apiserver makes. A [Ledger] checks that the watches report every acknowledged write.
+/// kube-apiserver makes, and [ApiStore] goes through a real [ApiServer]. A [Ledger] checks that the
+/// watches report every acknowledged write.
 package kv.bench.kube;

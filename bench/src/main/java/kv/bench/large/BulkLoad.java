@@ -23,7 +23,7 @@ import kv.bench.load.KeySpace;
 /// take minutes instead of hours. Used by one thread.
 ///
 /// @param progress receives a line for the user from time to time
-record BulkLoad(Clients clients, Consumer<String> progress) {
+public record BulkLoad(Clients clients, Consumer<String> progress) {
 
     private static final int PUTS_PER_TXN = 100;
     private static final int TXNS_IN_FLIGHT = 10;
@@ -32,7 +32,7 @@ record BulkLoad(Clients clients, Consumer<String> progress) {
     private static final int ATTEMPTS = 10;
 
     /// Puts every key once.
-    void keys(KeySpace space) {
+    public void keys(KeySpace space) {
         put(space, number -> 0);
     }
 

@@ -4,6 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// CPU time and memory of a process. Thread-safe.
 ///
@@ -24,6 +28,26 @@ public record ProcessCosts(long pid) {
         return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS;
     }
 
+    /// The CPU time of each living thread in nanoseconds, by its id. Unlike [#cpuSeconds()], it is
+    /// exact enough for an idle process.
+    public Map<String, Long> threadNanos() {
+        Map<String, Long> nanos = new HashMap<>();
+        for (String thread : list("task")) {
+            try {
+                nanos.put(thread,
+                        Long.parseLong(read("task/" + thread + "/schedstat").split(" ")[0]));
+            } catch (UncheckedIOException ended) {
+                // The thread has just ended.
+            }
+        }
+        return nanos;
+    }
+
+    /// The number of open files and sockets.
+    public int openFiles() {
+        return list("fd").size();
+    }
+
     /// Resident memory of the process.
     public double rssMegabytes() {
         return megabytes("VmRSS:");
@@ -40,6 +64,14 @@ public record ProcessCosts(long pid) {
                 .findFirst()
                 .orElseThrow();
         return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+    }
+
+    private List<String> list(String folder) {
+        try (Stream<Path> files = Files.list(Path.of("/proc", Long.toString(pid), folder))) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String read(String file) {

@@ -43,7 +43,7 @@ final class DirectTrial {
             if (highestS > 0) {
                 Site.Spent highest = load(site, cluster, 1, CLIENTS);
                 site.read(Measure.HIGHEST_RATE, highest.load().throughput());
-                site.read(Measure.HIGHEST_CPU, highest.cpuMillis());
+                site.read(Measure.HIGHEST_CPU, highest.cpuMillis() * 1e3);
             }
         }
     }

@@ -1,7 +1,10 @@
 package kv.bench.production;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import kv.bench.contest.Certificates;
@@ -28,23 +31,43 @@ record Site(Contest.Turn turn, Certificates certificates) {
         }
     }
 
-    static Site of(Contest.Turn turn) throws IOException, InterruptedException {
-        return new Site(turn, Certificates.create(turn.directory().resolve("tls")));
+    /// A part of a trial.
+    interface Step {
+
+        void run() throws IOException, InterruptedException;
+    }
+
+    /// Measures rows.
+    interface Trial {
+
+        void run(Site site) throws IOException, InterruptedException;
+    }
+
+    /// Gives each turn of a trial its site, and deletes its files afterwards.
+    static Contest.Trial of(Trial trial) {
+        return turn -> {
+            trial.run(new Site(turn, Certificates.create(turn.directory().resolve("tls"))));
+            Contest.wipe(turn.directory());
+        };
     }
 
     /// Starts three members, without waiting for them. The interval is that of kubeadm.
     ServerCluster launch() throws IOException {
-        return ServerCluster.launch(turn.binary(), turn.directory(), member -> {
+        return ServerCluster.launch(turn.binary(), newDirectory(), member -> {
             member.secure(certificates);
             member.addFlags("--watch-progress-notify-interval", "5s");
         });
     }
 
-    /// A single member that is not started yet.
-    ServerProcess member() {
-        ServerProcess member = new ServerProcess(turn.binary(), turn.directory());
+    /// A single member that is not started yet, and has no data.
+    ServerProcess member() throws IOException {
+        ServerProcess member = new ServerProcess(turn.binary(), newDirectory());
         member.secure(certificates);
         return member;
+    }
+
+    Path newDirectory() throws IOException {
+        return Files.createTempDirectory(turn.directory(), "servers");
     }
 
     Clients connect(List<String> endpoints, int connections) {
@@ -79,6 +102,26 @@ record Site(Contest.Turn turn, Certificates certificates) {
             turn.progress().accept(String.format(Locale.ROOT, "  %,d failed, the first with: %s",
                     result.failures(), result.failure().getMessage()));
         }
+    }
+
+    /// Runs steps that share servers. One that fails does not keep the later ones from running.
+    void attempt(List<Step> steps) throws InterruptedException {
+        List<String> failures = new ArrayList<>();
+        for (Step step : steps) {
+            try {
+                step.run();
+            } catch (IOException | RuntimeException failure) {
+                failures.add(failure.toString());
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException(String.join("; ", failures));
+        }
+    }
+
+    static double median(List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
     void read(Measure measure, double value) {

@@ -1,17 +1,17 @@
 package kv.bench.secure;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLContext;
+import kv.bench.frames.FrameSocket;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
@@ -19,7 +19,9 @@ import kv.transport.tls.TlsSettings;
 /// Opens TLS connections, each with a full handshake. Stateless.
 public final class Handshakes {
 
-    private static final int THREADS = 8;
+    /// Connections that are opened at a time.
+    public static final int THREADS = 8;
+
     /// The server has signed its certificate itself.
     private static final TlsSettings TRUSTING = new TlsSettings(Optional.empty(),
             Optional.empty(), Optional.empty(), Optional.empty(), Set.of(), Set.of(), true,
@@ -32,10 +34,23 @@ public final class Handshakes {
     ///
     /// @param count number of connections, a multiple of eight
     public static void run(String endpoint, int count) throws InterruptedException {
+        run(endpoint, count, () -> TlsContext.forClient(TRUSTING).current());
+    }
+
+    /// Like [#run(String, int)], with other settings.
+    ///
+    /// @param contexts creates a new context each time, so that no earlier session is resumed
+    public static void run(String endpoint, int count, Callable<SSLContext> contexts)
+            throws InterruptedException {
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> ends = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
-                ends.add(threads.submit(() -> connect(URI.create(endpoint), count / THREADS)));
+                ends.add(threads.submit(() -> {
+                    for (int done = 0; done < count / THREADS; done++) {
+                        connect(endpoint, contexts.call());
+                    }
+                    return null;
+                }));
             }
             for (Future<?> end : ends) {
                 end.get();
@@ -45,28 +60,10 @@ public final class Handshakes {
         }
     }
 
-    private static Void connect(URI endpoint, int count) throws IOException {
-        for (int i = 0; i < count; i++) {
-            connect(endpoint);
-        }
-        return null;
-    }
-
-    /// Opens a connection with a new TLS context, so that no earlier session is resumed. Waits for
-    /// the server's first frame, which shows that the server has finished the handshake too.
-    private static void connect(URI endpoint) throws IOException {
-        try (SSLSocket socket = (SSLSocket) TlsContext.forClient(TRUSTING).current()
-                .getSocketFactory()
-                .createSocket(endpoint.getHost(), endpoint.getPort())) {
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setApplicationProtocols(new String[] {"h2"});
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
-                    .getBytes(java.nio.charset.StandardCharsets.ISO_8859_1));
-            if (socket.getInputStream().read() < 0) {
-                throw new IOException("the server has closed the connection");
-            }
+    /// Waits for the server's first frame, which shows that it has finished the handshake too.
+    private static void connect(String endpoint, SSLContext context) throws IOException {
+        try (FrameSocket socket = FrameSocket.connect(endpoint, context)) {
+            socket.read((type, flags, stream, body) -> { });
         }
     }
 }

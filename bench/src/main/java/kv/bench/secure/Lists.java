@@ -39,20 +39,27 @@ public final class Lists {
     }
 
     private static long read(String endpoint) throws IOException {
+        try (FrameSocket socket = FrameSocket.connect(endpoint, true)) {
+            return read(socket, 1);
+        }
+    }
+
+    /// Lists all keys.
+    ///
+    /// @param id the id of a new stream
+    /// @return the bytes of the response; few if the server has refused the request
+    public static long read(FrameSocket socket, int id) throws IOException {
         long[] bytes = new long[1];
         boolean[] ended = new boolean[1];
-        try (FrameSocket socket = FrameSocket.connect(endpoint, true)) {
-            socket.open(1, "/etcdserverpb.KV/Range");
-            socket.send(1, RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build());
-            socket.halfClose(1);
-            while (!ended[0]) {
-                socket.read((type, flags, stream, body) -> {
-                    bytes[0] += type == FrameSocket.DATA ? body.remaining() : 0;
-                    ended[0] |= type == FrameSocket.RESET
-                            || type == FrameSocket.HEADERS
-                                    && (flags & FrameSocket.END_STREAM) != 0;
-                });
-            }
+        socket.open(id, "/etcdserverpb.KV/Range");
+        socket.send(id, RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build());
+        socket.halfClose(id);
+        while (!ended[0]) {
+            socket.read((type, flags, stream, body) -> {
+                bytes[0] += type == FrameSocket.DATA ? body.remaining() : 0;
+                ended[0] |= stream == id && (type == FrameSocket.RESET
+                        || type == FrameSocket.HEADERS && (flags & FrameSocket.END_STREAM) != 0);
+            });
         }
         return bytes[0];
     }

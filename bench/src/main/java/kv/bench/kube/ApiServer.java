@@ -1,0 +1,102 @@
+package kv.bench.kube;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import kv.bench.contest.Certificates;
+import kv.bench.contest.Ports;
+
+/// A process of kube-apiserver on a free port of 127.0.0.1, and its only user. Thread-safe.
+public final class ApiServer implements AutoCloseable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration START = Duration.ofMinutes(5);
+    private static final long POLL_MS = 200;
+
+    private final int port = Ports.free();
+    private final String token = HexFormat.of().formatHex(SecureRandom.getSeed(16));
+    private final Path log;
+    private final HttpClient http;
+    private final Process process;
+
+    /// Starts the server without waiting.
+    ///
+    /// @param directory an existing directory for its files
+    /// @param endpoints the client addresses of the members
+    public ApiServer(Path binary, Path directory, Certificates files, List<String> endpoints)
+            throws IOException {
+        log = directory.resolve("log");
+        http = HttpClient.newBuilder().sslContext(files.newContext()).build();
+        Path tokens = Files.writeString(
+                directory.resolve("tokens"), token + ",bench,bench,system:masters\n");
+        process = new ProcessBuilder(binary.toString(),
+                "--etcd-servers=" + String.join(",", endpoints),
+                "--etcd-cafile=" + files.file("ca.crt"),
+                "--etcd-certfile=" + files.file("client.crt"),
+                "--etcd-keyfile=" + files.file("client.key"),
+                "--etcd-compaction-interval=30s",
+                "--bind-address=127.0.0.1", "--secure-port=" + port,
+                // Only without the reconciler may the advertised address be a loopback address.
+                "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
+                "--tls-cert-file=" + files.file("server.crt"),
+                "--tls-private-key-file=" + files.file("server.key"),
+                "--token-auth-file=" + tokens, "--anonymous-auth=false",
+                "--authorization-mode=AlwaysAllow",
+                "--service-account-issuer=https://127.0.0.1:" + port,
+                "--service-account-key-file=" + files.file("server.crt"),
+                "--service-account-signing-key-file=" + files.file("server.key"),
+                "--service-cluster-ip-range=10.96.0.0/24",
+                // The whole load shares one connection, also while writes stall.
+                "--http2-max-streams-per-connection=4000")
+                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    }
+
+    /// Waits until the server is ready and has its default namespace.
+    public void awaitReady() throws InterruptedException {
+        long end = System.nanoTime() + START.toNanos();
+        while (!answers("/readyz") || !answers("/api/v1/namespaces/default")) {
+            if (process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
+                throw new IllegalStateException("kube-apiserver does not become ready: " + log);
+            }
+        }
+    }
+
+    private boolean answers(String path) {
+        return send("GET", path, "")
+                .handle((response, failure) -> failure == null && response.statusCode() == 200)
+                .join();
+    }
+
+    CompletableFuture<HttpResponse<String>> send(String method, String path, String json) {
+        return http.sendAsync(request(path).timeout(TIMEOUT)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(json)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /// Starts a request whose response has no end.
+    <T> CompletableFuture<HttpResponse<T>> follow(String path, HttpResponse.BodyHandler<T> body) {
+        return http.sendAsync(request(path).build(), body);
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + path))
+                .header("Authorization", "Bearer " + token);
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+        process.destroyForcibly().onExit().join();
+    }
+}

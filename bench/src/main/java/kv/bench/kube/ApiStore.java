@@ -1,0 +1,153 @@
+package kv.bench.kube;
+
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Keeps the objects in a real kube-apiserver. It shares the CPU cores with the servers, so it only
+/// searches the responses for revisions, and does not parse them. Thread-safe.
+public final class ApiStore implements ObjectStore {
+
+    private static final Pattern REVISION = Pattern.compile("\"resourceVersion\":\"(\\d+)\"");
+    private static final Pattern CONTINUE = Pattern.compile("\"continue\":\"([^\"]+)\"");
+    private static final int CONFLICT = 409;
+    /// About as many bytes of a stored object are metadata.
+    private static final int METADATA_BYTES = 400;
+
+    private final ApiServer server;
+    private final List<Watch> watches = new ArrayList<>();
+
+    /// @param server is ready, and has no objects of an earlier load
+    public ApiStore(ApiServer server) {
+        this.server = server;
+    }
+
+    private static String path(Kind kind) {
+        return (kind == Kind.LEASES ? "/apis/coordination.k8s.io/v1" : "/api/v1")
+                + "/namespaces/default/" + kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public void watch(Kind kind, LongConsumer changes) {
+        watches.add(new Watch(kind, changes, revision(get(path(kind) + "?limit=1").join())));
+    }
+
+    @Override
+    public CompletableFuture<Long> write(Kind kind, long number, long revision) {
+        String name = "object-" + number;
+        String json = "{\"metadata\":{\"name\":\"" + name + "\""
+                + (revision == 0 ? "" : ",\"resourceVersion\":\"" + revision + "\"") + "},"
+                + content(kind, number) + "}";
+        String object = path(kind) + "/" + name;
+        return (revision == 0 ? server.send("POST", path(kind), json)
+                : server.send("PUT", object, json))
+                .thenCompose(response -> response.statusCode() == CONFLICT
+                        ? get(object).thenApply(current -> -revision(current))
+                        : CompletableFuture.completedFuture(revision(body(response))));
+    }
+
+    /// The content differs each time, because the server does not write an unchanged object.
+    private static String content(Kind kind, long number) {
+        byte[] noise = new byte[(kind.bytes(number) - METADATA_BYTES) * 3 / 4];
+        ThreadLocalRandom.current().nextBytes(noise);
+        String text = "\"" + Base64.getEncoder().encodeToString(noise) + "\"";
+        return switch (kind) {
+            case LEASES -> "\"spec\":{\"leaseDurationSeconds\":40,\"holderIdentity\":" + text + "}";
+            case CONFIGMAPS -> "\"data\":{\"content\":" + text + "}";
+            case EVENTS -> "\"involvedObject\":{\"kind\":\"Pod\",\"namespace\":\"default\","
+                    + "\"name\":\"pod\"},\"type\":\"Normal\",\"message\":" + text;
+        };
+    }
+
+    @Override
+    public CompletableFuture<Long> list(Kind kind) {
+        return pages(path(kind) + "?limit=" + PAGE, "", 0);
+    }
+
+    private CompletableFuture<Long> pages(String query, String from, long before) {
+        return get(query + from).thenCompose(page -> {
+            int items = page.indexOf("\"items\":");
+            long sum = before + REVISION.matcher(page).region(items, page.length()).results()
+                    .mapToLong(found -> Long.parseLong(found.group(1))).sum();
+            Matcher next = CONTINUE.matcher(page).region(0, items);
+            return next.find()
+                    ? pages(query, "&continue="
+                            + URLEncoder.encode(next.group(1), StandardCharsets.UTF_8), sum)
+                    : CompletableFuture.completedFuture(sum);
+        });
+    }
+
+    /// The server itself compacts and asks for progress. Only ended watches need to be continued.
+    @Override
+    public CompletableFuture<?> tick(long second) {
+        watches.stream().filter(watch -> watch.end.isDone()).forEach(Watch::open);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<String> get(String path) {
+        return server.send("GET", path, "").thenApply(ApiStore::body);
+    }
+
+    private static String body(HttpResponse<String> response) {
+        if (response.statusCode() / 100 != 2) {
+            throw new IllegalStateException("kube-apiserver: " + response.body().strip());
+        }
+        return response.body();
+    }
+
+    private static long revision(String json) {
+        Matcher found = REVISION.matcher(json);
+        if (!found.find()) {
+            throw new IllegalStateException("kube-apiserver sent no revision: " + json);
+        }
+        return Long.parseLong(found.group(1));
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+
+    /// Reads the events of one kind, on a thread of its own.
+    private final class Watch {
+
+        private final Kind kind;
+        private final LongConsumer changes;
+        private volatile long revision;
+        private CompletableFuture<?> end;
+
+        Watch(Kind kind, LongConsumer changes, long revision) {
+            this.kind = kind;
+            this.changes = changes;
+            this.revision = revision;
+            open();
+        }
+
+        void open() {
+            end = server.follow(path(kind) + "?watch=true&resourceVersion=" + revision,
+                    HttpResponse.BodyHandlers.ofLines())
+                    .thenAcceptAsync(this::read, Thread.ofPlatform().daemon()::start);
+        }
+
+        private void read(HttpResponse<Stream<String>> response) {
+            try (Stream<String> lines = response.body()) {
+                lines.forEach(line -> {
+                    revision = revision(line);
+                    if (!line.startsWith("{\"type\":\"DELETED\"")) {
+                        changes.accept(revision);
+                    }
+                });
+            }
+        }
+    }
+}

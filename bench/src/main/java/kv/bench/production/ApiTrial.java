@@ -1,0 +1,93 @@
+package kv.bench.production;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
+import kv.bench.kube.ApiServer;
+import kv.bench.kube.ApiStore;
+import kv.bench.kube.KubeLoad;
+import picocli.CommandLine.Option;
+
+/// Sends the load through a real kube-apiserver for some minutes, and then restarts the members in
+/// turn under it.
+final class ApiTrial {
+
+    private static final Duration BETWEEN_RESTARTS = Duration.ofSeconds(2);
+
+    @Option(names = "--kube-apiserver", description = "Path of kube-apiserver 1.34; without it, the"
+            + " group apiserver is left out.")
+    private Path binary;
+
+    @Option(names = "--minute", description = "Seconds that count as a minute of its load.",
+            defaultValue = "60")
+    private int minuteS;
+
+    @Option(names = "--late", description = "Measured seconds from the sixth minute on; 0 ends"
+            + " after the second minute.", defaultValue = "60")
+    private int lateS;
+
+    @Option(names = "--rolls", description = "Rolling restarts of all members.", defaultValue = "1")
+    private int rolls;
+
+    boolean possible() {
+        return binary != null;
+    }
+
+    void run(Site site) throws IOException, InterruptedException {
+        try (ServerCluster cluster = site.launch().healthy();
+                ApiServer server = new ApiServer(
+                        binary, site.newDirectory(), site.certificates(), cluster.endpoints())) {
+            server.awaitReady();
+            try (KubeLoad load = new KubeLoad(new ApiStore(server), 1, 0)) {
+                site.attempt(List.of(() -> early(site, cluster, load),
+                        () -> late(site, cluster, load), () -> roll(site, cluster, load),
+                        load::verify));
+            }
+        }
+    }
+
+    private void early(Site site, ServerCluster cluster, KubeLoad load)
+            throws InterruptedException {
+        cluster.pause(Duration.ofSeconds(minuteS));
+        Site.Spent second = site.observe(cluster, load, Duration.ofSeconds(minuteS));
+        site.read(Measure.API_CPU, second.cpuMillis());
+        site.read(Measure.API_P99, second.load().millisAt(99));
+        site.read(Measure.API_RSS, cluster.largestMegabytes());
+    }
+
+    private void late(Site site, ServerCluster cluster, KubeLoad load) throws InterruptedException {
+        if (lateS > 0) {
+            cluster.pause(Duration.ofSeconds(3L * minuteS));
+            Site.Spent late = site.observe(cluster, load, Duration.ofSeconds(lateS));
+            site.read(Measure.API_LATE_CPU, late.cpuMillis());
+            site.read(Measure.API_LATE_P99, late.load().millisAt(99));
+            site.read(Measure.API_LATE_RSS, cluster.largestMegabytes());
+        }
+    }
+
+    /// The leader goes first, so that each roll has a change of the leader at the same place.
+    private void roll(Site site, ServerCluster cluster, KubeLoad load)
+            throws IOException, InterruptedException {
+        for (int roll = 0; roll < rolls; roll++) {
+            List<ServerProcess> members = new ArrayList<>(cluster.members());
+            ServerProcess leader = cluster.leader();
+            members.remove(leader);
+            members.addFirst(leader);
+            site.report(load.window().writes());
+            for (ServerProcess member : members) {
+                member.stop();
+                cluster.revive(member);
+                cluster.pause(BETWEEN_RESTARTS);
+            }
+            KubeLoad.Window window = load.window();
+            site.report(window.writes());
+            site.read(Measure.ROLLING_GAP, window.longestGap() * 1e3);
+            site.read(Measure.ROLLING_SLOWEST, window.writes().millisAt(100));
+        }
+    }
+}

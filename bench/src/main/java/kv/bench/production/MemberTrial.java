@@ -1,0 +1,120 @@
+package kv.bench.production;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerProcess;
+import kv.bench.frames.FrameSocket;
+import kv.bench.large.BulkLoad;
+import kv.bench.load.Clients;
+import kv.bench.load.KeySpace;
+import kv.bench.load.LoadRun;
+import kv.bench.secure.Handshakes;
+import kv.bench.secure.Lists;
+import picocli.CommandLine.Option;
+
+/// Measures a single member with TLS: large responses, large requests and new connections.
+final class MemberTrial {
+
+    static final List<Group> GROUPS =
+            List.of(Group.GAP, Group.RANGE, Group.VALUES, Group.CONNECTIONS);
+
+    private static final int KEY_BYTES = 64;
+    private static final int VALUE_BYTES = 8 << 10;
+    private static final int LARGE_BYTES = 1 << 20;
+    private static final int WRITERS = 4;
+    /// Values in each range beside the watch.
+    private static final int GAP_VALUES = 1000;
+
+    @Option(names = "--gap", description = "Seconds of the watch beside large ranges.",
+            defaultValue = "5")
+    private int gapS;
+
+    @Option(names = "--values", description = "Values of 8 KB in the range.",
+            defaultValue = "20000")
+    private int values;
+
+    @Option(names = "--ranges", description = "Measured ranges over them, after one other.",
+            defaultValue = "5")
+    private int ranges;
+
+    @Option(names = "--megabytes", description = "Puts of 1 MB.", defaultValue = "300")
+    private int megabytes;
+
+    @Option(names = "--handshakes", description = "Measured new connections, after as many others.",
+            defaultValue = "400")
+    private int handshakes;
+
+    void run(Site site, Set<Group> groups) throws IOException, InterruptedException {
+        try (ServerProcess member = site.member()) {
+            member.start();
+            Map<Group, Site.Step> steps = Map.of(
+                    Group.GAP, () -> gap(site, member),
+                    Group.RANGE, () -> range(site, member),
+                    Group.VALUES, () -> largePuts(site, member),
+                    Group.CONNECTIONS, () -> connections(site, member));
+            site.attempt(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
+        }
+    }
+
+    private static KeySpace load(Site site, ServerProcess member, int count) {
+        KeySpace space = new KeySpace(count, KEY_BYTES, VALUE_BYTES);
+        try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
+            new BulkLoad(clients, site.turn().progress()).keys(space);
+        }
+        return space;
+    }
+
+    private void gap(Site site, ServerProcess member) {
+        KeySpace space = load(site, member, Math.min(values, GAP_VALUES));
+        try (Clients reader = site.connect(List.of(member.endpoint()), 1);
+                Clients writer = site.connect(List.of(member.endpoint()), 1)) {
+            site.read(Measure.EVENT_GAP, new EventGap(reader, space)
+                    .longestMillis(site, writer, Duration.ofSeconds(gapS)));
+        }
+    }
+
+    private void range(Site site, ServerProcess member) throws IOException {
+        load(site, member, values);
+        try (FrameSocket socket =
+                FrameSocket.connect(member.endpoint(), site.certificates().newContext())) {
+            list(socket, 0);
+            double cpu = member.costs().cpuSeconds();
+            long from = System.nanoTime();
+            for (int i = 1; i <= ranges; i++) {
+                list(socket, i);
+            }
+            site.read(Measure.LARGE_RANGE_TIME, (System.nanoTime() - from) / 1e6 / ranges);
+            site.read(Measure.LARGE_RANGE_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / ranges);
+        }
+    }
+
+    private void list(FrameSocket socket, int number) throws IOException {
+        if (Lists.read(socket, 2 * number + 1) < (long) values * VALUE_BYTES) {
+            throw new IllegalStateException("the range has not returned all values");
+        }
+    }
+
+    /// Waits before and after the puts, so that the work of the storage engine in the background
+    /// counts for the writes that have caused it.
+    private void largePuts(Site site, ServerProcess member) throws InterruptedException {
+        try (Clients clients = site.connect(List.of(member.endpoint()), WRITERS)) {
+            member.pause(1000);
+            double cpu = member.costs().cpuSeconds();
+            LoadRun.fill(clients, new KeySpace(megabytes, KEY_BYTES, LARGE_BYTES), WRITERS);
+            member.pause(2000);
+            site.read(Measure.LARGE_PUT_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / megabytes);
+        }
+    }
+
+    private void connections(Site site, ServerProcess member) throws InterruptedException {
+        int count = Math.ceilDiv(handshakes, Handshakes.THREADS) * Handshakes.THREADS;
+        Handshakes.run(member.endpoint(), count, site.certificates()::newContext);
+        double cpu = member.costs().cpuSeconds();
+        Handshakes.run(member.endpoint(), count, site.certificates()::newContext);
+        site.read(Measure.CONNECTION_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / count);
+    }
+}

@@ -1,0 +1,125 @@
+package kv.bench.production;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import kv.bench.load.Clients;
+import kv.bench.load.KeySpace;
+import kv.bench.load.LoadPlan;
+import kv.bench.load.LoadResult;
+import kv.bench.load.LoadRun;
+import kv.bench.load.Operation;
+import picocli.CommandLine.Option;
+
+/// Measures one cluster while it is idle, and then with small requests to all its members.
+final class RequestsTrial {
+
+    static final List<Group> GROUPS =
+            List.of(Group.IDLE, Group.PUTS, Group.LIGHT, Group.RENEWALS, Group.WARM);
+
+    private static final int CLIENTS = 100;
+    private static final int CONNECTIONS = 12;
+    private static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
+
+    @Option(names = "--idle", description = "Measured seconds of the idle cluster, after as many"
+            + " others.", defaultValue = "10")
+    private int idleS;
+
+    @Option(names = "--puts", description = "Measured puts after the start, after as many others.",
+            defaultValue = "50000")
+    private int puts;
+
+    @Option(names = "--rate", description = "Puts per second of the light load.",
+            defaultValue = "500")
+    private int rate;
+
+    @Option(names = "--duration", description = "Measured seconds of light, renewals and warm.",
+            defaultValue = "8")
+    private int durationS;
+
+    @Option(names = "--warmup", description = "Seconds of puts before those of warm.",
+            defaultValue = "20")
+    private int warmupS;
+
+    void run(Site site, Set<Group> groups) throws IOException, InterruptedException {
+        try (ServerCluster cluster = site.launch().healthy()) {
+            Map<Group, Site.Step> steps = Map.of(
+                    Group.IDLE, () -> idle(site, cluster),
+                    Group.PUTS, () -> early(site, cluster),
+                    Group.LIGHT, () -> light(site, cluster),
+                    Group.RENEWALS, () -> renewals(site, cluster),
+                    Group.WARM, () -> site.read(Measure.WARM_PUT_CPU, 1e3 * puts(
+                            site, cluster, CLIENTS, 0, Duration.ofSeconds(warmupS)).cpuMillis()));
+            site.attempt(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
+        }
+    }
+
+    private void idle(Site site, ServerCluster cluster) throws InterruptedException {
+        cluster.pause(Duration.ofSeconds(idleS));
+        Map<String, Long> before = threadNanos(cluster);
+        long from = System.nanoTime();
+        cluster.pause(Duration.ofSeconds(idleS));
+        long spentNs = threadNanos(cluster).entrySet().stream()
+                .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
+                .sum();
+        site.read(Measure.IDLE_CPU, spentNs * 1e3 / (System.nanoTime() - from));
+        site.read(Measure.EMPTY_RSS, cluster.largestMegabytes());
+    }
+
+    private static Map<String, Long> threadNanos(ServerCluster cluster) {
+        Map<String, Long> all = new HashMap<>();
+        cluster.members().forEach(member -> all.putAll(member.costs().threadNanos()));
+        return all;
+    }
+
+    private void early(Site site, ServerCluster cluster) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
+            LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENTS, puts);
+            double cpu = cluster.cpuSeconds();
+            LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENTS, puts);
+            site.read(Measure.EARLY_PUT_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / puts);
+        }
+    }
+
+    private void light(Site site, ServerCluster cluster) {
+        Duration warmup = Duration.ofSeconds(durationS).dividedBy(4);
+        Site.Spent fixed = puts(site, cluster, CLIENTS, rate, warmup);
+        site.read(Measure.LIGHT_PUT_CPU, fixed.cpuMillis() * 1e3);
+        site.read(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
+        // A put at a follower takes longer than one at the leader, so each member has its turn.
+        LoadPlan lone = new LoadPlan(Operation.PUT, KEYS, 1, 0, warmup.dividedBy(4), warmup);
+        double sumNs = 0;
+        for (String endpoint : cluster.endpoints()) {
+            try (Clients client = site.connect(List.of(endpoint), 1)) {
+                sumNs += site.accept(LoadRun.of(client, lone, () -> { })).latencies().getMean();
+            }
+        }
+        site.read(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
+    }
+
+    private Site.Spent puts(
+            Site site, ServerCluster cluster, int inFlight, int perSecond, Duration warmup) {
+        LoadPlan plan = new LoadPlan(
+                Operation.PUT, KEYS, inFlight, perSecond, warmup, Duration.ofSeconds(durationS));
+        double[] before = new double[1];
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
+            LoadResult result = LoadRun.of(clients, plan, () -> before[0] = cluster.cpuSeconds());
+            return new Site.Spent(site.accept(result), cluster.cpuSeconds() - before[0]);
+        }
+    }
+
+    private void renewals(Site site, ServerCluster cluster) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
+            Renewals renewals = new Renewals(clients, CLIENTS);
+            renewals.run(Duration.ofSeconds(durationS).dividedBy(2));
+            double cpu = cluster.cpuSeconds();
+            long count = renewals.run(Duration.ofSeconds(durationS));
+            site.read(Measure.RENEWAL_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
+        }
+    }
+}

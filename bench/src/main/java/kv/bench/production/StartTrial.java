@@ -1,0 +1,77 @@
+package kv.bench.production;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.service.KvService;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
+import kv.bench.large.BulkLoad;
+import kv.bench.load.Clients;
+import kv.bench.load.KeySpace;
+import kv.bench.load.LoadRun;
+import kv.bench.load.Operation;
+import picocli.CommandLine.Option;
+
+/// Measures the start of a new cluster, and that of a killed member with many keys.
+final class StartTrial {
+
+    private static final int KEY_BYTES = 64;
+    private static final int CONNECTIONS = 10;
+    private static final int CLIENTS = 500;
+    private static final int PUTS_BEFORE_KILL = 25_000;
+
+    @Option(names = "--starts", description = "New clusters. Their median counts, because the time"
+            + " of an election is random.", defaultValue = "3")
+    private int starts;
+
+    @Option(names = "--keys", description = "Keys of the killed member.", defaultValue = "5000000")
+    private int keys;
+
+    @Option(names = "--val-size", description = "Bytes of each of their values.",
+            defaultValue = "256")
+    private int valueBytes;
+
+    void firstWrite(Site site) throws IOException, InterruptedException {
+        List<Double> seconds = new ArrayList<>();
+        for (int i = 0; i < starts; i++) {
+            long from = System.nanoTime();
+            try (ServerCluster cluster = site.launch()) {
+                ServerProcess member = cluster.members().getFirst();
+                member.awaitHealth();
+                try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
+                    LoadRun.fill(clients, new KeySpace(1, KEY_BYTES, 1), 1);
+                    seconds.add((System.nanoTime() - from) / 1e9);
+                }
+            }
+        }
+        site.read(Measure.FIRST_WRITE, Site.median(seconds));
+    }
+
+    /// The member has never stopped in order, so it has only what it saves while it runs.
+    void restart(Site site) throws IOException, InterruptedException {
+        KeySpace space = new KeySpace(keys, KEY_BYTES, valueBytes);
+        try (ServerProcess member = site.member()) {
+            member.start();
+            try (Clients clients = site.connect(List.of(member.endpoint()), CONNECTIONS)) {
+                new BulkLoad(clients, site.turn().progress()).keys(space);
+                LoadRun.scatter(
+                        clients, Operation.PUT, space, CLIENTS, Math.min(keys, PUTS_BEFORE_KILL));
+                member.kill();
+            }
+            double seconds = member.start();
+            try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
+                long found = clients.caller(0).ask(KvService.class, KvService::range,
+                        RangeRequest.newBuilder().setKey(space.key(0))
+                                .setRangeEnd(space.key(keys)).setCountOnly(true).build())
+                        .getCount();
+                if (found != keys) {
+                    throw new IllegalStateException(found + " of " + keys + " keys are left");
+                }
+            }
+            site.read(Measure.CRASH_RESTART, seconds);
+        }
+    }
+}
