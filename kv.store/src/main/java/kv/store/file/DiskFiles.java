@@ -83,6 +83,11 @@ public final class DiskFiles implements FileAccess {
         Files.deleteIfExists(path);
     }
 
+    @Override
+    public void deleteGradually(Path file) throws IOException {
+        GradualDeletion.delete(file, Thread.ofPlatform().name("kvd-delete").daemon()::start);
+    }
+
     /// Creates a hard link. Returns false if the file system does not support it, or the paths are
     /// on different ones; the caller then copies the file.
     @Override

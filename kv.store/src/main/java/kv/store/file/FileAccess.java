@@ -54,6 +54,12 @@ public interface FileAccess {
     /// Deletes a file or an empty directory if it exists.
     void delete(Path path) throws IOException;
 
+    /// Deletes a large file if it exists, and frees its space so slowly that syncs of other files
+    /// do not wait for that. Whoever still has the file open may see it shrink.
+    default void deleteGradually(Path file) throws IOException {
+        delete(file);
+    }
+
     /// Deletes a file, or a directory with its content, if it exists. A symbolic link is deleted
     /// without what it points to.
     default void deleteTree(Path path) throws IOException {

@@ -25,6 +25,7 @@ final class RecordWriter {
     private ByteBuffer buffer = allocate(FIRST_CAPACITY_BYTES);
     private StoreFile file;
     private long fileOffset;
+    private ZerosAhead ahead = new ZerosAhead();
     private volatile long writtenBytes;
 
     /// Creates a writer that continues a segment.
@@ -45,6 +46,7 @@ final class RecordWriter {
         assert buffer.position() == 0;
         file = next;
         fileOffset = 0;
+        ahead = new ZerosAhead();
     }
 
     /// Offset of the next record.
@@ -124,5 +126,12 @@ final class RecordWriter {
             writtenBytes = writtenBytes + sizeBytes;
             buffer.clear();
         }
+    }
+
+    /// Writes the buffer to the file and makes it durable.
+    void sync(long segmentBytes) {
+        flush();
+        ahead.beforeSync(file, fileOffset, segmentBytes);
+        file.sync();
     }
 }

@@ -231,7 +231,7 @@ public final class Wal implements AutoCloseable {
         if (writer.offset() >= directory.segmentBytes()) {
             cut();
         } else {
-            tail.sync();
+            writer.sync(directory.segmentBytes());
         }
         durableIndex = lastIndex;
         dirty = false;

@@ -123,7 +123,7 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
 
     void delete(SegmentName segment) {
         try {
-            files.delete(file(segment));
+            files.deleteGradually(file(segment));
         } catch (IOException failed) {
             throw BrokenStore.naming(file(segment), failed);
         }

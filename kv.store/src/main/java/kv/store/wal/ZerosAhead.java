@@ -1,0 +1,36 @@
+package kv.store.wal;
+
+import java.nio.ByteBuffer;
+import kv.store.file.StoreFile;
+
+/// Writes zeros behind the last record of one segment while batches are small. Confined to the
+/// log's owner.
+///
+/// The sync of a batch that reaches a new block of a sparse file must also allocate the block and
+/// record that in the file system. With zeros ahead, one sync does this for many. Large batches
+/// would only write everything twice.
+final class ZerosAhead {
+
+    private static final int STRETCH_BYTES = 256 << 10;
+
+    /// A stretch gets zeros if the one before it took at least this many syncs.
+    private static final int MANY_SYNCS = 16;
+
+    private long stretchEnd;
+    private int syncs;
+
+    /// Called before each sync.
+    ///
+    /// @param offset the end of the records, which are all written
+    void beforeSync(StoreFile segment, long offset, long segmentBytes) {
+        syncs++;
+        if (offset <= stretchEnd) {
+            return;
+        }
+        stretchEnd = Math.min(offset + Math.min(STRETCH_BYTES, segmentBytes / 4), segmentBytes);
+        if (syncs >= MANY_SYNCS) {
+            segment.write(ByteBuffer.allocate((int) (stretchEnd - offset)), offset);
+        }
+        syncs = 0;
+    }
+}
