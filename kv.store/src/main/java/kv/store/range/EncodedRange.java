@@ -22,6 +22,9 @@ record EncodedRange(ResponseHeader header, RangeResult result, int sizeBytes)
     /// copying the values.
     static final int ONE_ARRAY_BYTES = 8 << 10;
 
+    /// Rows from this size on do not pass through the encoder's buffer.
+    private static final int UNBUFFERED_BYTES = 1 << 10;
+
     private static final int HEADER = 1;
     private static final int KVS_TAG = 2 << 3 | 2;
     private static final int MORE = 3;
@@ -54,23 +57,29 @@ record EncodedRange(ResponseHeader header, RangeResult result, int sizeBytes)
     public void writeTo(OutputStream out) throws IOException {
         if (sizeBytes > ONE_ARRAY_BYTES) {
             CodedOutputStream coded = CodedOutputStream.newInstance(out);
-            writeTo(coded);
+            writeTo(coded, out);
             coded.flush();
             return;
         }
         byte[] bytes = new byte[sizeBytes];
-        writeTo(CodedOutputStream.newInstance(bytes));
+        writeTo(CodedOutputStream.newInstance(bytes), null);
         out.write(bytes);
     }
 
-    void writeTo(CodedOutputStream coded) throws IOException {
+    /// @param behind the stream to which `coded` writes; null if it fills an array
+    private void writeTo(CodedOutputStream coded, OutputStream behind) throws IOException {
         if (header != null) {
             coded.writeMessage(HEADER, header);
         }
         for (Slice kv : result.kvs()) {
             coded.writeUInt32NoTag(KVS_TAG);
             coded.writeUInt32NoTag(kv.length());
-            coded.write(kv.array(), kv.offset(), kv.length());
+            if (behind != null && kv.length() >= UNBUFFERED_BYTES) {
+                coded.flush();
+                behind.write(kv.array(), kv.offset(), kv.length());
+            } else {
+                coded.write(kv.array(), kv.offset(), kv.length());
+            }
         }
         if (result.more()) {
             coded.writeBool(MORE, true);
@@ -84,7 +93,7 @@ record EncodedRange(ResponseHeader header, RangeResult result, int sizeBytes)
     public RangeResponse decode() {
         byte[] bytes = new byte[sizeBytes];
         try {
-            writeTo(CodedOutputStream.newInstance(bytes));
+            writeTo(CodedOutputStream.newInstance(bytes), null);
             return RangeResponse.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new InconsistentStore("A stored row is not a KeyValue: " + e.getMessage());
@@ -108,7 +117,7 @@ record EncodedRange(ResponseHeader header, RangeResult result, int sizeBytes)
             CodedOutputStream coded = CodedOutputStream.newInstance(out);
             coded.writeUInt32NoTag(RANGE_RESPONSE_TAG);
             coded.writeUInt32NoTag(response.sizeBytes());
-            response.writeTo(coded);
+            response.writeTo(coded, out);
             coded.flush();
         }
 

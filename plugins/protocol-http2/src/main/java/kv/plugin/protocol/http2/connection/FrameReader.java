@@ -2,7 +2,7 @@ package kv.plugin.protocol.http2.connection;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -21,7 +21,10 @@ final class FrameReader {
 
     private final ByteBufAllocator allocator;
     private final FrameDecoder decoder;
-    private ByteBuf arrived;
+    private ByteBuf arrived = Unpooled.EMPTY_BUFFER;
+
+    /// The bytes after those in `arrived`. Empty between two reads from the socket.
+    private ByteBuf following = Unpooled.EMPTY_BUFFER;
     private int prefaceRead;
     private boolean greeted;
     private boolean progressed;
@@ -31,30 +34,49 @@ final class FrameReader {
         this.decoder = decoder;
     }
 
-    /// Adds bytes that have arrived, and takes ownership of them.
+    /// Adds bytes that have arrived, and takes ownership of them. [#read] must follow.
     void add(ByteBuf bytes) {
-        arrived = arrived == null ? bytes
-                : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, arrived, bytes);
+        following = bytes;
     }
 
-    /// Reads all complete frames. After a stream error it may be called again to read the frames
+    /// Reads all complete frames. After a stream error it must be called again to read the frames
     /// that follow.
     void read() throws Http2Exception {
-        if (arrived == null) {
-            return;
-        }
-        try {
+        do {
             if (prefaceRead < PREFACE.length) {
                 readPreface();
             }
             while (arrived.readableBytes() >= HEAD_BYTES && readFrame()) {
                 continue;
             }
-        } finally {
-            if (!arrived.isReadable()) {
-                close();
-            }
+        } while (takeFollowing());
+    }
+
+    /// Continues with the following bytes. Only those that complete a frame are copied.
+    ///
+    /// @return false if there are none
+    private boolean takeFollowing() {
+        if (!arrived.isReadable()) {
+            arrived.release();
+            arrived = following;
+            following = Unpooled.EMPTY_BUFFER;
+            return arrived != following;
         }
+        if (!following.isReadable()) {
+            following.release();
+            following = Unpooled.EMPTY_BUFFER;
+            return false;
+        }
+        int needed = HEAD_BYTES + (arrived.readableBytes() < HEAD_BYTES
+                ? 0 : arrived.getUnsignedMedium(arrived.readerIndex()));
+        int missing = needed - arrived.readableBytes();
+        if (!arrived.isWritable(missing) || arrived.refCnt() > 1) {
+            ByteBuf frame = allocator.buffer(needed).writeBytes(arrived);
+            arrived.release();
+            arrived = frame;
+        }
+        arrived.writeBytes(following, Math.min(missing, following.readableBytes()));
+        return true;
     }
 
     private void readPreface() throws Http2Exception {
@@ -99,16 +121,16 @@ final class FrameReader {
 
     /// Whether a frame or header block has been incomplete since the last call of this method.
     boolean stuck() {
-        boolean stuck = !progressed && (arrived != null || decoder.inHeaderBlock());
+        boolean stuck = !progressed && (arrived.isReadable() || decoder.inHeaderBlock());
         progressed = false;
         return stuck;
     }
 
-    /// Releases the buffer.
+    /// Releases the buffers.
     void close() {
-        if (arrived != null) {
-            arrived.release();
-            arrived = null;
-        }
+        arrived.release();
+        following.release();
+        arrived = Unpooled.EMPTY_BUFFER;
+        following = Unpooled.EMPTY_BUFFER;
     }
 }

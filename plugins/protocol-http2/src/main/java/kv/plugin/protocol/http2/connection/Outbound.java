@@ -244,11 +244,22 @@ final class Outbound implements Runnable {
     }
 
     private void sendWaiting() {
-        while (window > 0 && !waiting.isEmpty() && ahead() < Limits.SOCKET_AHEAD_BYTES) {
+        if (maySendFrame()) {
+            // A buffer that grows step by step is copied each time.
+            long bytes = Math.min(Math.min(queued.permitted(), window) + SMALLEST_BUFFER,
+                    Limits.SOCKET_AHEAD_BYTES - ahead());
+            room((int) bytes).ensureWritable((int) bytes);
+        }
+        while (maySendFrame()) {
             Stream stream = waiting.removeFirst();
             sendFrame(stream);
             list(stream);
         }
+    }
+
+    private boolean maySendFrame() {
+        return window > 0 && !waiting.isEmpty()
+                && ahead() + HEAD_BYTES + Limits.FRAME_BYTES <= Limits.SOCKET_AHEAD_BYTES;
     }
 
     private void sendFrame(Stream stream) {

@@ -3,6 +3,8 @@ package kv.plugin.protocol.http2.grpc;
 import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
 import kv.api.KvException;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
@@ -51,13 +53,14 @@ final class PartedResponse<R extends MessageLite> implements ReplyStream<R> {
 
     /// Encodes a part here and not on the event loop, which other calls need.
     private void send(Object part, int partBytes) {
-        ByteBuf out = Unpooled.buffer(PREFIX_BYTES + partBytes);
+        List<ByteBuf> out = new ArrayList<>();
         if (!begun) {
             begun = true;
-            out.writeByte(0).writeInt(sizeBytes);
+            out.add(Unpooled.buffer(PREFIX_BYTES).writeByte(0).writeInt(sizeBytes));
+            backlog.add(PREFIX_BYTES);
         }
-        Messages.write(part, new FrameBody(out));
-        backlog.add(out.readableBytes());
+        Messages.write(part, new Pieces(partBytes, out::add));
+        backlog.add(partBytes);
         call.loop().execute(() -> call.sendPart(out, partBytes));
     }
 

@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 final class Pieces extends OutputStream {
 
     private static final int PIECE_BYTES = 64 * 1024;
-    /// Arrays from this size on are values, because the encoder's own buffer is smaller.
+    /// Larger arrays are values, because the encoder's own buffer has at most this size.
+    private static final int ENCODER_BYTES = 4 * 1024;
+
+    /// A smaller part of an array is copied, because it would keep the whole array in memory.
     private static final int VALUE_BYTES = 16 * 1024;
 
     private final Consumer<ByteBuf> target;
@@ -35,7 +38,7 @@ final class Pieces extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        if (length >= VALUE_BYTES) {
+        if (length >= VALUE_BYTES || length > ENCODER_BYTES && length == bytes.length) {
             passOn();
             target.accept(Unpooled.wrappedBuffer(bytes, offset, length));
             left -= length;

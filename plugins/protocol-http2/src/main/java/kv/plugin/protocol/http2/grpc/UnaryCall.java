@@ -2,6 +2,7 @@ package kv.plugin.protocol.http2.grpc;
 
 import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.Optional;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -113,7 +114,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     /// Sends the next part of the response. Called on the event loop.
     ///
     /// @param partBytes size of the part without the prefix of the message
-    void sendPart(ByteBuf part, int partBytes) {
+    void sendPart(List<ByteBuf> part, int partBytes) {
         if (isClosed()) {
             return;
         }
@@ -123,7 +124,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
         if (missingBytes == 0) {
             counts().messagesSent().increment();
         }
-        sendData(part);
+        part.forEach(this::sendData);
     }
 
     @Override

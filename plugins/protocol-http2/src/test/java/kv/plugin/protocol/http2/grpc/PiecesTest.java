@@ -49,6 +49,18 @@ class PiecesTest {
     }
 
     @Test
+    void keepMediumValuesButNotTheLargerArraysAroundThem() {
+        byte[] value = new byte[5_000];
+        byte[] chunk = new byte[100_000];
+        List<ByteBuf> sent = new ArrayList<>();
+        Pieces pieces = new Pieces(2 * value.length, sent::add);
+        pieces.write(value, 0, value.length);
+        pieces.write(chunk, 0, value.length);
+        assertSame(value, sent.getFirst().array());
+        assertEquals(value.length, sent.getLast().array().length);
+    }
+
+    @Test
     void useLittleMemoryBetweenValues() {
         byte[] value = new byte[16 * 1024];
         byte[] prefix = new byte[20];
