@@ -1,5 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.Slice;
@@ -7,26 +9,46 @@ import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import org.rocksdb.RocksDBException;
 
-/// Copies a commit into native memory one change at a time. The storage interface allows commits
-/// that exceed the size of a Java array. It needs a JNI call for each change, so ordinary commits
-/// use [BatchBytes].
+/// Copies a commit into native memory one change at a time. That takes a JNI call for each change,
+/// but fewer copies of the values than [BatchBytes], and the commit may exceed the size of a Java
+/// array.
 final class LargeBatch implements WriteBatch.Visitor {
+
+    private static final long MAX_ARRAY_BYTES = 256 << 20;
+
+    /// Average size of the changes from which the copies cost more than the calls.
+    private static final int LARGE_CHANGE_BYTES = 2 << 10;
+
+    /// Bytes that RocksDB adds to a change, at most.
+    private static final int RECORD_BYTES = 16;
 
     private final RocksReads reads;
     private final org.rocksdb.WriteBatch copy;
 
-    private LargeBatch(RocksReads reads, org.rocksdb.WriteBatch copy) {
+    /// Holds one row at a time. RocksDB would copy an array to newly allocated memory first.
+    private final ByteBuffer row;
+
+    private LargeBatch(RocksReads reads, org.rocksdb.WriteBatch copy, ByteBuffer row) {
         this.reads = reads;
         this.copy = copy;
+        this.row = row;
     }
 
-    /// Copies a commit.
+    /// Copies a commit if it is very large, or its changes are.
     ///
-    /// @return the copy in native memory, which the caller must close
+    /// @return the copy in native memory, which the caller must close; null for other commits
     static org.rocksdb.WriteBatch of(WriteBatch batch, RocksReads reads) throws RocksDBException {
-        org.rocksdb.WriteBatch copy = new org.rocksdb.WriteBatch();
-        try {
-            batch.forEach(new LargeBatch(reads, copy));
+        Shape shape = new Shape();
+        batch.forEach(shape);
+        long sizeBytes = batch.sizeBytes();
+        if (sizeBytes <= Math.min(MAX_ARRAY_BYTES, shape.changes * LARGE_CHANGE_BYTES)) {
+            return null;
+        }
+        org.rocksdb.WriteBatch copy = new org.rocksdb.WriteBatch((int) Math.min(
+                MAX_ARRAY_BYTES, sizeBytes + shape.changes * RECORD_BYTES + LARGE_CHANGE_BYTES));
+        try (Arena arena = Arena.ofConfined()) {
+            batch.forEach(
+                    new LargeBatch(reads, copy, arena.allocate(shape.longest).asByteBuffer()));
             copy.put(reads.families().getFirst(), BatchBytes.POINT_KEY, BatchBytes.encode(
                     new CommitPoint(batch.sequence(), batch.consistentIndex())));
             return copy;
@@ -38,7 +60,10 @@ final class LargeBatch implements WriteBatch.Visitor {
 
     @Override
     public void put(Table table, Slice key, Slice value) {
-        add(() -> copy.put(reads.family(table), bytes(key), bytes(value)));
+        row.put(0, key.array(), key.offset(), key.length())
+                .put(key.length(), value.array(), value.offset(), value.length());
+        add(() -> copy.put(reads.family(table), row.slice(0, key.length()),
+                row.slice(key.length(), value.length())));
     }
 
     @Override
@@ -62,5 +87,27 @@ final class LargeBatch implements WriteBatch.Visitor {
     private static byte[] bytes(Slice slice) {
         return Arrays.copyOfRange(
                 slice.array(), slice.offset(), slice.offset() + slice.length());
+    }
+
+    /// Counts the changes of a commit, and finds the size of its longest row.
+    private static final class Shape implements WriteBatch.Visitor {
+        private long changes;
+        private int longest = 1;
+
+        @Override
+        public void put(Table table, Slice key, Slice value) {
+            changes++;
+            longest = Math.max(longest, key.length() + value.length());
+        }
+
+        @Override
+        public void delete(Table table, Slice key) {
+            changes++;
+        }
+
+        @Override
+        public void deleteRange(Table table, Slice from, Slice to) {
+            changes++;
+        }
     }
 }

@@ -29,10 +29,6 @@ import org.rocksdb.WriteOptions;
 /// - After a failure every call throws it again.
 final class RocksEngine implements StorageEngine {
 
-    /// Maximum size of a commit that is passed to RocksDB as one array. Larger ones are copied one
-    /// change at a time ([LargeBatch]).
-    private static final long MAX_ARRAY_BYTES = 256 << 20;
-
     private final Path directory;
     private final RocksSettings settings;
     private final RocksReads reads;
@@ -81,8 +77,8 @@ final class RocksEngine implements StorageEngine {
     }
 
     private org.rocksdb.WriteBatch copy(WriteBatch batch) throws RocksDBException {
-        return batch.sizeBytes() > MAX_ARRAY_BYTES ? LargeBatch.of(batch, reads)
-                : new org.rocksdb.WriteBatch(BatchBytes.of(batch, familyIds));
+        org.rocksdb.WriteBatch large = LargeBatch.of(batch, reads);
+        return large != null ? large : new org.rocksdb.WriteBatch(BatchBytes.of(batch, familyIds));
     }
 
     @Override

@@ -35,6 +35,7 @@ final class RocksSettings implements AutoCloseable {
     private static final long TABLE_FILE_BYTES = 8L << 20;
     private static final long LEVEL_BASE_BYTES = 128L << 20;
     private static final long SYNC_EVERY_BYTES = 1L << 20;
+    private static final long FILE_BUFFER_BYTES = 128 << 10;
     private static final int BACKGROUND_JOBS = 2;
     /// Number of deletions that trigger a compaction of a table file before its level is full: this
     /// many among [#NEIGHBOURS] consecutive entries. The share [#DELETIONS_SHARE] of all its
@@ -103,6 +104,8 @@ final class RocksSettings implements AutoCloseable {
                 // Files are written to disk continuously, so that syncs of the member's log do not
                 // have to wait for large writes.
                 .setBytesPerSync(SYNC_EVERY_BYTES)
+                // Larger blocks are then written without a copy.
+                .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
                 .setSkipStatsUpdateOnDbOpen(true)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)

@@ -4,7 +4,7 @@
 /// [kv.plugin.storage.rocksdb.RocksEngine] implements the contract;
 /// [kv.plugin.storage.rocksdb.RocksReads] contains the reads of the engine and its snapshots;
 /// [kv.plugin.storage.rocksdb.BatchBytes] encodes a commit into a buffer that is passed with one
-/// JNI call, and [kv.plugin.storage.rocksdb.LargeBatch] passes one that is too large for that;
+/// JNI call, and [kv.plugin.storage.rocksdb.LargeBatch] passes one with large values;
 /// [kv.plugin.storage.rocksdb.RocksSettings] contains the tuning parameters with their reasons.
 ///
 /// Durability: without RocksDB's own log a commit lives in its memory tables until they are

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.nio.file.Path;
+import java.util.Random;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
@@ -57,6 +58,19 @@ class LargeBatchTest {
             assertArrayEquals(new byte[] {'1'}, engine.get(Table.KEY, new byte[] {'b'}));
             assertArrayEquals(new byte[] {'2'}, engine.get(Table.KEY, new byte[] {'c'}));
             assertNull(engine.get(Table.META, new byte[] {'m'}));
+        }
+    }
+
+    @Test
+    void keepsLargeValuesBesideEmptyAndShortOnes(@TempDir Path directory) {
+        byte[] value = new byte[300_000];
+        new Random(1).nextBytes(value);
+        try (StorageEngine engine = open(directory)) {
+            engine.commit(RecordedBatch.after(CommitPoint.NONE).put(Table.KEY, "a", "1")
+                    .put(Table.KEY, new byte[] {'b'}, value).put(Table.KEY, "cc", ""));
+            assertArrayEquals(new byte[] {'1'}, engine.get(Table.KEY, new byte[] {'a'}));
+            assertArrayEquals(value, engine.get(Table.KEY, new byte[] {'b'}));
+            assertArrayEquals(new byte[0], engine.get(Table.KEY, new byte[] {'c', 'c'}));
         }
     }
 
