@@ -131,8 +131,13 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     }
 
     Slice row(long main, long sub) {
+        return row(main, sub, 0);
+    }
+
+    /// @param allBytes size of the response to which the row belongs; 0 if it is not known
+    Slice row(long main, long sub, long allBytes) {
         pins.requireRunning();
-        Slice row = rows.find(main, sub);
+        Slice row = rows.find(main, sub, allBytes);
         if (row != null) {
             return row;
         }

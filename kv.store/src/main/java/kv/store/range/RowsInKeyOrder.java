@@ -74,7 +74,8 @@ final class RowsInKeyOrder implements SelectedRows {
             if (!rows.isEmpty() && bytes > maxBytes) {
                 break;
             }
-            rows.add(keysOnly ? Slice.of(hit.encodeWithoutValue(0)) : reads.row(hit));
+            rows.add(keysOnly ? Slice.of(hit.encodeWithoutValue(0))
+                    : reads.row(hit.main(), hit.sub(), sizeBytes));
             place++;
             left--;
         }

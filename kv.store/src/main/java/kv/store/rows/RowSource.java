@@ -32,11 +32,21 @@ public final class RowSource {
 
     /// Finds the encoded KeyValue of a revision; null if there is none. May read from disk.
     public Slice find(long main, long sub) {
+        return find(main, sub, 0);
+    }
+
+    /// Like [#find(long, long)], for one of many rows. If they do not all fit into the cache, they
+    /// are not added: they would replace all others, and then each other.
+    ///
+    /// @param allBytes size of all rows that the caller reads
+    public Slice find(long main, long sub, long allBytes) {
         Slice near = findInMemory(main, sub);
         if (near != null) {
             return near;
         }
-        return remember(main, sub, engine.get(Table.KEY, RevisionKey.of(main, sub)));
+        byte[] row = engine.get(Table.KEY, RevisionKey.of(main, sub));
+        return row != null && allBytes > cache.sizeBytes()
+                ? Slice.of(row) : remember(main, sub, row);
     }
 
     /// Finds the encoded KeyValue of a revision; null if it is not in memory. Safe on event loops.

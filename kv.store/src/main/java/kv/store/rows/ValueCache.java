@@ -30,6 +30,11 @@ public final class ValueCache {
         }
     }
 
+    /// The memory for the cached rows.
+    long sizeBytes() {
+        return (long) STRIPES * stripes[0].capacity;
+    }
+
     /// Returns a copy of the revision's encoded KeyValue; null if it is not cached.
     public byte[] get(long main, long sub) {
         return stripe(main, sub).get(main, sub);

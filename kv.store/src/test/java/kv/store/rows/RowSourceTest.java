@@ -1,0 +1,36 @@
+package kv.store.rows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.nio.file.Path;
+import java.util.List;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.plugin.storage.heap.HeapProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RowSourceTest {
+
+    private static final int CACHE_BYTES = 1 << 20;
+
+    @Test
+    void cachesARowUnlessItsResponseExceedsTheCache(@TempDir Path directory) {
+        PendingBatch batch = new PendingBatch(1);
+        batch.reserve(2, 0, false, 100);
+        ValueCache cache = new ValueCache(CACHE_BYTES);
+        try (StorageEngine engine = new HeapProvider().open(directory, StorageOptions.small())) {
+            engine.commit(EngineBatch.of(batch, engine.lastCommit()));
+            RowSource rows = new RowSource(List.of(), cache, engine);
+
+            assertEquals(100, rows.find(2, 0, CACHE_BYTES + 1).length());
+            assertNull(cache.get(2, 0));
+            assertNull(rows.find(3, 0, CACHE_BYTES + 1));
+
+            assertEquals(100, rows.find(2, 0, CACHE_BYTES).length());
+            assertNotNull(cache.get(2, 0));
+        }
+    }
+}
