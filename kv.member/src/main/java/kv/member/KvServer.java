@@ -71,7 +71,8 @@ public final class KvServer implements RunningMember {
 
     private KvServer(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
-        reads = new ReadThreads(world.clock(), failure::complete);
+        reads = new ReadThreads(
+                world.clock(), world.memory().plan().processors(), failure::complete);
         raftThread = thread("kvd-raft", world);
         wal = thread("kvd-wal", world);
         apply = thread("kvd-apply", world);

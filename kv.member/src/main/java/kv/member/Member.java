@@ -57,7 +57,8 @@ public final class Member {
         indexFile = new IndexFile(world.files(), config.member().dataDirectory(), engines);
         state = open(config, bootstrap, engines, world);
         loops = new MemberLoops(state, config, new PeerIdentity(state.recoveredLog().clusterId(),
-                state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups);
+                state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups,
+                pool.smallCalls());
         connect(bootstrap);
         opened = new OpenedMember(config, world, state, loops);
         services = new MemberServices(opened, pool, wakeups.apply());
@@ -123,7 +124,7 @@ public final class Member {
     static Member check(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
         return new Member(config, bootstrap, engines, world, wakeups,
-                new ReadPool(reads, world.memory().budget(Share.RESPONSES)));
+                new ReadPool(reads, world.memory().budget(Share.RESPONSES), world.clock()));
     }
 
     /// Makes the engine writable and repairs the log. Called before the loops run.

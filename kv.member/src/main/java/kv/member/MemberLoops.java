@@ -26,6 +26,7 @@ import kv.member.consensus.ReadBatch;
 import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.WalLoop;
 import kv.member.loop.Clock;
+import kv.member.loop.SmallCalls;
 import kv.member.loop.Wakeup;
 import kv.member.peer.Peers;
 import kv.member.peer.TimeoutReason;
@@ -108,7 +109,7 @@ public final class MemberLoops {
 
     /// @param identity the id, version and URLs that this member sends to its peers
     public MemberLoops(State state, ServerConfig config, PeerIdentity identity,
-            MemberEnvironment world, Wakeups wakeups) {
+            MemberEnvironment world, Wakeups wakeups, SmallCalls smallCalls) {
         TimingConfig timing = config.timing();
         long catchUpEntries = config.member().catchUpEntries();
         Outputs outputs = new Outputs();
@@ -140,6 +141,7 @@ public final class MemberLoops {
         MemberMetrics.bind(world.metrics(), install);
         outputs.install = install;
         outputs.wal = wal;
+        outputs.smallCalls = smallCalls;
         outputs.apply = apply;
         peers = new Peers(recoveredLog.memberId(), raft::tell, state.cluster()::membership,
                 world.metrics());
@@ -240,6 +242,7 @@ public final class MemberLoops {
         private ConsensusState consensus;
         private TimeoutReason timeouts;
         private SnapshotInstall install;
+        private SmallCalls smallCalls;
 
         @Override
         public void write(Ready.Persist write) {
@@ -289,6 +292,11 @@ public final class MemberLoops {
         @Override
         public boolean engineBehind() {
             return apply.engineBehind();
+        }
+
+        @Override
+        public boolean smallCallsBesides(String client) {
+            return smallCalls.besides(client);
         }
 
         @Override

@@ -41,7 +41,8 @@ final class MemberTracking {
                 DataDirectory.clientLimits(member.config().member().dataDirectory()), limits)
                 .calls().forEach(localCalls::add);
         parts = new TrackingGate.Parts(world.clock(), context.callers(),
-                () -> context.view().get().users(), limits, traffic, audit);
+                () -> context.view().get().users(), limits, traffic, audit,
+                context.pool().smallCalls());
     }
 
     private void audit(HttpExchange change, String user, KvException refusal) {

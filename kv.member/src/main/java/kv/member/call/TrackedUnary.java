@@ -133,6 +133,8 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         if (shard() != null) {
             if (failed || sentBytes >= TIMED_BYTES) {
                 stages().enter(Stage.SENDING);
+            } else if (request.getSerializedSize() < TIMED_BYTES) {
+                gate().parts().smallCalls().note(peer(), stages().sinceNs());
             }
             shard().countCall(Source.of(user(), peer(), request), method(),
                     request.getSerializedSize(), sentBytes, failed, stages());

@@ -13,6 +13,7 @@ import kv.api.service.ReplyStream;
 import kv.member.audit.Audit;
 import kv.member.command.Callers;
 import kv.member.loop.Clock;
+import kv.member.loop.SmallCalls;
 import kv.member.traffic.Traffic;
 import kv.store.auth.AuthState;
 
@@ -29,7 +30,7 @@ public record TrackingGate(CallGate checks, Parts parts, String within) implemen
     ///
     /// @param users returns the latest users
     public record Parts(Clock clock, Callers callers, Supplier<AuthState> users,
-            Admission admission, Traffic traffic, Audit audit) {
+            Admission admission, Traffic traffic, Audit audit, SmallCalls smallCalls) {
     }
 
     @Override

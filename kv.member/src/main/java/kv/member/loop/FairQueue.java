@@ -83,6 +83,11 @@ public final class FairQueue<T> {
         return item;
     }
 
+    /// The item that [#poll] would return; null if there is none.
+    public T peek() {
+        return waiting.isEmpty() ? null : waiting.first().items.peek();
+    }
+
     /// Removes the items that are no longer wanted, at no cost to their clients.
     public void removeIf(Predicate<T> unwanted) {
         for (Client client : List.copyOf(waiting)) {

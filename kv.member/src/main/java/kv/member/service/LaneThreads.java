@@ -12,13 +12,25 @@ import kv.member.loop.FairQueue;
 ///
 /// One more thread is kept for a client that has no task here while all others are busy. So a
 /// client that floods the lane delays another's occasional read by nothing.
+///
+/// On a few processors, the reads of a flood and their sending would still leave no idle one for
+/// the calls of others. While there are such calls, a flood gets one thread, and pauses.
 final class LaneThreads {
 
     private static final int MAX_WAITING = 10_000;
     /// A client with fewer waiting tasks may exceed the limit, which others have reached.
     private static final int FEW_WAITING = 100;
 
+    /// A client with so many waiting reads floods.
+    private static final int FLOOD_TASKS = 4;
+    /// A flood gets one thread for this many processors.
+    private static final int FLOOD_PROCESSORS = 8;
+    private static final long MS = 1_000_000;
+    private static final long MAX_PAUSE_MS = 100;
+
     private final int size;
+    /// The length of a pause, as a multiple of the time that a flood has used; 0 for no pacing.
+    private final int pauseFactor;
     private final Executor threads;
     private final Clock clock;
     /// This object's lock guards this field and the following ones.
@@ -26,10 +38,13 @@ final class LaneThreads {
     /// The client of each running task.
     private final List<String> running = new ArrayList<>();
     private boolean closed;
+    private boolean paused;
+    private long owedPauseNs;
 
     /// @param size the usual number of running tasks
     /// @param threads runs one more than that at once
-    LaneThreads(int size, Executor threads, Clock clock) {
+    LaneThreads(int size, Executor threads, Clock clock, int processors) {
+        this.pauseFactor = (FLOOD_PROCESSORS - 1) / processors;
         this.size = size;
         this.threads = threads;
         this.clock = clock;
@@ -50,8 +65,9 @@ final class LaneThreads {
         if (closed || waiting.size() >= limit) {
             throw new RejectedExecutionException();
         }
-        if (running.size() < size || running.size() == size && !running.contains(client)
-                && waiting.size(client) == 0) {
+        boolean spare = running.size() == size && !running.contains(client)
+                && waiting.size(client) == 0;
+        if ((running.size() < size || spare) && !held(task)) {
             running.add(client);
             return true;
         }
@@ -59,27 +75,58 @@ final class LaneThreads {
         return false;
     }
 
+    private boolean floods(ReadLane.Task task) {
+        return pauseFactor > 0 && task.yields() && waiting.size(task.client()) >= FLOOD_TASKS;
+    }
+
+    private boolean held(ReadLane.Task task) {
+        return floods(task) && (paused || running.contains(task.client()));
+    }
+
     private void work(ReadLane.Task first) {
         ReadLane.Task task = first;
         while (task != null) {
             long startNs = clock.nowNs();
             task.run();
-            task = next(task.client(), clock.nowNs() - startNs);
+            task = next(task, clock.nowNs() - startNs);
         }
     }
 
-    private synchronized ReadLane.Task next(String finished, long tookNs) {
-        running.remove(finished);
-        if (waiting.size() == 0 || closed) {
-            return null;
+    private synchronized ReadLane.Task next(ReadLane.Task finished, long tookNs) {
+        running.remove(finished.client());
+        if (waiting.size() > 0) {
+            waiting.charge(finished.client(), tookNs);
         }
-        waiting.charge(finished, tookNs);
-        if (running.size() == size) {
+        if (floods(finished)) {
+            pause(tookNs * pauseFactor);
+        }
+        return take();
+    }
+
+    private synchronized ReadLane.Task take() {
+        if (waiting.size() == 0 || closed || running.size() >= size || held(waiting.peek())) {
             return null;
         }
         ReadLane.Task next = waiting.poll();
         running.add(next.client());
         return next;
+    }
+
+    private void pause(long lengthNs) {
+        owedPauseNs += lengthNs;
+        if (owedPauseNs >= MS && !paused) {
+            paused = true;
+            clock.after(Math.min(owedPauseNs / MS, MAX_PAUSE_MS), this::resume);
+            owedPauseNs %= MS;
+        }
+    }
+
+    private synchronized void resume() {
+        paused = false;
+        for (ReadLane.Task next = take(); next != null; next = take()) {
+            ReadLane.Task task = next;
+            threads.execute(() -> work(task));
+        }
     }
 
     /// Starts no more tasks.

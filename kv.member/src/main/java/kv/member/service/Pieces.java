@@ -9,6 +9,7 @@ import kv.api.service.EncodedMessage;
 import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
+import kv.store.range.RangeSize;
 import kv.store.range.ReadBudget;
 
 /// A response that is read in pieces while it is sent. One thread at a time.
@@ -51,7 +52,7 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
 
         @Override
         public ReadLane lane() {
-            return ReadLane.of(parts.nextSize());
+            return ReadLane.of(parts.nextSize().or(RangeSize.LARGE));
         }
 
         @Override
@@ -81,6 +82,11 @@ interface Pieces<M extends MessageLite> extends AutoCloseable {
             }
             confirmation.run();
             return chunk.encodeChunk(headers.at(chunk.revision()));
+        }
+
+        @Override
+        public ReadLane lane() {
+            return ReadLane.LARGE;
         }
 
         @Override

@@ -7,9 +7,9 @@ import kv.store.range.RangeSize;
 /// reads cannot delay short ones or watchers. Idle threads end after a while.
 public enum ReadLane {
 
-    /// Reads that take milliseconds: few keys, pieces of a stream, health checks.
+    /// Reads that take milliseconds: few keys, pieces of a snapshot, health checks.
     SHORT("kvd-read", 2),
-    /// Ranges and transactions that may read thousands of rows.
+    /// Ranges and transactions that may read thousands of rows, and pieces of ranges.
     LARGE("kvd-range", 2),
     /// Ranges and transactions that may read millions of rows.
     HUGE("kvd-scan", 2),
@@ -45,9 +45,14 @@ public enum ReadLane {
     /// it like a plain task.
     ///
     /// @param client the address of the client; [#OWN] for work of the member
-    record Task(ReadLane lane, String client, Runnable work) implements Runnable {
+    /// @param yields whether it is a long read while other clients make small calls
+    record Task(ReadLane lane, String client, boolean yields, Runnable work) implements Runnable {
 
         static final String OWN = "member";
+
+        Task(ReadLane lane, String client, Runnable work) {
+            this(lane, client, false, work);
+        }
 
         @Override
         public void run() {

@@ -8,6 +8,8 @@ import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageException;
+import kv.member.loop.Clock;
+import kv.member.loop.SmallCalls;
 import kv.member.loop.StallCheck;
 
 /// Runs reads that may block or take long outside the event loops, and reports their errors to the
@@ -16,6 +18,7 @@ public final class ReadPool {
 
     private final Executor threads;
     private final ResponseMemory memory;
+    private final SmallCalls smallCalls;
     private final StallCheck stalls = new StallCheck();
 
     /// @param threads the executor that runs the reads; may reject them
@@ -25,6 +28,12 @@ public final class ReadPool {
 
     /// @param responses the memory for the responses of all reads
     public ReadPool(Executor threads, MemoryBudget responses) {
+        this(threads, responses, Clock.SYSTEM);
+    }
+
+    /// @param clock tells how recent the small calls are
+    public ReadPool(Executor threads, MemoryBudget responses, Clock clock) {
+        smallCalls = new SmallCalls(clock);
         memory = new ResponseMemory(responses, this);
         this.threads = threads;
     }
@@ -52,8 +61,10 @@ public final class ReadPool {
     }
 
     private void run(String client, ReadLane lane, Runnable task, Reads.Refusal refusal) {
+        boolean yields = (lane == ReadLane.LARGE || lane == ReadLane.HUGE)
+                && smallCalls.besides(client);
         try {
-            threads.execute(new ReadLane.Task(lane, client, () -> guard(task, refusal)));
+            threads.execute(new ReadLane.Task(lane, client, yields, () -> guard(task, refusal)));
         } catch (RejectedExecutionException full) {
             refusal.refuse(new KvException(ErrorCode.TOO_MANY_REQUESTS));
         }
@@ -67,6 +78,11 @@ public final class ReadPool {
     /// Runs reads whose responses may be large.
     public ResponseMemory memory() {
         return memory;
+    }
+
+    /// The calls to which floods of reads and of writes yield.
+    public SmallCalls smallCalls() {
+        return smallCalls;
     }
 
     /// The task that ends reads whose client does not take the response.

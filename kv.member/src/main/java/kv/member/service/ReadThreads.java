@@ -27,11 +27,11 @@ public final class ReadThreads implements Executor, AutoCloseable {
 
     /// @param onFailure called when a task finds that the stored data is unreadable; stops the
     ///     member
-    public ReadThreads(Clock clock, Consumer<Throwable> onFailure) {
+    public ReadThreads(Clock clock, int processors, Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         for (ReadLane lane : ReadLane.values()) {
             pools.put(lane, threads(lane));
-            lanes.put(lane, new LaneThreads(lane.size(), pools.get(lane), clock));
+            lanes.put(lane, new LaneThreads(lane.size(), pools.get(lane), clock, processors));
         }
     }
 
@@ -52,15 +52,18 @@ public final class ReadThreads implements Executor, AutoCloseable {
     public void execute(Runnable task) {
         ReadLane.Task read = task instanceof ReadLane.Task given
                 ? given : new ReadLane.Task(ReadLane.SHORT, ReadLane.Task.OWN, task);
-        lanes.get(read.lane()).execute(new ReadLane.Task(read.lane(), read.client(), () -> {
-            try {
-                task.run();
-            } catch (StorageException | Error broken) {
-                onFailure.accept(broken);
-            } catch (RuntimeException fault) {
-                LOG.failure("read failed", fault);
-            }
-        }));
+        lanes.get(read.lane()).execute(
+                new ReadLane.Task(read.lane(), read.client(), read.yields(), () -> guard(task)));
+    }
+
+    private void guard(Runnable task) {
+        try {
+            task.run();
+        } catch (StorageException | Error broken) {
+            onFailure.accept(broken);
+        } catch (RuntimeException fault) {
+            LOG.failure("read failed", fault);
+        }
     }
 
     /// Drops queued tasks, because their clients are already disconnected, and waits for running

@@ -23,8 +23,10 @@ class ProposalQueueTest {
 
     private final List<String> left = new ArrayList<>();
     private boolean engineBehind;
+    private boolean smallCalls;
     private final ProposalQueue queue =
-            new ProposalQueue(Wakeup.NONE, () -> engineBehind, PendingProposal::claim);
+            new ProposalQueue(Wakeup.NONE, () -> engineBehind, _ -> smallCalls,
+                    PendingProposal::claim);
     private long nowNs;
 
     private PendingProposal put(String client, CommandPayload payload) {
@@ -82,6 +84,32 @@ class ProposalQueueTest {
         flood(MEDIUM, 1_000);
 
         assertEquals(16, batch().size());
+    }
+
+    @Test
+    void aFloodPausesBesideSmallCallsButAnotherClientDoesNot() {
+        smallCalls = true;
+        List<PendingProposal> flood = flood(LARGE, 10);
+        batch().forEach(PendingProposal::claim);
+        nowNs += 2 * MS;
+        assertEquals(List.of(), batch());
+        assertEquals(8 * MS, queue.nextCheckNs());
+
+        PendingProposal other = put("b:1", LARGE);
+        assertEquals(List.of(other), batch());
+        other.claim();
+        nowNs = 8 * MS;
+        assertEquals(flood.subList(1, 2), batch());
+    }
+
+    @Test
+    void aFloodDoesNotPauseUntilItsProposalsTimeOut() {
+        smallCalls = true;
+        List<PendingProposal> flood = flood(LARGE, 10);
+        nowNs += 1_990 * MS;
+        batch().forEach(PendingProposal::claim);
+        nowNs += 10 * MS;
+        assertEquals(flood.subList(1, 2), batch());
     }
 
     @Test

@@ -42,7 +42,7 @@ class RaftLoopTest {
     private static final long TICK_NS = 100;
     private static final int ELECTION_TICKS = 10;
 
-    private final RecordedOutputs outside = new RecordedOutputs();
+    private RecordedOutputs outside = new RecordedOutputs();
     private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
     private RaftLoop loop;
     private long nowNs = 1;
@@ -204,8 +204,7 @@ class RaftLoopTest {
                 new RaftEvent.Received(
                         new Heartbeat(1, 2, 2, 0, Context.EMPTY), RaftLoopTest::nothing));
         for (RaftEvent end : ends) {
-            outside.reported = 0;
-            outside.written = 0;
+            outside = new RecordedOutputs();
             lead(1);
             loop.tell(new RaftEvent.Applied(1));
             stall(2);

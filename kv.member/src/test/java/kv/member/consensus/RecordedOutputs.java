@@ -88,6 +88,11 @@ final class RecordedOutputs implements RaftOutputs {
     }
 
     @Override
+    public boolean smallCallsBesides(String client) {
+        return false;
+    }
+
+    @Override
     public boolean reaches(long id) {
         return true;
     }

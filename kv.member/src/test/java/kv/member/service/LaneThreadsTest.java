@@ -16,8 +16,10 @@ import org.junit.jupiter.api.Test;
 class LaneThreadsTest implements Clock {
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
-    private final LaneThreads lane = new LaneThreads(2, threads::add, this);
+    private final LaneThreads lane = new LaneThreads(2, threads::add, this, 2);
     private final List<String> served = new ArrayList<>();
+    private final Queue<Runnable> timers = new ArrayDeque<>();
+    private boolean yields;
     private long nowNs;
 
     @Override
@@ -30,9 +32,17 @@ class LaneThreadsTest implements Clock {
         return 0;
     }
 
+    @Override
+    public void after(long delayMs, Runnable task) {
+        timers.add(() -> {
+            nowNs += delayMs * 1_000_000;
+            task.run();
+        });
+    }
+
     private void read(String client, long tookNs, int count) {
         for (int i = 0; i < count; i++) {
-            lane.execute(new ReadLane.Task(ReadLane.SHORT, client, () -> {
+            lane.execute(new ReadLane.Task(ReadLane.LARGE, client, yields, () -> {
                 nowNs += tookNs;
                 served.add(client);
             }));
@@ -56,6 +66,26 @@ class LaneThreadsTest implements Clock {
 
         runAll();
         assertEquals(102, served.size());
+    }
+
+    @Test
+    void besideSmallCallsAFloodGetsAQuarterOfOneThread() {
+        yields = true;
+        read("a:1", 500_000, 200);
+        runAll();
+        assertEquals(1, timers.size(), "it pauses");
+        int before = served.size();
+        read("b:1", 0, 1);
+        runAll();
+        assertEquals(List.of("b:1"), served.subList(before, served.size()));
+
+        while (!timers.isEmpty()) {
+            timers.remove().run();
+            assertEquals(1, threads.size(), served.size() < 190 ? 0 : 1);
+            runAll();
+        }
+        assertEquals(201, served.size());
+        assertEquals(400, nowNs / 1e6, 10);
     }
 
     @Test
