@@ -14,9 +14,9 @@ import kv.store.rows.RowCount;
 /// Saves the key index while the member runs, so that a start after a crash reads few rows. Runs on
 /// `kvd-engine`, after the engine's loop; another thread uses the disk.
 ///
-/// A file is due when the rows that a start would read cost as many bytes as the index has. With
-/// small values, that is when a twentieth of the versions are new. It replaces the previous file
-/// only when the engine has synced its state, so a crash leaves a file that fits.
+/// A file is due when the rows that a start would read cost about twice the bytes of the index.
+/// With small values, that is when a fifteenth of the versions are new. It replaces the previous
+/// file only when the engine has synced its state, so a crash leaves a file that fits.
 public final class IndexSaver implements Loop {
 
     /// The pause after a file is this many times as long as writing it took.
@@ -24,8 +24,9 @@ public final class IndexSaver implements Loop {
     /// Under load the engine is synced within this time anyway.
     private static final long SYNC_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
-    /// The disk must have room for this many times the due bytes, so that the file does not take
-    /// the last room from the log and the engine.
+    /// The minimum cost counts once for each such part of the index.
+    private static final long INDEX_BYTES = 32L << 20;
+    /// The file must leave this many times the minimum cost free for the log and the engine.
     private static final int ROOM_FACTOR = 4;
 
     private final Parts parts;
@@ -123,7 +124,7 @@ public final class IndexSaver implements Loop {
     }
 
     private long dueBytes() {
-        return Math.max(minCostBytes, parts.store.footprint().usedBytes());
+        return minCostBytes * Math.max(1, parts.store.footprint().usedBytes() / INDEX_BYTES);
     }
 
     /// Goes to the next step, if the current one has ended.
@@ -134,7 +135,7 @@ public final class IndexSaver implements Loop {
                 if (!state.committed()) {
                     return false;
                 }
-                long freeBytes = ROOM_FACTOR * dueBytes();
+                long freeBytes = ROOM_FACTOR * minCostBytes + parts.store.footprint().usedBytes();
                 enter(Step.WRITE, nowNs);
                 run(() -> parts.file.write(state, freeBytes, () -> closed));
             }

@@ -77,11 +77,21 @@ final class IndexBuilder implements SortedVersions {
         }
     }
 
+    /// Adds a sorted leaf with at least one key, in the place of its versions.
+    ///
+    /// @param live number of its keys that exist
+    void addLeaf(Leaf sorted, int live) {
+        Leaf leaf = pages.loaded(sorted);
+        leaves.add(new Child(leaf, leaf, leaf, live));
+    }
+
     KeyIndex finish() {
-        if (count == 0) {
+        if (count > 0) {
+            finishLeaf();
+        }
+        if (leaves.isEmpty()) {
             return new KeyIndex(pages);
         }
-        finishLeaf();
         List<Child> level = leaves;
         while (level.size() > 1) {
             level = level.stream()
@@ -126,8 +136,8 @@ final class IndexBuilder implements SortedVersions {
     }
 
     private void finishLeaf() {
-        Leaf leaf = pages.loaded(leaf());
-        leaves.add(new Child(leaf, leaf, leaf, leaf.live()));
+        Leaf leaf = leaf();
+        addLeaf(leaf, leaf.live());
         count = 0;
         used = 0;
         omittedBytes = 0;

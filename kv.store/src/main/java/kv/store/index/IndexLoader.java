@@ -1,9 +1,7 @@
 package kv.store.index;
 
-import java.io.DataInput;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
 
@@ -16,7 +14,7 @@ public final class IndexLoader {
 
     private final long maxUnmergedBytes;
     private final Pages pages;
-    private final List<SortedRun.Reader> runs = new ArrayList<>();
+    private final List<SortedRun> runs = new ArrayList<>();
     private long unmergedBytes;
 
     /// Creates a loader without versions.
@@ -43,33 +41,24 @@ public final class IndexLoader {
         return builder.finish();
     }
 
-    /// Like [#finish()], and includes the versions that an [IndexWriter] has written. They are not
-    /// in memory before their leaves are.
-    ///
-    /// @param compacted the versions that a compaction at this revision removes are left out
-    public synchronized KeyIndex finish(DataInput saved, long compacted) throws IOException {
-        IndexBuilder builder = new IndexBuilder(pages);
-        Uncompacted target = new Uncompacted(compacted, builder);
-        runs.add(SortedRun.reader(saved));
-        try {
-            merge(target);
-        } catch (UncheckedIOException failed) {
-            throw failed.getCause();
-        }
-        target.flush();
-        return builder.finish();
+    /// Adds all versions to an index that has only older ones. In the order of their keys, each
+    /// leaf is visited once. Every sorter must have been flushed.
+    public synchronized void addTo(KeyIndex index) {
+        index.tighten(true); // the member may have needed that
+        merge((bytes, key, version, _) -> index.add(
+                Versions.read(bytes, version, Arrays.copyOfRange(bytes, key, version))));
     }
 
     /// Adds a run. A key with many versions takes room in many runs, but only once in the index. So
     /// runs are merged early if they take too much of the heap.
     private synchronized void add(SortedRun run) {
-        runs.add(run.reader());
+        runs.add(run);
         unmergedBytes += run.finish();
         if (unmergedBytes > maxUnmergedBytes) {
             SortedRun merged = new SortedRun();
             merge(merged);
             merged.finish();
-            runs.add(merged.reader());
+            runs.add(merged);
             unmergedBytes = 0;
         }
     }
@@ -77,7 +66,7 @@ public final class IndexLoader {
     /// Moves the versions of all runs to `target`.
     private void merge(SortedVersions target) {
         PriorityQueue<SortedRun.Reader> readers = new PriorityQueue<>();
-        runs.stream().filter(SortedRun.Reader::next).forEach(readers::add);
+        runs.stream().map(SortedRun::reader).filter(SortedRun.Reader::next).forEach(readers::add);
         runs.clear();
         while (!readers.isEmpty()) {
             SortedRun.Reader least = readers.remove();

@@ -148,8 +148,8 @@ public final class KeyIndex {
         } while (all.next());
     }
 
-    /// Adds a version to a key. Its revision must be higher than all previous ones. A tombstone of
-    /// a key without other versions is ignored.
+    /// Adds a version to a key. Its revision must be higher than the key's previous ones, and than
+    /// that of the published tree. A tombstone of a key without other versions is ignored.
     public void add(Hit version) {
         seek(version.key());
         if (slot < 0 && version.tombstone()) {

@@ -1,6 +1,7 @@
 package kv.store.index;
 
 import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import kv.store.schema.Varints;
@@ -344,7 +345,15 @@ final class Leaf extends LeafLayout implements Node {
         return this;
     }
 
-    /// Reads a leaf in the [FormerFormat].
+    /// Writes the leaf in the [IndexFormat]. It must not change meanwhile.
+    void save(DataOutput out) throws IOException {
+        for (int number : new int[] {prefix, shape().capacity(), slots(), counts}) {
+            out.writeInt(number);
+        }
+        writeBytes(out);
+    }
+
+    /// Reads a leaf that [#save] has written.
     static Leaf load(DataInput in) throws IOException {
         Leaf leaf = new Leaf(new Shape(in.readInt(), in.readInt(), in.readInt()), -1);
         leaf.counts = in.readInt();

@@ -1,6 +1,7 @@
 package kv.store.index;
 
 import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -158,6 +159,12 @@ abstract sealed class LeafLayout permits Leaf {
         System.arraycopy(from.bytes, from.hintOffset(0), bytes, hintOffset(0), HINTS_BYTES);
         append(from.bytes, from.start, from.used());
         System.arraycopy(from.bytes, from.slotsStart, bytes, slotsStart, slots * SLOT_BYTES);
+    }
+
+    final void writeBytes(DataOutput out) throws IOException {
+        out.writeInt(used());
+        out.write(bytes, hintOffset(0), HINTS_BYTES + used());
+        out.write(bytes, slotsStart, slots * SLOT_BYTES);
     }
 
     final void readBytes(DataInput in) throws IOException {

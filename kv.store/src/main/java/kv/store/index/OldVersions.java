@@ -1,6 +1,7 @@
 package kv.store.index;
 
 import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -16,6 +17,7 @@ final class OldVersions {
 
     /// The heap that a chunk takes apart from its records.
     private static final int CHUNK_BYTES = 48;
+    private static final byte[] NO_RECORDS = {};
 
     private final Chunk[] chunks;
     private final long heapBytes;
@@ -72,6 +74,24 @@ final class OldVersions {
         return first <= 0 ? this : of(Arrays.copyOfRange(chunks, first, chunks.length));
     }
 
+    /// The records of the chunk with the newest version at or before a revision, which must not be
+    /// changed; empty if there is no such version.
+    byte[] lastChunk(long revision) {
+        int found = chunkAt(revision);
+        return found < 0 ? NO_RECORDS : chunks[found].bytes;
+    }
+
+    /// The offset of that version in [#lastChunk].
+    int offsetInLastChunk(long revision) {
+        Chunk chunk = chunks[chunkAt(revision)];
+        return Versions.newestAt(chunk.bytes, chunk.newest, revision);
+    }
+
+    /// Returns the chunks before [#lastChunk].
+    OldVersions beforeLastChunk(long revision) {
+        return of(Arrays.copyOf(chunks, chunkAt(revision)));
+    }
+
     /// The last chunk that begins at or before a revision; -1 if there is none.
     private int chunkAt(long revision) {
         int low = 0;
@@ -87,14 +107,17 @@ final class OldVersions {
         return low - 1;
     }
 
-    /// Passes the chunks to a writer, oldest first.
-    void forEachChunk(IndexWriter writer) {
+    /// Writes the versions in the [IndexFormat].
+    void save(DataOutput out) throws IOException {
+        out.writeInt(chunks.length);
         for (Chunk chunk : chunks) {
-            writer.versions(chunk.bytes, chunk.newest);
+            out.writeInt(chunk.bytes.length);
+            out.writeInt(chunk.newest);
+            out.write(chunk.bytes);
         }
     }
 
-    /// Reads versions in the [FormerFormat].
+    /// Reads what [#save] has written.
     static OldVersions load(DataInput in) throws IOException {
         Chunk[] chunks = new Chunk[in.readInt()];
         for (int i = 0; i < chunks.length; i++) {

@@ -1,21 +1,13 @@
 package kv.store.index;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.function.Supplier;
 import kv.store.schema.Varints;
 
 /// Sorted versions in pages, which are written once and then read once. One thread at a time.
 ///
 /// An entry has three numbers: how many bytes its key shares with the previous key, the size of the
 /// rest, and the size of the version's record. The rest of the key and the record follow.
-///
-/// In a file, each page follows its size, and the size 0 ends the run. Failures of a file are
-/// thrown as [UncheckedIOException].
 final class SortedRun implements SortedVersions {
 
     private static final int PAGE_BYTES = 16 << 10;
@@ -61,44 +53,7 @@ final class SortedRun implements SortedVersions {
 
     /// Returns the reader, which is before the first version.
     Reader reader() {
-        return new Reader(pages::poll);
-    }
-
-    /// Returns the reader of a run in a file.
-    static Reader reader(DataInput in) {
-        return new Reader(() -> {
-            try {
-                Page page = new Page(in.readInt());
-                in.readFully(page.bytes);
-                page.used = page.bytes.length;
-                return page.used == 0 ? null : page;
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        });
-    }
-
-    /// Moves all pages but the newest to a file.
-    void moveFullPages(DataOutput out) {
-        while (pages.size() > 1) {
-            write(pages.remove(), out);
-        }
-    }
-
-    /// Moves the remaining pages to a file, and ends the run there.
-    void moveRest(DataOutput out) {
-        pages.add(new Page(0));
-        moveFullPages(out);
-        write(pages.remove(), out);
-    }
-
-    private static void write(Page page, DataOutput out) {
-        try {
-            out.writeInt(page.used);
-            out.write(page.bytes, 0, page.used);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return new Reader(pages);
     }
 
     private Page pageFor(int size) {
@@ -115,8 +70,7 @@ final class SortedRun implements SortedVersions {
     /// are ordered like their current versions.
     static final class Reader implements Comparable<Reader> {
 
-        /// Returns null after the last page.
-        private final Supplier<Page> pages;
+        private final ArrayDeque<Page> pages;
         private Page page = new Page(0);
         private int at;
         /// The current key, followed by the record of its version.
@@ -124,7 +78,7 @@ final class SortedRun implements SortedVersions {
         private int keySize;
         private int entrySize;
 
-        private Reader(Supplier<Page> pages) {
+        private Reader(ArrayDeque<Page> pages) {
             this.pages = pages;
         }
 
@@ -133,10 +87,10 @@ final class SortedRun implements SortedVersions {
         /// @return false if there is none
         boolean next() {
             if (at == page.used) {
-                page = pages.get();
-                if (page == null) {
+                if (pages.isEmpty()) {
                     return false;
                 }
+                page = pages.remove();
                 at = 0;
             }
             int shared = number();

@@ -115,6 +115,18 @@ final class Versions {
         return new Hit(key, main, sub, version, create, lease, rowBytes);
     }
 
+    /// The offset after a version's record.
+    static int end(byte[] from, int at) {
+        return at + write(new byte[MAX_BYTES], 0, read(from, at, null), NONE) + linkBytes(from, at);
+    }
+
+    /// The size of the three numbers that refer to older versions.
+    private static int linkBytes(byte[] from, int at) {
+        int links = Varints.end(from, at + 1);
+        return (from[at] & PREVIOUS) == 0
+                ? 0 : Varints.end(from, Varints.end(from, Varints.end(from, links))) - links;
+    }
+
     /// Reads the main revision of a version.
     static long main(byte[] from, int at) {
         return Varints.read(from, at + 1);

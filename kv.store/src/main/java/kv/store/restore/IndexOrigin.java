@@ -22,7 +22,7 @@ import kv.store.schema.RevisionKey;
 /// @param appliedIndex raft index of the state's last entry
 /// @param term term of that entry
 /// @param revision the newest revision in the file
-/// @param compactRevision the revision below which the file has no history; -1 for none
+/// @param compactRevision the revision below which the file may lack history; -1 for none
 public record IndexOrigin(
         String owner, long appliedIndex, long term, long revision, long compactRevision) {
 

@@ -11,9 +11,8 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.file.CheckedFile;
-import kv.store.index.FormerFormat;
+import kv.store.index.IndexFormat;
 import kv.store.index.IndexRoot;
-import kv.store.index.IndexWriter;
 import kv.store.index.KeyIndex;
 import kv.store.memory.MemoryPlan;
 import kv.store.rows.RowCount;
@@ -23,7 +22,7 @@ import kv.store.schema.MetaRows;
 /// The key index from a file and the engine's later rows, so that a start need not read all keys
 /// and values. The file is only a cache: without it, the index is built from the engine.
 ///
-/// It has the number of its format, an [IndexOrigin], and what an [IndexWriter] writes.
+/// It has the version of the [IndexFormat], an [IndexOrigin], and the index in that format.
 ///
 /// @param index all keys
 /// @param revision the newest revision of the store
@@ -32,9 +31,6 @@ import kv.store.schema.MetaRows;
 public record SavedIndex(
         KeyIndex index, long revision, Optional<IndexOrigin> origin, RowCount later) {
 
-    /// Must be raised with every change of the file's bytes. Releases ignore unknown formats.
-    static final int FORMAT = 4;
-
     /// Writes the file and syncs it. Any thread.
     ///
     /// @param rows contain the origin's revision
@@ -42,9 +38,9 @@ public record SavedIndex(
     public static void write(CheckedFile file, IndexOrigin origin, StorageReads rows,
             Supplier<IndexRoot> trees) throws IOException {
         file.writeDurably(out -> {
-            out.writeLong(FORMAT);
+            out.writeLong(IndexFormat.VERSION);
             origin.write(rows, trees.get(), out);
-            IndexWriter.write(trees, origin.compactRevision(), origin.revision(), out);
+            IndexFormat.write(trees, origin.revision(), out);
         });
     }
 
@@ -56,7 +52,8 @@ public record SavedIndex(
             MemoryPlan plan) throws IOException {
         return file.read(in -> {
             long format = in.readLong();
-            return format == FORMAT ? read(in, IndexOrigin.read(in, engine, owner), engine, plan)
+            return format == IndexFormat.VERSION
+                    ? read(in, IndexOrigin.read(in, engine, owner), engine, plan)
                     : readFormer(in, format, engine);
         });
     }
@@ -66,9 +63,8 @@ public record SavedIndex(
         // This member has written the later rows, so the lease of each existing key exists.
         RestoredKeys later =
                 new RestoredKeys(UnfinishedRevision.hiddenIn(engine), _ -> true, -1, plan);
-        long compacted = IndexOrigin.compactRevision(engine);
-        KeyIndex index = later.readAfter(origin.revision(), RestoredKeys.threads(plan))
-                .finish(in, compacted > origin.compactRevision() ? compacted : -1);
+        KeyIndex index = IndexFormat.read(in, IndexOrigin.compactRevision(engine));
+        later.readAfter(origin.revision(), RestoredKeys.threads(plan)).addTo(index);
         return new SavedIndex(index, Math.max(origin.revision(), later.newest()),
                 Optional.of(origin), later.count());
     }
@@ -80,11 +76,11 @@ public record SavedIndex(
         long term = MetaRows.number(engine.get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
         byte[] header = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(commit.sequence()).putLong(commit.consistentIndex()).putLong(term).array();
-        if (!FormerFormat.understands(format)
+        if (!IndexFormat.isTree(format)
                 || !Arrays.equals(header, in.readNBytes(header.length))) {
             throw new IOException("it is from another version, or the data has changed since");
         }
         long revision = in.readLong();
-        return new SavedIndex(FormerFormat.read(in), revision, Optional.empty(), RowCount.NONE);
+        return new SavedIndex(IndexFormat.readTree(in), revision, Optional.empty(), RowCount.NONE);
     }
 }

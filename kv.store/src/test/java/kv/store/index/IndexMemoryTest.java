@@ -91,6 +91,27 @@ class IndexMemoryTest {
         }
     }
 
+    @Test
+    void isSavedUpToARevisionWhoseVersionHasLeftItsLeaf() throws IOException {
+        IntStream.range(0, HISTORY / 8).forEach(number -> change(HOT, number % 7 == 3 ? 0 : 1));
+        int chunk = OldVersions.CHUNK_VERSIONS;
+        for (int revision : List.of(1, 4, chunk, chunk + 1, 2 * chunk + 9)) {
+            KeyIndex loaded = savedAndLoaded(revision, -1);
+            assertEquals(rows.get(revision - 1), loaded.publish().newest(HOT, HISTORY));
+            rows.subList(revision, rows.size()).forEach(loaded::add);
+            IndexRoot tree = loaded.publish();
+            rows.forEach(row -> assertEquals(row, tree.newest(HOT, row.main())));
+            assertEquals(index.current().liveKeys(), tree.liveKeys());
+        }
+        assertEquals(0, ((Leaf) savedAndLoaded(0, -1).root()).size());
+    }
+
+    @Test
+    void isLoadedWithoutCompactedHistory() throws IOException {
+        IntStream.range(0, 40_000).forEach(number -> change(Keys.DENSE.key.apply(number / 20), 1));
+        assertTrue(savedAndLoaded(rows.size(), rows.size()).heapBytes() < index.heapBytes() / 4);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"DENSE", "RANDOM"})
     void isNotKeptASecondTimeByThePublishedTree(Keys keys) {
@@ -153,10 +174,14 @@ class IndexMemoryTest {
     }
 
     private KeyIndex savedAndLoaded() throws IOException {
+        return savedAndLoaded(rows.size(), -1);
+    }
+
+    private KeyIndex savedAndLoaded(long revision, long compacted) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        IndexWriter.write(index::publish, -1, rows.size(), new DataOutputStream(bytes));
-        return new IndexLoader(0, new Pages(PAGE_BYTES))
-                .finish(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), -1);
+        IndexFormat.write(index::publish, revision, new DataOutputStream(bytes));
+        return IndexFormat.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())),
+                compacted, new Pages(PAGE_BYTES));
     }
 
     private static void compact(KeyIndex of, long revision) {

@@ -148,7 +148,7 @@ class IndexModelTest {
         var bytes = new ByteArrayOutputStream();
         long saved = main;
         compacted += random.nextLong(saved - compacted);
-        IndexWriter.write(() -> {
+        IndexFormat.write(() -> {
             for (int left = random.nextInt(40); left > 0; left--) {
                 change(keys.next.apply(random), random.nextBoolean());
             }
@@ -157,14 +157,15 @@ class IndexModelTest {
                 compact(compacted);
             }
             return index.publish();
-        }, compacted, saved, new DataOutputStream(bytes));
+        }, saved, new DataOutputStream(bytes));
         IndexLoader loader = new IndexLoader(random.nextInt(1 << 16), new Pages(PAGE_BYTES));
         VersionSorter later = loader.sorter();
         model.values().forEach(all -> all.tailMap(saved, false).values().forEach(later::add));
         later.flush();
         compacted += random.nextLong(saved - compacted);
         var in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
-        index = loader.finish(in, compacted);
+        index = IndexFormat.read(in, compacted, new Pages(PAGE_BYTES));
+        loader.addTo(index);
         views.clear();
         assertEquals(0, in.available());
         publish();

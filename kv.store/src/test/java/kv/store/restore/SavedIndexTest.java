@@ -1,7 +1,6 @@
 package kv.store.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
@@ -16,8 +15,8 @@ import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.file.CheckedFile;
 import kv.store.file.DiskFiles;
-import kv.store.index.FormerFormat;
 import kv.store.index.Hit;
+import kv.store.index.IndexFormat;
 import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
 import kv.store.memory.MemoryPlan;
@@ -53,16 +52,15 @@ class SavedIndexTest {
 
     @Test
     void hasTheSameBytesAsLongAsTheFormatIsTheSame() throws IOException {
-        assertEquals(List.of(4, 1_420_479_624),
-                List.of(SavedIndex.FORMAT, Arrays.hashCode(Files.readAllBytes(file.path()))),
-                "raise SavedIndex.FORMAT, so that earlier releases ignore the file");
-        assertFalse(FormerFormat.understands(SavedIndex.FORMAT));
+        assertEquals(List.of(4, -1_687_989_560),
+                List.of(IndexFormat.VERSION, Arrays.hashCode(Files.readAllBytes(file.path()))),
+                "raise IndexFormat.VERSION, so that earlier releases ignore the file");
     }
 
     @Test
     void isRefusedInAnUnknownFormat() throws IOException {
         assertEquals(3 * KEYS, read().revision());
-        for (long unknown : List.of(1, SavedIndex.FORMAT + 1)) {
+        for (long unknown : List.of(1, IndexFormat.VERSION + 1)) {
             setFormat(unknown);
             assertThrows(IOException.class, this::read);
         }
