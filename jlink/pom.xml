@@ -255,6 +255,19 @@
               </arguments>
             </configuration>
           </execution>
+          <!-- picocli is compiled for Java 5, and the AOT caches would leave it out. -->
+          <execution>
+            <id>picocli</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${kvd.jdk.bin}java</executable>
+              <arguments>
+                <argument>${project.basedir}/src/build/RaiseClassVersion.java</argument>
+                <argument>${mods}/picocli-${picocli.version}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>link</id>
             <phase>package</phase>

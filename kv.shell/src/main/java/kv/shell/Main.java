@@ -72,8 +72,11 @@ public final class Main {
                 terminal ? text -> System.err.print(Shell.inPlace(text)) : Progress.NONE, () -> 0);
         try (Connection connection = new Connection(Clients::connect)) {
             Map<String, String> defaults = SharedFlags.fromEnvironment(System.getenv());
-            CommandLine line = CommandTree.over(connection, streams, defaults);
-            if (!namesNoCommand(line, arguments, defaults)) {
+            Optional<CommandLine> named =
+                    CommandTree.forArguments(connection, streams, defaults, arguments);
+            CommandLine line =
+                    named.orElseGet(() -> CommandTree.over(connection, streams, defaults));
+            if (named.isPresent() || !namesNoCommand(line, arguments, defaults)) {
                 return line.execute(Arguments.commandFirst(line, arguments));
             }
             Session session = new Session(connection, defaults);

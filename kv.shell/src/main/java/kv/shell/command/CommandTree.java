@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.text.GoDuration;
 import kv.manual.ManualCommands;
@@ -39,6 +40,7 @@ import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Place;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -93,8 +95,37 @@ public final class CommandTree {
     public static CommandLine over(Connection connection, Kvsh.Streams streams,
             Map<String, String> defaults, Place place) {
         Kvsh kvsh = new Kvsh(connection, streams, place);
-        CommandLine line = new CommandLine(kvsh);
-        List.of(new PutCommand(kvsh), new GetCommand(kvsh), new DelCommand(kvsh),
+        return tree(kvsh, defaults, Stream.concat(commands(kvsh, defaults), Stream.of(
+                new ManualCommands.Completion(streams.out()),
+                new ManualCommands.Manual(MANUAL, Map.of()))));
+    }
+
+    /// Creates only the commands that these arguments name: picocli takes longer to read the flags
+    /// of all commands than one of them takes to run.
+    ///
+    /// @return empty if the arguments need the whole tree, as for its help or an unknown command
+    public static Optional<CommandLine> forArguments(Connection connection, Kvsh.Streams streams,
+            Map<String, String> defaults, String... arguments) {
+        Kvsh kvsh = new Kvsh(connection, streams, new Place());
+        List<String> words = List.of(arguments);
+        List<Object> named =
+                commands(kvsh, defaults).filter(command -> isNamed(command, words)).toList();
+        if (named.isEmpty()) {
+            return Optional.empty();
+        }
+        CommandLine line = tree(kvsh, defaults, named.stream());
+        return line.getSubcommands().containsKey(Arguments.commandFirst(line, arguments)[0])
+                ? Optional.of(line) : Optional.empty();
+    }
+
+    private static boolean isNamed(Object command, List<String> words) {
+        Command names = command.getClass().getAnnotation(Command.class);
+        return words.contains(names.name()) || Stream.of(names.aliases()).anyMatch(words::contains);
+    }
+
+    /// The commands that work without the others in their tree.
+    private static Stream<Object> commands(Kvsh kvsh, Map<String, String> defaults) {
+        List<Object> own = List.of(new PutCommand(kvsh), new GetCommand(kvsh), new DelCommand(kvsh),
                 new TxnCommand(kvsh), new WatchCommand(kvsh), new CompactionCommand(kvsh),
                 new LeaseCommand(kvsh), new MemberCommand(kvsh), new EndpointCommand(kvsh),
                 new AuthCommand(kvsh), new UserCommand(kvsh), new RoleCommand(kvsh),
@@ -106,11 +137,16 @@ public final class CommandTree {
                 new MaintenanceCommands.Snapshot(kvsh), new ReclaimCommand(kvsh),
                 new MaintenanceCommands.Status(kvsh), new MaintenanceCommands.Defrag(kvsh),
                 new MaintenanceCommands.Alarm(kvsh), new MaintenanceCommands.Version(kvsh),
-                new SharedHelp(), new ManualCommands.Completion(streams.out()),
-                new ManualCommands.Manual(MANUAL, Map.of()))
-                .forEach(line::addSubcommand);
-        TreeCommands.all(kvsh).forEach(line::addSubcommand);
-        AnalysisCommands.all(kvsh).forEach(line::addSubcommand);
+                new SharedHelp());
+        return Stream.of(own, TreeCommands.all(kvsh), AnalysisCommands.all(kvsh))
+                .flatMap(List::stream);
+    }
+
+    private static CommandLine tree(
+            Kvsh kvsh, Map<String, String> defaults, Stream<Object> commands) {
+        Kvsh.Streams streams = kvsh.streams();
+        CommandLine line = new CommandLine(kvsh);
+        commands.forEach(line::addSubcommand);
         Arguments.configure(line);
         SharedHelp.shorten(line);
         CommandGroups.install(line);

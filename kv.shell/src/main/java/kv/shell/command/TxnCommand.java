@@ -1,8 +1,10 @@
 package kv.shell.command;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -44,16 +46,11 @@ final class TxnCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "show what would happen, without changing anything")
     private boolean dryRun;
 
-    // Each parser is used for many operations, because picocli takes long to create one.
-    private final CommandLine put;
-    private final CommandLine get;
-    private final CommandLine del;
+    /// Each is made when it is first needed, and kept, because picocli takes long to create one.
+    private final Map<String, CommandLine> parsers = new HashMap<>();
 
     TxnCommand(Kvsh kvsh) {
         this.kvsh = kvsh;
-        put = Arguments.parser(new PutCommand(kvsh));
-        get = Arguments.parser(new GetCommand(kvsh));
-        del = Arguments.parser(new DelCommand(kvsh));
     }
 
     @Override
@@ -130,19 +127,21 @@ final class TxnCommand implements Callable<Integer> {
         String name = words.removeFirst();
         return switch (name) {
             case "put" -> RequestOp.newBuilder()
-                    .setRequestPut(parsed(put, PutCommand.class, words).request()).build();
+                    .setRequestPut(parsed(name, PutCommand::new, words).request()).build();
             case "get" -> RequestOp.newBuilder()
-                    .setRequestRange(parsed(get, GetCommand.class, words).request()).build();
+                    .setRequestRange(parsed(name, GetCommand::new, words).request()).build();
             case "del" -> RequestOp.newBuilder()
-                    .setRequestDeleteRange(parsed(del, DelCommand.class, words).request()).build();
+                    .setRequestDeleteRange(parsed(name, DelCommand::new, words).request()).build();
             default -> throw TxnText.invalid("invalid txn request: " + line);
         };
     }
 
-    private static <C> C parsed(CommandLine line, Class<C> type, List<String> words) {
+    private <C> C parsed(String name, Function<Kvsh, C> command, List<String> words) {
+        CommandLine line =
+                parsers.computeIfAbsent(name, _ -> Arguments.parser(command.apply(kvsh)));
         try {
             line.parseArgs(words.toArray(String[]::new));
-            return type.cast(line.getCommand());
+            return line.getCommand();
         } catch (ParameterException e) {
             throw TxnText.invalid(e.getMessage());
         }

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -56,9 +58,18 @@ class CommandTreeTest {
 
     private CommandLine commands(
             Connection connection, Kvsh.Source source, Map<String, String> defaults) {
+        return CommandTree.over(connection, streams(source), defaults);
+    }
+
+    private Kvsh.Streams streams(Kvsh.Source source) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        return CommandTree.over(connection, new Kvsh.Streams(source,
-                new TypedSecrets(new ArrayDeque<>(List.of("put next 1"))), out, out), defaults);
+        return new Kvsh.Streams(source,
+                new TypedSecrets(new ArrayDeque<>(List.of("put next 1"))), out, out);
+    }
+
+    private Optional<CommandLine> commandsFor(String line) {
+        return CommandTree.forArguments(new Connection(options -> new Session()),
+                streams(Kvsh.Source.COMMAND_LINE), Map.of(), line.split(" "));
     }
 
     private int run(Kvsh.Source source, String line) {
@@ -69,6 +80,27 @@ class CommandTreeTest {
 
     private String printed() {
         return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aSingleCommandIsCreatedAloneAndHasTheSameHelp() {
+        Map<String, CommandLine> all = commands(new Connection(options -> new Session()),
+                Kvsh.Source.COMMAND_LINE, Map.of()).getSubcommands();
+        all.keySet().removeAll(List.of("completion", "manual"));
+        all.forEach((name, command) -> {
+            Map<String, CommandLine> named =
+                    commandsFor("-w json " + name + " a").orElseThrow().getSubcommands();
+            assertEquals(Set.of(named.get(name)), Set.copyOf(named.values()));
+            assertEquals(command.getUsageMessage(), named.get(name).getUsageMessage());
+        });
+    }
+
+    @Test
+    void otherArgumentsNeedAllCommands() {
+        for (String line : List.of("--help get", "gte get", "--user get", "-c get", "--hex",
+                "completion bash", "manual get")) {
+            assertEquals(Optional.empty(), commandsFor(line), line);
+        }
     }
 
     /// The property has the effect of a terminal that supports colors.

@@ -44,6 +44,13 @@ class ImageIT {
         assertFalse(version(program, "-Xmx300m").isEmpty());
     }
 
+    /// The build must raise the version of picocli's classes for this.
+    @Test
+    void theAotCacheHasTheParserOfCommands() throws Exception {
+        assertTrue(version("kvsh", "-Xlog:class+load:stdout:none")
+                .contains("picocli.CommandLine source: shared objects file"));
+    }
+
     /// Machine code of this processor would crash on one with fewer instructions. Java is told to
     /// load such code here, so that it reports what the cache has.
     @ParameterizedTest
