@@ -76,7 +76,6 @@ public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
         return switch (share) {
             case COLLECTOR -> uncountedHeap();
             case BUFFERS -> EventLoops.bufferBytes();
-            case VALUE_CACHE -> memory.bytes(share);
             case ENGINE_CACHE -> memoryOf(engine).cacheBytes();
             case ENGINE_WRITES -> memoryOf(engine).writeBytes();
             case RUNTIME -> ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getUsed();

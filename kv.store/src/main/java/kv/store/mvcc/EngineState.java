@@ -27,6 +27,7 @@ import kv.store.schema.MetaRows;
 public final class EngineState {
 
     private final StorageEngine engine;
+    private final ValueCache cache;
     private final StoreState keys;
     private final EngineCommitter committer;
     private final Compactor compactor;
@@ -37,7 +38,7 @@ public final class EngineState {
     private EngineState(StorageEngine engine, Restored restored, Lessor lessor,
             MvccOptions options, Headers headers) {
         this.engine = engine;
-        ValueCache cache = new ValueCache(options.valueCacheBytes());
+        cache = new ValueCache(options.valueCacheBytes());
         PendingBatches batches = new PendingBatches(options.sealLimits(), cache,
                 number(restored, MetaRows.CONSISTENT_INDEX), number(restored, MetaRows.TERM));
         found = restored.lessor();
@@ -66,6 +67,11 @@ public final class EngineState {
     private static long number(Restored restored, String name) {
         return MetaRows.number(
                 restored.tables().get(Table.META, MetaRows.key(name)).orElse(null), 0);
+    }
+
+    /// The memory of the cached values. Any thread.
+    long cachedBytes() {
+        return cache.heldBytes();
     }
 
     /// The storage engine of this state.

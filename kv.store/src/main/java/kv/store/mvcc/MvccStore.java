@@ -65,6 +65,7 @@ public final class MvccStore {
         options.memory().measure(Share.BATCHES, () -> view.reads().rows().batches().stream()
                 .mapToLong(PendingBatch::heldBytes).sum());
         options.memory().measure(Share.EVENTS, watch::heldBytes);
+        options.memory().measure(Share.VALUE_CACHE, () -> state.cachedBytes());
     }
 
     /// Loads the state from the engine's tables. A compaction that was accepted but not finished

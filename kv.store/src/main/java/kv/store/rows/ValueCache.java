@@ -3,12 +3,13 @@ package kv.store.rows;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.Arrays;
 import kv.api.spi.storage.Slice;
 import kv.store.schema.BigEndian;
 import kv.store.schema.RevisionKey;
 
-/// A cache of encoded KeyValues by revision, of fixed size and outside the heap. Rows never change,
-/// so entries are never invalidated.
+/// A cache of encoded KeyValues by revision, of limited size and outside the heap. Rows never
+/// change, so entries are never invalidated.
 ///
 /// Striped by revision. Each stripe is a ring of records, from which the oldest are evicted, and a
 /// hash table of their positions. The lock of a stripe guards all its fields. Any thread.
@@ -22,17 +23,21 @@ public final class ValueCache {
     /// @param sizeBytes memory for the cached rows; the hash tables take about a tenth of it in
     ///     addition, on the heap
     public ValueCache(long sizeBytes) {
-        Arena arena = Arena.ofAuto();
         int stripeBytes = (int) Math.min(1 << 30,
                 Math.max(MIN_STRIPE_BYTES, sizeBytes / STRIPES)) & -8;
         for (int i = 0; i < STRIPES; i++) {
-            stripes[i] = new Stripe(arena.allocate(stripeBytes, Long.BYTES));
+            stripes[i] = new Stripe(stripeBytes);
         }
     }
 
     /// The memory for the cached rows.
     long sizeBytes() {
         return (long) STRIPES * stripes[0].capacity;
+    }
+
+    /// The memory that the cache has taken outside the heap so far.
+    public long heldBytes() {
+        return Arrays.stream(stripes).mapToLong(Stripe::heldBytes).sum();
     }
 
     /// Returns a copy of the revision's encoded KeyValue; null if it is not cached.
@@ -76,22 +81,26 @@ public final class ValueCache {
         private static final int HEAD_BYTES = 24;
         private static final int BYTES_PER_SLOT = 64;
         private static final long UNUSED = -1;
+        private static final int FIRST_SHARE = 16;
 
-        private final MemorySegment ring;
         private final int capacity;
         /// The hash table. Upper half of a slot: the record's hash, so that a lookup rarely reads a
         /// wrong record. Lower half: the record's offset in units of eight bytes, plus one. 0 marks
         /// a free slot.
         private final long[] slots;
+        private MemorySegment ring = MemorySegment.NULL;
         private int head;
         private int tail;
         private int used;
         private int records;
 
-        Stripe(MemorySegment ring) {
-            this.ring = ring;
-            capacity = (int) ring.byteSize();
+        Stripe(int capacity) {
+            this.capacity = capacity;
             slots = new long[Integer.highestOneBit(capacity / BYTES_PER_SLOT)];
+        }
+
+        synchronized long heldBytes() {
+            return ring.byteSize();
         }
 
         synchronized byte[] get(long main, long sub) {
@@ -110,6 +119,9 @@ public final class ValueCache {
             int size = HEAD_BYTES + length + 7 & -8;
             if (size > capacity / 4 || slots[find(main, sub)] != 0) {
                 return;
+            }
+            if (head + size > ring.byteSize() && ring.byteSize() < capacity) {
+                grow(head + size);
             }
             if (head + size > capacity) {
                 skipRest();
@@ -131,6 +143,15 @@ public final class ValueCache {
             if (slots[slot] != 0) {
                 free(slot);
             }
+        }
+
+        /// Java fills new memory with zeros, which makes all of it resident. So the ring begins
+        /// with a part of its size. There is only one more step, because the smaller memory stays
+        /// until the collector finds it.
+        private void grow(int neededBytes) {
+            int first = capacity / FIRST_SHARE;
+            ring = Arena.ofAuto().allocate(neededBytes <= first ? first : capacity, Long.BYTES)
+                    .copyFrom(ring);
         }
 
         private void skipRest() {

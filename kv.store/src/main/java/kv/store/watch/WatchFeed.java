@@ -83,6 +83,7 @@ public final class WatchFeed {
     /// Wakes all hubs if there are new events, otherwise only those with a due timer. Called on
     /// kvd-apply after each batch of entries, and at [#nextDeadlineNs].
     public void turn(long nowNs) {
+        ring.expire(nowNs);
         boolean all = news;
         news = false;
         for (WatchHub hub : hubs.get()) {

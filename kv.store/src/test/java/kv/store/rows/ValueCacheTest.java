@@ -1,6 +1,7 @@
 package kv.store.rows;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,6 +48,18 @@ class ValueCacheTest {
             }
         }
         assertTrue(found > 10_000, "found " + found);
+    }
+
+    @Test
+    void takesItsMemoryAsItFills() {
+        ValueCache cache = new ValueCache(1 << 20);
+        assertEquals(0, cache.heldBytes());
+        for (long main = 1; main <= 3_000; main++) {
+            cache.put(main, 0, value(main, 0), 0, value(main, 0).length);
+            assertTrue(main > 100 || cache.heldBytes() <= 1 << 16);
+        }
+        assertEquals(1 << 20, cache.heldBytes());
+        assertArrayEquals(value(1, 0), cache.get(1, 0));
     }
 
     @Test

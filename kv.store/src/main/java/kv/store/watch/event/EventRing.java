@@ -1,11 +1,16 @@
 package kv.store.watch.event;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/// The newest batches, which cover consecutive revisions; bounded by number and bytes. kvd-apply
-/// adds batches, any thread reads them. A reader gets the correct batch, or none if it has been
-/// overwritten.
+/// The newest batches, which cover consecutive revisions; bounded by number, bytes and age.
+/// kvd-apply adds batches, any thread reads them. A reader gets the correct batch, or none if it
+/// has been overwritten.
 public final class EventRing {
+
+    private static final long AGE_NS = TimeUnit.SECONDS.toNanos(2);
+    /// So much is kept whatever its age.
+    private static final long AGELESS_BYTES = 2 << 20;
 
     private final AtomicReferenceArray<EventBatch> slots;
     private final long maxBytes;
@@ -13,6 +18,9 @@ public final class EventRing {
     private volatile long next;
     private volatile long lastRevision;
     private long bytes;
+    /// The batches before this one were added before [#markedNs].
+    private long marked;
+    private long markedNs;
 
     /// @param batches maximum number of batches
     /// @param maxBytes maximum size of all batches; the newest is kept whatever its size
@@ -50,6 +58,19 @@ public final class EventRing {
             dropOldest();
         }
         lastRevision = revision;
+    }
+
+    /// Removes batches that are some seconds old. So the memory follows the rate of changes, and
+    /// only a watcher that is far behind needs storage. Called on kvd-apply.
+    public void expire(long nowNs) {
+        if (marked > 0 && nowNs - markedNs < AGE_NS) {
+            return;
+        }
+        while (oldest < marked && bytes > AGELESS_BYTES) {
+            dropOldest();
+        }
+        marked = next;
+        markedNs = nowNs;
     }
 
     private void dropOldest() {

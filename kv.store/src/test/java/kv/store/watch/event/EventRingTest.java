@@ -1,10 +1,12 @@
 package kv.store.watch.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.google.protobuf.ByteString;
+import java.util.concurrent.TimeUnit;
 import kv.api.spi.storage.Slice;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.KeyValueCodec.Stamp;
@@ -56,6 +58,31 @@ class EventRingTest {
         ring.add(batch(4, 4, 50_000));
         assertNull(ring.find(3));
         assertEquals(4, ring.find(4).firstRevision());
+    }
+
+    @Test
+    void holdsTheLastSecondsButAlwaysAFewMegabytes() {
+        EventRing ring = new EventRing(100, 100 << 20, 0);
+        for (int second = 1; second <= 20; second++) {
+            ring.add(batch(second, second, 900_000));
+            ring.expire(TimeUnit.SECONDS.toNanos(second));
+            assertNotNull(ring.find(Math.max(1, second - 1)));
+            assertNull(ring.find(second - 4));
+        }
+        ring.expire(TimeUnit.SECONDS.toNanos(30));
+        ring.expire(TimeUnit.SECONDS.toNanos(40));
+        assertNull(ring.find(18));
+        assertNotNull(ring.find(19));
+    }
+
+    @Test
+    void keepsABurstThatIsNew() {
+        EventRing ring = new EventRing(100, 100 << 20, 0);
+        for (int tenth = 1; tenth <= 20; tenth++) {
+            ring.add(batch(tenth, tenth, 900_000));
+            ring.expire(TimeUnit.MILLISECONDS.toNanos(100L * tenth));
+        }
+        assertNotNull(ring.find(1));
     }
 
     @Test
