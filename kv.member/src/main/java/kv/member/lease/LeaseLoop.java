@@ -37,7 +37,9 @@ public final class LeaseLoop implements Loop, LeaseListener {
     public static final String NOT_PRIMARY = "not a primary lessor";
 
     private static final int MAX_TASKS = 4096;
-    private static final long TERM_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /// Each applied entry and each request is a turn too. So this only matters to a leader that
+    /// steps down and hears of no successor.
+    private static final long TERM_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     /// The shortest delay of a turn that is not counted.
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
