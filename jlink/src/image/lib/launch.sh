@@ -88,7 +88,7 @@ read_limit() {
 # collector, and $sizes and $max_ram to further options. The size of the heap decides, unless an
 # option selects a collector.
 size_server() {
-    heap= memory= percent= kind= minimum=-Xms160m
+    heap= memory= percent= kind= minimum=-Xms64m
     for option in "$@"; do
         case $option in
             -Xmx*) heap=$(megabytes "${option#-Xmx}") ;;
@@ -141,10 +141,6 @@ size_outside_heap() {
     fi
     # The C library would keep large blocks that RocksDB and Netty have freed.
     [ "$memory" -ge 1024 ] || export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-131072}"
-    # At a random address the AOT cache must be rewritten, which copies 25 MB that the kernel could
-    # otherwise share and reclaim.
-    [ "$memory" -ge 1024 ] \
-        || sizes="$sizes -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
     [ "$memory" -ge 2048 ] || sizes="$sizes -XX:CICompilerCount=2"
     # The C library keeps memory that RocksDB and the JIT compiler have freed, unless it is told to
     # return it.

@@ -85,9 +85,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.System", "runFinalization", "finalization is deprecated: close resources"
                     + " explicitly"),
             ban("java.lang.System", "gc", "a full GC stops all threads: leave it to the collector",
-                    // With the serial collector, OldGeneration triggers full collections; the class
-                    // explains why.
-                    "kv.daemon.process.OldGeneration", "kv.bench.*"));
+                    // These keep the heap small, each for one collector, and explain why.
+                    "kv.daemon.process.OldGeneration", "kv.daemon.process.IdleCollection",
+                    "kv.bench.*"));
 
     private static Ban ban(String owner, String member, String reason, String... allowed) {
         return new Ban(owner, member, reason, List.of(allowed));
