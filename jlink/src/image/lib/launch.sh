@@ -147,8 +147,8 @@ size_outside_heap() {
     sizes="$sizes -XX:TrimNativeHeapInterval=$((memory < 1024 ? 1000 : 20000))"
     # The compiler takes up to 20 MB for a method with much inlined code. One that exceeds the limit
     # keeps the code of the simpler compiler.
-    [ "$memory" -ge 512 ] || sizes="$sizes -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000
-        -XX:CompileCommand=quiet -XX:CompileCommand=MemLimit,*.*,7m"
+    [ "$memory" -ge 512 ] \
+        || sizes="$sizes -XX:CompileCommand=quiet -XX:CompileCommand=MemLimit,*.*,7m"
 }
 
 # options_in FILE: the options in a file, without its comments.
