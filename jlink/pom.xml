@@ -25,6 +25,8 @@
     <roots.kvd>kv.daemon,kv.shell,kv.admin,kv.plugin.storage.heap,kv.plugin.storage.rocksdb,kv.plugin.storage.mapdb,kv.plugin.protocol.grpc,kv.plugin.protocol.http2,kv.plugin.protocol.gateway,kv.plugin.metrics.prometheus,kv.plugin.proxy.tcp,kv.plugin.auth.oidc,kv.plugin.proxy.grpc,kv.plugin.api.v2,kv.plugin.backup.file,kv.plugin.backup.s3</roots.kvd>
     <!-- Loaded through ServiceLoader or reflection, so no module requires them. -->
     <roots.bound>org.slf4j.jul,org.jline.terminal.ffm,io.grpc.util</roots.bound>
+    <!-- BoringSSL, which Netty uses if it is there. Only the server has it. -->
+    <roots.server>io.netty.tcnative.classes.openssl</roots.server>
     <!-- For operators (JMX, Flight Recorder, jcmd) and third-party plugins. -->
     <roots.jdk>jdk.httpserver,java.management,jdk.management.agent,jdk.jfr,jdk.jcmd,java.net.http,java.naming,jdk.naming.dns,java.sql,jdk.zipfs,jdk.net,jdk.localedata,jdk.unsupported,jdk.crypto.ec</roots.jdk>
   </properties>
@@ -93,6 +95,11 @@
     <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.storage.mapdb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-classes</artifactId>
+      <scope>runtime</scope>
     </dependency>
   </dependencies>
 
@@ -196,6 +203,20 @@
                   <classifier>linux-aarch_64</classifier>
                   <includes>META-INF/native/*.so</includes>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-tcnative-boringssl-static</artifactId>
+                  <version>${tcnative.version}</version>
+                  <classifier>linux-x86_64</classifier>
+                  <includes>META-INF/native/*.so,META-INF/NOTICE.txt,META-INF/license/*boringssl*</includes>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-tcnative-boringssl-static</artifactId>
+                  <version>${tcnative.version}</version>
+                  <classifier>linux-aarch_64</classifier>
+                  <includes>META-INF/native/*.so</includes>
+                </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/native</outputDirectory>
             </configuration>
@@ -277,7 +298,7 @@
               <arguments>
                 <argument>--output=${image}</argument>
                 <argument>--module-path=${mods}</argument>
-                <argument>--add-modules=${roots.kvd},${roots.bound},${roots.jdk}</argument>
+                <argument>--add-modules=${roots.kvd},${roots.bound},${roots.server},${roots.jdk}</argument>
                 <argument>--compress=zip-6</argument>
                 <argument>--no-header-files</argument>
                 <argument>--no-man-pages</argument>
@@ -297,6 +318,21 @@
                 <argument>${project.basedir}</argument>
                 <argument>${image}</argument>
                 <argument>${roots.jdk}</argument>
+                <argument>${roots.server}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>certify</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${image.untrained}</skip>
+              <executable>${kvd.jdk.bin}java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/build/Certify.java</argument>
+                <argument>${project.build.directory}/certificates</argument>
               </arguments>
             </configuration>
           </execution>
@@ -310,6 +346,7 @@
               <arguments>
                 <argument>${project.basedir}/src/build/train.sh</argument>
                 <argument>${image}</argument>
+                <argument>${project.build.directory}/certificates</argument>
               </arguments>
             </configuration>
           </execution>

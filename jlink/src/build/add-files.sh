@@ -1,8 +1,8 @@
 #!/bin/sh
 # Adds launchers, configuration, native libraries, manuals and licence texts to the linked image.
-# Arguments: the jlink folder, the image, the JDK modules for plugins.
+# Arguments: the jlink folder, the image, the JDK modules for plugins, further ones for the server.
 set -eu
-base=$1 image=$2 modules=$3
+base=$1 image=$2 modules=$3 of_server=$4
 target=$base/target
 # shellcheck source=platform.sh
 . "$base/src/build/platform.sh"
@@ -14,8 +14,9 @@ mkdir -p "$image/conf" "$image/plugins"
 for name in kvd kvsh; do
     cp "$base/src/image/bin/$name" "$image/bin/$name"
     chmod 755 "$image/bin/$name"
-    sed "s/@modules@/$modules/" "$base/src/image/conf/$name.jvm" >"$image/conf/$name.jvm"
 done
+sed "s/@modules@/$modules,$of_server/" "$base/src/image/conf/kvd.jvm" >"$image/conf/kvd.jvm"
+sed "s/@modules@/$modules/" "$base/src/image/conf/kvsh.jvm" >"$image/conf/kvsh.jvm"
 cp "$base/src/image/conf/g1.jvm" "$base/src/image/conf/serial.jvm" "$image/conf"
 cp "$base/src/image/lib/launch.sh" "$image/lib/launch.sh"
 cp "$base/src/image/plugins/README.txt" "$image/plugins/README.txt"
@@ -32,6 +33,9 @@ wait $!
 # Licence texts: those in the jar, and those that licences.txt lists for the artifact.
 mkdir -p "$target/licences/aws-sdk-jar"
 cp "$target"/native/aws/META-INF/* "$target/licences/aws-sdk-jar/"
+mkdir -p "$target/licences/netty-tcnative-classes-jar"
+cp "$target"/native/META-INF/NOTICE.txt "$target"/native/META-INF/license/*boringssl* \
+    "$target/licences/netty-tcnative-classes-jar/"
 missing=
 for jar in "$target"/mods/*.jar; do
     artifact=$(basename "$jar" .jar)

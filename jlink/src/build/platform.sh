@@ -22,13 +22,16 @@ platform_of() {
     echo "$system-$architecture"
 }
 
-# native_libraries PLATFORM: the files of RocksDB and Netty for the platform. Netty's needs glibc;
-# without it, Java's NIO takes the place of epoll.
+# native_libraries PLATFORM: the files of RocksDB and Netty for the platform. Netty's need glibc;
+# without it, Java's NIO takes the place of epoll, and Java's TLS that of BoringSSL.
 native_libraries() {
     case $1 in
-        linux-amd64) echo librocksdbjni-linux64.so libnetty_transport_native_epoll_x86_64.so ;;
+        linux-amd64)
+            echo librocksdbjni-linux64.so libnetty_transport_native_epoll_x86_64.so \
+                libnetty_tcnative_linux_x86_64.so ;;
         linux-arm64)
-            echo librocksdbjni-linux-aarch64.so libnetty_transport_native_epoll_aarch_64.so ;;
+            echo librocksdbjni-linux-aarch64.so libnetty_transport_native_epoll_aarch_64.so \
+                libnetty_tcnative_linux_aarch_64.so ;;
         linux-musl-amd64) echo librocksdbjni-linux64-musl.so ;;
         linux-musl-arm64) echo librocksdbjni-linux-aarch64-musl.so ;;
         darwin-amd64) echo librocksdbjni-osx-x86_64.jnilib ;;

@@ -1,15 +1,18 @@
 #!/bin/sh
 # Creates the AOT caches of the launchers, which contain loaded classes and JIT profiles. This
-# training run starts three members with a console, in a temporary directory and on free ports, and
-# shells that put, get, watch, grant leases and run transactions. The cache comes from the first
-# member, which is a follower for one half of the load and the leader for the other.
-# Argument: the image.
+# training run starts three members, in a temporary directory and on free ports, and shells that
+# make the calls of Kubernetes. The cache comes from the first member, which is a
+# follower for one half of the load and the leader for the other. Most connections have TLS with
+# client certificates; those to the third member and to one port of the first have none.
+# Arguments: the image, the folder with the certificates of Certify.java.
+#
+# No member has a console, because every class in the cache is loaded at every start.
 #
 # The load must make all important methods hot enough for the C2 compiler: a method that ran in the
 # training without becoming hot gets its profile later than one that never ran. Lower thresholds
 # than in production make a load of some seconds sufficient.
 set -u
-image=$1
+image=$1 keys=$2
 # shellcheck source=servers.sh
 . "$(dirname "$0")/servers.sh"
 writes=150
@@ -41,22 +44,24 @@ is_free() {
     ! grep -qi ":$(printf '%04X' "$1") " /proc/net/tcp /proc/net/tcp6 2>/dev/null
 }
 
-# The peer ports must be known before the members start.
+# The peer ports, and the two client ports of the first member.
 port=$((20000 + $$ % 10000))
 peers=
-until [ "$(echo "$peers" | wc -w)" -eq 3 ]; do
+until [ "$(echo "$peers" | wc -w)" -eq 5 ]; do
     is_free "$port" && peers="$peers $port"
     port=$((port + 1))
 done
 
-# member NAME PORT JAVA-OPTION FLAG...: starts a member. timeout forwards signals to it, and ends it
-# if it hangs.
+# member NAME PEER-URL JAVA-OPTION FLAG...: starts a member. timeout forwards signals to it, and
+# ends it if it hangs.
 member() {
-    name=$1 peer=http://127.0.0.1:$2 option=$3
+    name=$1 peer=$2 option=$3
     shift 3
     KVD_JVM_OPTS=$option timeout 600 "$image/bin/kvd" --name "$name" --data-dir "$work/$name" \
-        --log-format json \
-        --listen-client-urls http://127.0.0.1:0 --advertise-client-urls http://127.0.0.1:0 \
+        --log-format json --listen-client-urls http://127.0.0.1:0 \
+        --advertise-client-urls http://127.0.0.1:0 \
+        --peer-cert-file "$keys/own.pem" --peer-key-file "$keys/own.key" \
+        --peer-trusted-ca-file "$keys/ca.pem" --peer-client-cert-auth \
         --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" \
         --initial-cluster "$cluster" "$@" >"$work/$name.out" 2>"$work/$name.log" &
     members="$members $!"
@@ -69,21 +74,23 @@ await() {
 # The other two use only the C1 compiler, to leave more CPU time to the first.
 # shellcheck disable=SC2086
 set -- $peers
-cluster=m1=http://127.0.0.1:$1,m2=http://127.0.0.1:$2,m3=http://127.0.0.1:$3
-member m1 "$1" "-XX:AOTCacheOutput=$work/kvd.aot $hot" --listen-admin-urls http://127.0.0.1:0
-member m2 "$2" -XX:TieredStopAtLevel=1
-member m3 "$3" -XX:TieredStopAtLevel=1
+url1=https://127.0.0.1:$1 url2=https://127.0.0.1:$2 url3=http://127.0.0.1:$3
+secure=https://127.0.0.1:$4 client=http://127.0.0.1:$5
+cluster=m1=$url1,m2=$url2,m3=$url3
+member m1 "$url1" "-XX:AOTCacheOutput=$work/kvd.aot $hot" --listen-client-urls "$client,$secure" \
+    --cert-file "$keys/own.pem" --key-file "$keys/own.key" \
+    --trusted-ca-file "$keys/ca.pem" --client-cert-auth
+member m2 "$url2" -XX:TieredStopAtLevel=1
+member m3 "$url3" -XX:TieredStopAtLevel=1
 # shellcheck disable=SC2086
 set -- $members
 await m1 "$1"
 await m2 "$2"
 await m3 "$3"
 first=$1 others="$2 $3"
-client=$(address "$work/m1.log" 'serving client traffic')
-second=$(address "$work/m2.log" 'serving client traffic')
-third=$(address "$work/m3.log" 'serving client traffic')
-console=$(sed -n 's/.*"console":\["\(http:\/\/[0-9.:]*\): .*/\1/p' "$work/m1.log")
-[ -n "$client" ] && [ -n "$second" ] && [ -n "$third" ] \
+second=http://$(address "$work/m2.log" 'serving client traffic')
+third=http://$(address "$work/m3.log" 'serving client traffic')
+[ "$second" != http:// ] && [ "$third" != http:// ] \
     || give_up "the logs contain no listen addresses"
 
 # keep NAME: puts a finished cache into the image.
@@ -95,7 +102,11 @@ keep() {
     fi
 }
 
+# The shells use them with https endpoints.
+export ETCDCTL_CACERT="$keys/ca.pem" ETCDCTL_CERT="$keys/own.pem" ETCDCTL_KEY="$keys/own.key"
+
 commands() {
+    echo "lease grant 900"
     i=0
     while [ "$i" -lt 200 ]; do
         echo "put key$i value$i"
@@ -105,32 +116,48 @@ commands() {
     printf 'get key --prefix --limit 50\nget key1 -w json\nget key1 -w fields\n'
     printf 'txn\nvalue("key1") = "value1"\n\nput t 1\nget t\ndel key2\n\nget t\n\n'
     printf 'member list\nmember list -w table\nendpoint status -w table\nendpoint health\n'
-    printf 'status\nlog key1\n'
-    printf 'endpoint hashkv\nlease grant 100\nlease list\ncompaction 50\ndefrag\nhelp\nexit\n'
+    printf 'status\nlog key1\nget key1 --endpoints %s\n' "$client"
+    printf 'endpoint hashkv\nlease list\ncompaction 50\ndefrag\nhelp\nexit\n'
 }
 commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true" \
-    HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$client" >"$work/shell.out" 2>&1
+    HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$secure" >"$work/shell.out" 2>&1
 # The shells below already use it.
 keep kvsh
 
-# load ADDRESS...: runs one shell for each address in parallel, and another one that watches.
+lease=$(sed -n 's/.*lease \([0-9a-f][0-9a-f]*\) granted.*/\1/p' "$work/shell.out" | head -n 1)
+
+# calls PREFIX: objects of up to 16 KB that are created and replaced by comparing revisions, events
+# with a lease, renewals, reads and pages of lists.
+calls() {
+    awk -v n="$writes" -v prefix="$1" -v lease="$lease" 'BEGIN {
+        text = sprintf("%0512d", 0)
+        for (i = 0; i < 5; i++) text = text text
+        for (i = 0; i < n; i++) {
+            key = prefix i
+            value = substr(text, 1, i % 4 ? 400 : 100 * (i % 160) + 100)
+            printf "txn\nmod(\"%s\") = \"0\"\n\nput %s %s\n\nget %s\n\n", key, key, value, key
+            printf "txn\nmod(\"%s\") > \"%d\"\n\nput %s %s%s\n\nget %s\n\n", key, \
+                i % 9 ? 0 : 1000000, key, value, i % 5 ? "" : " --lease " lease, key
+            printf "get %s%s\n", key, i % 3 ? "" : " --consistency s"
+            if (i % 3 == 0) printf "put %s %0100d\nlease keep-alive --once %s\n", key, i, lease
+            if (i % 10 == 0) printf "lease grant 100\nget load --prefix --limit 20\ndel %s\n", key
+        }
+        print "exit"
+    }'
+}
+
+# load PREFIX ENDPOINT...: runs one shell for each endpoint in parallel, and one that watches.
 load() {
-    HOME="$work" timeout 60 "$image/bin/kvsh" --endpoints "$client" watch --prefix --prev-kv load \
+    prefix=$1
+    shift
+    HOME="$work" timeout 60 "$image/bin/kvsh" --endpoints "$secure" watch --prefix --prev-kv load \
         >/dev/null 2>&1 &
     watcher=$!
     shells=
     for endpoint in "$@"; do
-        awk -v n="$writes" 'BEGIN {
-            for (i = 0; i < n; i++) {
-                printf "put load%d %0100d\nget load%d\nget load%d --consistency s\n", i, i, i, i
-                if (i % 5 == 0) {
-                    printf "lease grant 100\n"
-                    printf "txn\nvalue(\"load%d\") = \"x\"\n\nput txn 1\n\nput load%d 2\n\n", i, i
-                }
-            }
-            print "exit"
-        }' | HOME="$work" timeout 60 "$image/bin/kvsh" --endpoints "$endpoint" \
-            >/dev/null 2>&1 &
+        prefix=$prefix/
+        calls "$prefix" | HOME="$work" timeout 60 "$image/bin/kvsh" --endpoints "$endpoint" \
+            >/dev/null 2>>"$work/load.log" &
         shells="$shells $!"
     done
     # shellcheck disable=SC2086
@@ -149,13 +176,15 @@ move() {
         || HOME="$work" "$image/bin/kvsh" --endpoints "$second" move-leader "$own" >/dev/null 2>&1 \
         || HOME="$work" "$image/bin/kvsh" --endpoints "$third" move-leader "$own" >/dev/null 2>&1
 }
-load "$client" "$second"
+load load1 "$secure" "$second"
 move
-load "$client" "$third"
+load load2 "$secure" "$client" "$third"
 for path in health version metrics; do
-    page "http://$client/$path"
+    page "$client/$path"
 done
-[ -z "$console" ] || page "http://$console/"
+
+# A load that fails would leave a cache without profiles.
+[ ! -s "$work/load.log" ] || { echo "errors in the training:" && head -n 5 "$work/load.log"; } >&2
 
 kill "$first"
 wait "$first"

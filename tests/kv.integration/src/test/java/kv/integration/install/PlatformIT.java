@@ -35,7 +35,8 @@ class PlatformIT {
         "Mac OS X, aarch64, dyld, darwin-arm64, osx-arm64.jnilib,"})
     void takesTheLibrariesOfItsJava(String system, String architecture, String linker,
             String platform, String rocksdb, String epoll) throws IOException {
-        String netty = epoll == null ? "" : " libnetty_transport_native_epoll_" + epoll + ".so";
+        String netty = epoll == null ? "" : " libnetty_transport_native_epoll_" + epoll
+                + ".so libnetty_tcnative_linux_" + epoll + ".so";
 
         assertEquals(new Result(0, platform + "\nlibrocksdbjni-" + rocksdb + netty),
                 select(system, architecture, linker));
