@@ -87,11 +87,17 @@ public final class ApiStore implements ObjectStore {
         });
     }
 
-    /// The server itself compacts and asks for progress. Only ended watches need to be continued.
+    /// The server itself compacts and asks for progress. It ends a watch that is read too slowly.
     @Override
     public CompletableFuture<?> tick(long second) {
-        watches.stream().filter(watch -> watch.end.isDone()).forEach(Watch::open);
-        return CompletableFuture.completedFuture(null);
+        List<CompletableFuture<?>> ends = new ArrayList<>();
+        for (Watch watch : watches) {
+            if (watch.end.isDone()) {
+                ends.add(watch.end);
+                watch.open();
+            }
+        }
+        return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<String> get(String path) {

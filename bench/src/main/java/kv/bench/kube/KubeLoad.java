@@ -4,12 +4,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kv.bench.load.LoadResult;
 
-/// Writes 100 leases, 40 larger objects and 20 events a second, or a multiple of that, on a thread
+/// Writes 100 leases, 40 larger objects and 20 events a second, or a multiple of that, on threads
 /// of its own. It watches all three kinds, and lists the first two every ten seconds. Used by one
 /// thread.
 public final class KubeLoad implements AutoCloseable {
@@ -28,6 +30,9 @@ public final class KubeLoad implements AutoCloseable {
     private final int inFlight;
     private final Semaphore free;
     private final CompletableFuture<Void> driver;
+    /// Goes on after the last write, so that a watch that has just ended is continued.
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private long second;
     private volatile boolean ended;
 
     /// What happened in a span of time.
@@ -56,11 +61,11 @@ public final class KubeLoad implements AutoCloseable {
         long everyNs = clients > 0 ? 0 : SECOND_NS / WRITES_PER_SECOND / scale;
         this.driver = CompletableFuture.runAsync(
                 () -> drive(everyNs), Thread.ofPlatform().name("load").daemon()::start);
+        timer.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
     private void drive(long everyNs) {
         long startNs = System.nanoTime();
-        long second = 0;
         for (long sent = 0; !ended; sent++) {
             long scheduled = startNs + sent * everyNs;
             while (System.nanoTime() < scheduled) {
@@ -69,9 +74,6 @@ public final class KubeLoad implements AutoCloseable {
             free.acquireUninterruptibly();
             long dueNs = everyNs > 0 ? scheduled : System.nanoTime();
             write(MIX.get((int) (sent % MIX.size())), dueNs);
-            if ((dueNs - startNs) / SECOND_NS > second) {
-                tick(++second);
-            }
         }
     }
 
@@ -86,8 +88,9 @@ public final class KubeLoad implements AutoCloseable {
         });
     }
 
-    private void tick(long second) {
-        countFailure(store.tick(second));
+    private void tick() {
+        second++;
+        countFailure(CompletableFuture.completedFuture(second).thenCompose(store::tick));
         if (second % (LIST_EVERY_S / 2) == 0) {
             countFailure(store.list(second % LIST_EVERY_S == 0 ? Kind.CONFIGMAPS : Kind.LEASES));
         }
@@ -119,6 +122,7 @@ public final class KubeLoad implements AutoCloseable {
     @Override
     public void close() {
         ended = true;
+        timer.close();
         store.close();
     }
 }
