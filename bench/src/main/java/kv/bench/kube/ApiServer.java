@@ -27,6 +27,8 @@ public final class ApiServer implements AutoCloseable {
     private final String token = HexFormat.of().formatHex(SecureRandom.getSeed(16));
     private final Path log;
     private final HttpClient http;
+    /// Watches have a connection of their own, as they have in a cluster.
+    private final HttpClient watching;
     private final Process process;
 
     /// Starts the server without waiting.
@@ -37,6 +39,7 @@ public final class ApiServer implements AutoCloseable {
             throws IOException {
         log = directory.resolve("log");
         http = HttpClient.newBuilder().sslContext(files.newContext()).build();
+        watching = HttpClient.newBuilder().sslContext(files.newContext()).build();
         Path tokens = Files.writeString(
                 directory.resolve("tokens"), token + ",bench,bench,system:masters\n");
         process = new ProcessBuilder(binary.toString(),
@@ -56,7 +59,7 @@ public final class ApiServer implements AutoCloseable {
                 "--service-account-key-file=" + files.file("server.crt"),
                 "--service-account-signing-key-file=" + files.file("server.key"),
                 "--service-cluster-ip-range=10.96.0.0/24",
-                // The whole load shares one connection, also while writes stall.
+                // All writes share one connection, also while they stall.
                 "--http2-max-streams-per-connection=4000")
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
@@ -86,7 +89,7 @@ public final class ApiServer implements AutoCloseable {
 
     /// Starts a request whose response has no end.
     <T> CompletableFuture<HttpResponse<T>> follow(String path, HttpResponse.BodyHandler<T> body) {
-        return http.sendAsync(request(path).build(), body);
+        return watching.sendAsync(request(path).build(), body);
     }
 
     private HttpRequest.Builder request(String path) {
@@ -97,6 +100,7 @@ public final class ApiServer implements AutoCloseable {
     @Override
     public void close() {
         http.shutdownNow();
+        watching.shutdownNow();
         process.destroyForcibly().onExit().join();
     }
 }

@@ -114,8 +114,15 @@ public final class KubeLoad implements AutoCloseable {
         ended = true;
         driver.join();
         free.acquire(inFlight);
-        for (Resource resource : resources.values()) {
-            resource.verify();
+        tally.next();
+        try {
+            for (Resource resource : resources.values()) {
+                resource.verify();
+            }
+        } catch (IllegalStateException lost) {
+            RuntimeException failed = tally.next().writes().failure();
+            throw failed == null ? lost : new IllegalStateException(
+                    lost.getMessage() + "; meanwhile: " + failed.getMessage(), lost);
         }
     }
 

@@ -56,7 +56,9 @@ final class Ledger {
             throw new IllegalStateException(kind + ": " + onlyAcknowledged.size()
                     + " acknowledged writes had no event, " + disordered + " events were out of"
                     + " order; " + onlySeen.size() + " events without a write and " + conflicts
-                    + " conflicts after " + failed + " failed writes");
+                    + " conflicts after " + failed + " failed writes; the watch is at revision "
+                    + lastSeen + ", and lacks " + onlyAcknowledged.stream().sorted().limit(3)
+                            .toList());
         }
         return failed == 0;
     }
