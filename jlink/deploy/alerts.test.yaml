@@ -171,15 +171,18 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'kvd_backup_age_seconds{job="kvd", instance="bad"}', values: 100x60}
-      - {series: 'kvd_backup_age_seconds{job="kvd", instance="good"}', values: 100x60}
-      - {series: 'kvd_backup_max_lag_seconds{job="kvd", instance="bad"}', values: 5x60}
-      - {series: 'kvd_backup_max_lag_seconds{job="kvd", instance="good"}', values: 300x60}
+      # The leader changes every two minutes, and b does not know the age.
+      - {series: 'kvd_backup_age_seconds{job="kvd", zone="bad", instance="a"}', values: 100 100 0 0 100 100 0 0}
+      - {series: 'kvd_backup_age_seconds{job="kvd", zone="bad", instance="b"}', values: 0 0 Inf Inf 0 0 Inf Inf}
+      - {series: 'kvd_backup_age_seconds{job="kvd", zone="good", instance="a"}', values: 100x60}
+      - {series: 'kvd_backup_max_lag_seconds{job="kvd", zone="bad", instance="a"}', values: 5x60}
+      - {series: 'kvd_backup_max_lag_seconds{job="kvd", zone="bad", instance="b"}', values: 5x60}
+      - {series: 'kvd_backup_max_lag_seconds{job="kvd", zone="good", instance="a"}', values: 300x60}
     alert_rule_test:
       - alertname: KvdBackupBehind
-        eval_time: 20m
+        eval_time: 7m
         exp_alerts:
-          - exp_labels: {job: kvd, instance: bad, severity: critical}
+          - exp_labels: {job: kvd, zone: bad, severity: critical}
             exp_annotations:
               summary: The backup is behind. kvsh status and the leader's log tell why.
 

@@ -92,7 +92,10 @@ groups:
           summary: A certificate expires within a week. Replace its files.
 
       - alert: KvdBackupBehind
-        expr: kvd_backup_age_seconds{job="kvd"} > kvd_backup_max_lag_seconds + 60
+        # Over all members and a minute, so that an election does not restart the five minutes.
+        expr: >-
+          max without (instance, pod) (max_over_time(kvd_backup_age_seconds{job="kvd"}[1m])
+          - kvd_backup_max_lag_seconds) > 60
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -91,6 +91,11 @@ final class MemberBackup implements BackupSource {
     }
 
     @Override
+    public CompletableFuture<Boolean> differs() {
+        return MemberIntegrity.differs(member);
+    }
+
+    @Override
     public CompletableFuture<StateSnapshot> snapshot() {
         CompletableFuture<StateSnapshot> taken = new CompletableFuture<>();
         member.loops().apply().run(() -> member.state().store().orderSnapshot(snapshot -> {

@@ -20,14 +20,12 @@ import kv.store.wal.WalDirectory;
 /// Creates the checks for damage that raise no alarm, and reports what they have found.
 final class MemberIntegrity {
 
-    private final OpenedMember member;
     private final HashWatch hashes;
     private final Optional<FileVerification> files;
 
     MemberIntegrity(OpenedMember member, ReadPool pool) {
-        this.member = member;
         hashes = new HashWatch(member.config().corruption().compactionsNs(),
-                () -> member.leadingTerm() != 0 && !own().isEmpty(), this::askAll);
+                () -> member.leadingTerm() != 0 && !own(member).isEmpty(), () -> askAll(member));
         MemberEnvironment world = member.world();
         world.metrics().gauge("kvd_members_with_different_data", "At the leader: the number of"
                 + " members whose hash of a compaction differs from that of the others.", Map.of(),
@@ -43,22 +41,33 @@ final class MemberIntegrity {
         return Stream.<Loop>concat(Stream.of(hashes), files.stream()).toList();
     }
 
-    private List<KvHash> own() {
+    /// Compares now, because a new leader has no result yet: whether the member is among those
+    /// that differ.
+    static CompletableFuture<Boolean> differs(OpenedMember member) {
+        Optional<String> self = member.state().cluster().membership().members().stream()
+                .filter(row -> row.id() == member.id()).map(MemberIntegrity::name).findAny();
+        return own(member).isEmpty() ? CompletableFuture.completedFuture(false)
+                : askAll(member).thenApply(all ->
+                        self.filter(HashWatch.compare(all).different()::contains).isPresent());
+    }
+
+    private static List<KvHash> own(OpenedMember member) {
         return member.state().store().committer().hashes().newestFirst();
     }
 
-    private CompletableFuture<List<HashWatch.Held>> askAll() {
+    private static CompletableFuture<List<HashWatch.Held>> askAll(OpenedMember member) {
         List<CompletableFuture<HashWatch.Held>> asked =
                 member.state().cluster().membership().members().stream()
                         .filter(row -> !row.peerUrls().isEmpty())
-                        .map(row -> ask(row).thenApply(held -> new HashWatch.Held(name(row), held)))
+                        .map(row -> ask(member, row)
+                                .thenApply(held -> new HashWatch.Held(name(row), held)))
                         .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> asked.stream().map(CompletableFuture::join).toList());
     }
 
-    private CompletableFuture<List<KvHash>> ask(MemberRow row) {
-        return row.id() == member.id() ? CompletableFuture.completedFuture(own())
+    private static CompletableFuture<List<KvHash>> ask(OpenedMember member, MemberRow row) {
+        return row.id() == member.id() ? CompletableFuture.completedFuture(own(member))
                 : HeldHashes.ask(member.world().network(), row.peerUrls(),
                         member.config().timing().requestTimeoutMs());
     }

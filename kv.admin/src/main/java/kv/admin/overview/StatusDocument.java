@@ -1,5 +1,6 @@
 package kv.admin.overview;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,7 +72,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
     private static Status.Backup backup(Backup backup) {
         Optional<Backup> stored = Optional.of(backup).filter(state -> state.revision() > 0);
         return new Status.Backup(backup.verdict().sentence(), stored.map(Backup::revision),
-                stored.map(state -> state.age().toMillis()));
+                stored.flatMap(Backup::age).map(Duration::toMillis));
     }
 
     private Status.Summary verdict(Safety safety) {

@@ -182,7 +182,8 @@ class ClusterReaderTest {
         ClusterView view = new ClusterView(Optional.empty(), 1, FIRST, FIRST, 2, 9,
                 List.of(member(FIRST, ScriptedCluster.status())), List.of(),
                 new ClusterView.Read(Optional.empty(), 1));
-        var late = new Backup(true, Duration.ofMinutes(2), Duration.ofSeconds(5), 7, "");
+        var late = new Backup(
+                true, Optional.of(Duration.ofMinutes(2)), Duration.ofSeconds(5), 7, "", false);
         Status status = new StatusDocument(view, Measurements.of(""), Map.of(), List.of(), 0, 1)
                 .document(new Safety(Optional.of(late), List.of()));
         assertEquals("concern", status.verdict().level());

@@ -124,7 +124,8 @@ class AdvisorTest {
                 kvd_backup_writing 1
                 """);
         assertEquals(List.of(), Advisor.advise(old));
-        var failing = new Backup(true, Duration.ofSeconds(9), Duration.ofSeconds(5), 7, "full");
+        var failing = new Backup(
+                true, Optional.of(Duration.ofSeconds(9)), Duration.ofSeconds(5), 7, "full", false);
         assertAdvice(Level.WARNING, "The backup fails", new Evidence(old.view(), old.metrics(),
                 old.checksRights(), NOW, new Safety(Optional.of(failing), List.of())));
     }

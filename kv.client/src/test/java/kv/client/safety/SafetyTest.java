@@ -18,8 +18,8 @@ class SafetyTest {
     private static final Backup FOLLOWER = backup(false, 0, 0, "");
 
     private static Backup backup(boolean writing, long ageSeconds, long revision, String error) {
-        return new Backup(writing, Duration.ofMillis(ageSeconds * 1000 + 400),
-                Duration.ofSeconds(5), revision, error);
+        return new Backup(writing, Optional.of(Duration.ofMillis(ageSeconds * 1000 + 400)),
+                Duration.ofSeconds(5), revision, error, false);
     }
 
     private static <T> Answers<T> answers(List<T> values) {
@@ -40,7 +40,23 @@ class SafetyTest {
                 said(FOLLOWER, backup(true, 3, 7, ""), FOLLOWER));
         assertEquals(List.of("HEALTHY Backup: its first snapshot is not stored yet."),
                 said(backup(true, 100, 0, "")));
-        assertEquals(List.of("CONCERN No member writes the continuous backup."), said(FOLLOWER));
+        assertEquals(List.of("CONCERN Nothing is backed up: no member writes the continuous"
+                + " backup."), said(FOLLOWER));
+    }
+
+    private static Backup reported(String more) {
+        return Backup.of(JsonParser.parseString("{writing: true, ageMs: 0, maxLagMs: 5000,"
+                + " revision: 7, error: ''" + more + "}").getAsJsonObject());
+    }
+
+    @Test
+    void anUnknownAgeAndALeaderWithDifferentDataAreConcerns() {
+        assertEquals(List.of("CONCERN The age of the backup is unknown: the leader has not reached"
+                + " the target since its election."), said(reported(", ageUnknown: true")));
+        assertEquals(List.of("CONCERN The backup gets no snapshots, because the leader's data"
+                + " differs: it can be restored up to revision 7, 0s ago."),
+                said(reported(", differs: true")));
+        assertEquals(Verdict.Level.HEALTHY, reported("").verdict().level(), "an older member");
     }
 
     @Test

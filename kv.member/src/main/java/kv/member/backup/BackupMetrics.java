@@ -15,6 +15,8 @@ public final class BackupMetrics {
     private final long maxLagMs;
     private final Map<String, String> errors = new ConcurrentSkipListMap<>();
     private volatile boolean writing;
+    private volatile boolean ageKnown;
+    private volatile boolean differs;
     private volatile long restorableMs;
     private volatile long revision;
     private volatile long failures;
@@ -29,8 +31,8 @@ public final class BackupMetrics {
         registry.gauge("kvd_backup_writing", "1 if this member writes the backup.", Map.of(),
                 () -> writing ? 1 : 0);
         registry.gauge("kvd_backup_age_seconds",
-                "The age of the newest restorable moment; 0 if this member does not write.",
-                Map.of(), () -> ageMs() / MS_PER_SECOND);
+                "The age of the newest restorable moment; +Inf until a new leader has reached the"
+                        + " target, 0 if this member does not write.", Map.of(), this::ageSeconds);
         registry.gauge("kvd_backup_max_lag_seconds", "The value of --backup-max-lag.", Map.of(),
                 () -> maxLagMs / MS_PER_SECOND);
         registry.gauge("kvd_backup_revision",
@@ -50,15 +52,27 @@ public final class BackupMetrics {
         JsonObject report = new JsonObject();
         report.addProperty("writing", writing);
         report.addProperty("ageMs", ageMs());
+        report.addProperty("ageUnknown", ageUnknown());
+        report.addProperty("differs", writing && differs);
         report.addProperty("maxLagMs", maxLagMs);
         report.addProperty("revision", revision());
         report.addProperty("error", writing ? errors.values().stream().findFirst().orElse("") : "");
         return report;
     }
 
-    /// The age of the newest restorable moment; 0 if this member does not write.
+    /// The age of the newest restorable moment; 0 if this member does not write. While the age is
+    /// unknown, it is the time since the election.
     public long ageMs() {
         return writing ? Math.max(0, clock.unixMs() - restorableMs) : 0;
+    }
+
+    /// The age as the metric has it: infinite while it is unknown, so that every alert sees it.
+    public double ageSeconds() {
+        return ageUnknown() ? Double.POSITIVE_INFINITY : ageMs() / MS_PER_SECOND;
+    }
+
+    private boolean ageUnknown() {
+        return writing && !ageKnown;
     }
 
     /// The newest restorable revision; 0 without a snapshot, or if this member does not write.
@@ -76,10 +90,13 @@ public final class BackupMetrics {
         return gaps;
     }
 
-    /// Until a new leader knows better, the age counts from its election.
+    /// Only the target can tell a new leader how far the others have come.
     void leads(boolean leads) {
         if (leads && !writing) {
-            restorable(clock.unixMs(), 0);
+            restorableMs = clock.unixMs();
+            revision = 0;
+            ageKnown = false;
+            differs = false;
             errors.clear();
         }
         writing = leads;
@@ -88,11 +105,18 @@ public final class BackupMetrics {
     void restorable(long timeMs, long newest) {
         restorableMs = timeMs;
         revision = newest;
+        ageKnown = true;
     }
 
-    /// The age goes on from the last moment that an earlier history has.
-    void noSnapshot() {
-        revision = 0;
+    /// The age goes on from the last moment that could be restored.
+    ///
+    /// @param sinceMs that moment as the target tells it, unless this leader has seen it itself
+    void noSnapshot(long sinceMs) {
+        restorable(ageKnown ? restorableMs : sinceMs, 0);
+    }
+
+    void differs(boolean fromOthers) {
+        differs = fromOthers;
     }
 
     void failed(String activity, String error) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import kv.member.archive.DamagedPiece;
@@ -28,15 +29,18 @@ final class HistoryChoice {
     private final String newId;
     private final boolean mayContinue;
     private final List<String> reasons = new ArrayList<>();
+    /// The end of the newest history with a snapshot.
+    private OptionalLong earlierEndMs = OptionalLong.empty();
 
     /// The result.
     ///
     /// @param restorable whether the history has a snapshot
     /// @param reasons why earlier histories are not continued
-    record Chosen(HistoryEnd end, boolean restorable, List<String> reasons) {
+    /// @param exposedSinceMs without a snapshot, changes from this time on cannot be restored
+    record Chosen(HistoryEnd end, boolean restorable, List<String> reasons, long exposedSinceMs) {
     }
 
-    private record Candidate(Piece last, boolean restorable) {
+    private record Candidate(Piece last, boolean restorable, long beginMs) {
     }
 
     /// Why a history cannot be continued.
@@ -66,6 +70,8 @@ final class HistoryChoice {
                     if (view.term() != term) {
                         throw new IllegalStateException("another member leads");
                     }
+                    earlierEndMs = candidates.stream().filter(Candidate::restorable)
+                            .mapToLong(candidate -> candidate.last().timeMs()).max();
                     return tryNext(candidates,
                             new Moment(view.appliedIndex(), view.revision(), parts.nowMs()));
                 }));
@@ -82,7 +88,8 @@ final class HistoryChoice {
         for (int i = 0; i < all.size(); i++) {
             History history = all.get(i);
             if (i >= all.size() - MAX_CANDIDATES || nearest.contains(history)) {
-                candidates.add(new Candidate(lastPiece(history), !history.snapshots().isEmpty()));
+                candidates.add(new Candidate(lastPiece(history), !history.snapshots().isEmpty(),
+                        history.logs().getFirst().timeMs()));
             }
         }
         candidates.sort(Comparator.comparing(Candidate::restorable)
@@ -108,11 +115,12 @@ final class HistoryChoice {
         if (candidates.isEmpty()) {
             return parts.log().fingerprintAt(now.index()).thenApply(print -> new Chosen(
                     new HistoryEnd(newId, now.index(), print, now, HistoryEnd.NO_HOUR), false,
-                    reasons));
+                    reasons, exposedSinceMs(now.timeMs())));
         }
         Candidate candidate = candidates.removeFirst();
         return prove(candidate.last(), now)
-                .thenApply(end -> new Chosen(end, candidate.restorable(), List.of()))
+                .thenApply(end -> new Chosen(end, candidate.restorable(), List.of(),
+                        exposedSinceMs(candidate.beginMs())))
                 .exceptionallyCompose(failure -> {
                     if (!(failure.getCause() instanceof Unfit unfit)) {
                         return CompletableFuture.failedFuture(failure);
@@ -120,6 +128,10 @@ final class HistoryChoice {
                     reasons.add(candidate.last().history() + ": " + unfit.getMessage());
                     return tryNext(candidates, now);
                 });
+    }
+
+    private long exposedSinceMs(long beginMs) {
+        return Math.min(beginMs, earlierEndMs.orElse(beginMs));
     }
 
     private CompletableFuture<HistoryEnd> prove(Piece last, Moment now) {

@@ -21,6 +21,7 @@ final class Term {
     private boolean mayContinue;
     private boolean choosing;
     private boolean reported;
+    private long exposedSinceMs;
     /// The choice, until the history has a piece; else null.
     private HistoryChoice.Chosen unreported;
     /// Null while no history is chosen, like `upkeep`.
@@ -92,7 +93,7 @@ final class Term {
                     shipping.complete() ? parts.nowMs() : moments.currentUntilMs(end.moment()),
                     end.moment().revision());
         } else {
-            parts.metrics().noSnapshot();
+            parts.metrics().noSnapshot(exposedSinceMs);
         }
     }
 
@@ -103,6 +104,7 @@ final class Term {
                     choosing = false;
                     if (failure == null) {
                         unreported = chosen;
+                        exposedSinceMs = chosen.exposedSinceMs();
                         moments.forgetUpTo(chosen.end().moment().index());
                         shipping = new LogShipping(parts, chosen.end(), moments, retries);
                         upkeep = new Upkeep(parts, shipping, chosen.restorable());

@@ -82,7 +82,22 @@ final class Upkeep {
             throw new IllegalStateException(
                     "history " + end.history() + " has vanished from the target");
         }
-        return checkEnd(own.get(), end).thenCompose(_ -> snapshotAndDelete(catalog, own.get()));
+        return checkEnd(own.get(), end).thenCompose(_ -> differs()).thenCompose(differs ->
+                differs ? completedFuture(null) : snapshotAndDelete(catalog, own.get()));
+    }
+
+    /// A member with different data must not store it. Nor may it delete older snapshots: it may
+    /// have stored the newest one after the damage. Its log is still that of the others.
+    private CompletableFuture<Boolean> differs() {
+        return parts.jobs().await(parts.source().differs()).thenApply(differs -> {
+            parts.metrics().differs(differs);
+            if (differs) {
+                LOG.warn("the backup gets no snapshots and loses none, because the data of this"
+                        + " member differs from that of the others",
+                        "next-step", "move the leadership, and replace this member");
+            }
+            return differs;
+        });
     }
 
     /// A target can lose what it has taken, as a mount point does while its volume is away. No

@@ -95,7 +95,7 @@ public final class HashWatch implements Loop {
 
     /// A member is judged by the newest compaction that it shares with another one. So one that
     /// lags is still compared, and damage that has been compacted away no longer counts.
-    static Result compare(List<Held> all) {
+    public static Result compare(List<Held> all) {
         SortedSet<String> different = new TreeSet<>();
         SortedSet<String> judged = new TreeSet<>();
         long compared = 0;

@@ -76,6 +76,11 @@ final class SimulatedMember {
 
     /// Opens the member from its disk, with another memory.
     void start(MemberMemory memory) throws Exception {
+        start(memory, Network.NONE);
+    }
+
+    /// Opens the member from its disk, with other members that respond to its requests.
+    void start(MemberMemory memory, Network network) throws Exception {
         eventLoop.clear();
         disk.createDirectories(config.member().memberDirectory());
         disk.syncDirectory(config.member().dataDirectory().toAbsolutePath().getParent());
@@ -84,7 +89,7 @@ final class SimulatedMember {
                 heap.open(config.member().dataDirectory(), StorageOptions.small());
         member = Member.open(config,
                 ClusterBootstrap.of(config.member().name(), config.cluster()), engine,
-                environment(memory), MemberLoops.Wakeups.NONE, Runnable::run);
+                environment(memory, network), MemberLoops.Wakeups.NONE, Runnable::run);
         MemberLoops parts = member.loops();
         loops = new ArrayList<>(List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
                 member.services().snapshots(), member.services().leases()));
@@ -97,11 +102,11 @@ final class SimulatedMember {
         member.tasks().publication().begin(ready);
     }
 
-    private MemberEnvironment environment(MemberMemory memory) {
+    private MemberEnvironment environment(MemberMemory memory, Network network) {
         RandomGenerator elections = new SplittableRandom(random.nextLong());
         InternalLimits usual = InternalLimits.of(memory.plan());
         return new MemberEnvironment(disk, clock, elections::nextInt, MetricRegistry.none(),
-                Network.NONE, ConsensusInterceptor.NONE,
+                network, ConsensusInterceptor.NONE,
                 new InternalLimits(segmentBytes, usual.tailBytes(), usual.backlogBytes(),
                         usual.valueCacheBytes(), usual.batchBytes(), unsavedBytes,
                         usual.consensus()),

@@ -1,25 +1,39 @@
 package kv.simulation.member;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.member.backup.BackupWriter;
 import kv.member.loop.Wakeup;
+import kv.member.peer.Network;
+import kv.member.upkeep.HeldHashes;
 import kv.simulation.backup.MapTarget;
+import kv.store.engine.KvHash;
+import kv.transport.peer.PeerEvents;
+import kv.transport.peer.PeerIdentity;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.client.PeerAnswer;
+import kv.transport.peer.client.PeerRequest;
 
 /// A simulated member with a continuous backup, whose target does what a test says.
-final class BackedUpMember implements BackupTarget {
+final class BackedUpMember implements BackupTarget, Network {
 
     private static final int PATIENCE = 20_000;
     private static final long SEGMENT_BYTES = 16_000;
@@ -32,6 +46,8 @@ final class BackedUpMember implements BackupTarget {
     boolean absent;
     /// Runs while a snapshot is being stored.
     Runnable duringSnapshot = () -> { };
+    /// What other members say about their compactions.
+    List<KvHash> hashesOfOthers = List.of();
 
     private final MapTarget stored;
     private final ArrayDeque<Runnable> jobs = new ArrayDeque<>();
@@ -51,7 +67,7 @@ final class BackedUpMember implements BackupTarget {
 
     void start() throws Exception {
         jobs.clear();
-        world.start();
+        world.start(SimulatedMember.memory(), this);
         writer = world.member().backUpTo(this, jobs::add, Wakeup.NONE);
         users.connect();
         world.awaitReady();
@@ -100,6 +116,33 @@ final class BackedUpMember implements BackupTarget {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
+    }
+
+    /// Compacts all history, and returns the member's hash of it.
+    KvHash compact() throws Exception {
+        long revision = revision();
+        users.call("etcdserverpb.KV/Compact",
+                CompactionRequest.newBuilder().setRevision(revision).build(), "");
+        var hashes = world.member().state().store().committer().hashes();
+        await(() -> hashes.find(revision).isPresent());
+        return hashes.find(revision).orElseThrow();
+    }
+
+    void addLearner(String url) throws Exception {
+        assertEquals("", users.call("etcdserverpb.Cluster/MemberAdd",
+                MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(true).build(), ""));
+    }
+
+    @Override
+    public PeerLinks links(PeerIdentity self, PeerEvents events) {
+        return Network.NONE.links(self, events);
+    }
+
+    @Override
+    public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
+        return !request.path().equals(HeldHashes.PATH) ? Network.NONE.ask(request)
+                : CompletableFuture.completedFuture(PeerAnswer.of(200, Map.of(),
+                        HeldHashes.text(hashesOfOthers).getBytes(StandardCharsets.UTF_8)));
     }
 
     private MapTarget reach() throws IOException {

@@ -16,6 +16,7 @@ import kv.member.archive.History;
 import kv.member.archive.Piece;
 import kv.simulation.backup.MapTarget;
 import kv.simulation.backup.Restored;
+import kv.store.engine.KvHash;
 import kv.store.mvcc.ReadView;
 import kv.store.wal.EncodedEntry;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,81 @@ class BackupWriterTest {
         assertEquals(82, restore(only()).keyCount());
         assertEquals(0, member.writer.metrics().ageMs());
         assertEquals("", member.writer.metrics().report().get("error").getAsString());
+    }
+
+    private static void electAgain(BackedUpMember member) throws Exception {
+        member.world.loseAndRestorePower();
+        member.start();
+        member.pass(Duration.ZERO);
+    }
+
+    @Test
+    void aNewLeaderDoesNotKnowTheAgeUntilItHasReadTheTarget() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.absent = true;
+        member.put(1, 10);
+        member.pass(HOUR.multipliedBy(5));
+        electAgain(member);
+        assertEquals("true", String.valueOf(member.writer.metrics().report().get("ageUnknown")));
+        assertEquals(Double.POSITIVE_INFINITY, member.writer.metrics().ageSeconds());
+
+        member.absent = false;
+        member.refused = _ -> true;
+        member.pass(Duration.ofMinutes(1));
+        assertEquals(5, (int) member.writer.metrics().ageSeconds() / HOUR.toSeconds());
+    }
+
+    @Test
+    void withoutASnapshotTheAgeGoesOnThroughElections() throws Exception {
+        BackedUpMember member = new BackedUpMember(stored, HOUR);
+        member.refused = name -> name.endsWith(".db.lz4");
+        member.pass(Duration.ZERO);
+        member.pass(HOUR.multipliedBy(5));
+        electAgain(member);
+
+        assertEquals(5, Duration.ofMillis(member.writer.metrics().ageMs()).toHours());
+    }
+
+    @Test
+    void afterAGapTheAgeIsThatOfTheEarlierHistory() throws Exception {
+        BackedUpMember member = start(HOUR);
+        member.absent = true;
+        member.put(100, 4000);
+        member.pass(HOUR.multipliedBy(5));
+        member.absent = false;
+        member.refused = name -> name.endsWith(".db.lz4");
+        for (int election = 0; election < 2; election++) {
+            electAgain(member);
+            assertEquals(2, archive.histories().size());
+            assertEquals(5, Duration.ofMillis(member.writer.metrics().ageMs()).toHours());
+        }
+    }
+
+    @Test
+    void aLeaderWithDifferentDataStoresNoSnapshotAndDeletesNone() throws Exception {
+        BackedUpMember member = start(HOUR, "--backup-snapshot-interval=30m",
+                "--backup-retention=30m", "--max-learners=2");
+        member.addLearner("http://127.0.0.1:1");
+        member.addLearner("http://127.0.0.1:2");
+        member.pass(Duration.ZERO);
+        member.pass(HOUR);
+        final List<Piece> good = only().snapshots();
+        assertEquals(2, good.size());
+        KvHash own = member.compact();
+        member.hashesOfOthers =
+                List.of(new KvHash(own.hash() + 1, own.revision(), own.compactRevision()));
+
+        member.put(1, 10);
+        member.pass(HOUR);
+        member.pass(HOUR);
+        assertEquals(good, only().snapshots());
+        assertEquals(3, restore(only()).keyCount(), "the log goes on");
+        assertTrue(member.writer.metrics().report().get("differs").getAsBoolean());
+
+        member.hashesOfOthers = List.of(own);
+        member.pass(HOUR);
+        assertEquals(member.revision(), only().snapshots().getLast().revision());
+        assertFalse(member.writer.metrics().report().get("differs").getAsBoolean());
     }
 
     @Test
