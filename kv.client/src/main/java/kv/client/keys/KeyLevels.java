@@ -3,6 +3,7 @@ package kv.client.keys;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import kv.client.keys.Found.Name;
 
@@ -20,6 +21,7 @@ public final class KeyLevels {
     private final ByteString prefix;
     private final ByteString end;
     private final Reader reader;
+    private final Function<ByteString, String> text;
     private final List<ByteString> levels = new ArrayList<>();
 
     /// Reads keys in their order.
@@ -32,7 +34,9 @@ public final class KeyLevels {
     }
 
     /// @param prefix the beginning of the keys; empty for all keys
-    public KeyLevels(ByteString prefix, Reader reader) {
+    /// @param text turns the beginning of a key, which may have any bytes, into a name
+    public KeyLevels(ByteString prefix, Reader reader, Function<ByteString, String> text) {
+        this.text = text;
         this.prefix = prefix;
         this.end = KeyPrefix.end(prefix);
         this.reader = reader;
@@ -75,19 +79,14 @@ public final class KeyLevels {
     }
 
     private Found found(ByteString common) {
-        return new Found(names(), false, (isText(common) ? common : prefix).toStringUtf8());
+        return new Found(names(), false, text.apply(common.isValidUtf8() ? common : prefix));
     }
 
     private List<Name> names() {
-        return levels.stream().limit(MOST).filter(KeyLevels::isText)
-                .map(level -> new Name(level.toStringUtf8(), "",
+        return levels.stream().limit(MOST)
+                .map(level -> new Name(text.apply(level), "",
                         !level.endsWith(Separator.SLASH.text())))
                 .toList();
-    }
-
-    private static boolean isText(ByteString key) {
-        return key.isValidUtf8()
-                && key.toStringUtf8().codePoints().noneMatch(Character::isISOControl);
     }
 
     /// Returns the longest beginning that all keys with the prefix share, including those that were

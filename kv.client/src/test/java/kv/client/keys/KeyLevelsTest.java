@@ -26,7 +26,9 @@ class KeyLevelsTest {
 
     private Found find(String prefix) {
         AtomicReference<Found> found = new AtomicReference<>();
-        new KeyLevels(ByteString.copyFromUtf8(prefix), this::read).search(now -> {
+        var levels = new KeyLevels(
+                ByteString.copyFromUtf8(prefix), this::read, ByteString::toStringUtf8);
+        levels.search(now -> {
             found.set(now);
             return true;
         });
@@ -67,9 +69,9 @@ class KeyLevelsTest {
     }
 
     @Test
-    void offersNoBeginningWithControlCharacters() {
-        IntStream.range(100, 200).forEach(i -> put("app/a\nput\rb\r" + i));
-        assertEquals(new Found(List.of(), false, "app/"), find("app/"));
+    void theCommonBeginningEndsNotInsideACharacter() {
+        IntStream.range(100, 200).forEach(i -> put("app/" + (i < 150 ? "è" : "é") + i));
+        assertEquals("app/", find("app/").common());
     }
 
     /// Compares the result with that of a search through all keys.

@@ -55,9 +55,15 @@ public final class ServerNames implements AutoCloseable {
     Found keys(String typed) {
         return lookup.ask("key " + typed, progress -> {
             KeySpace keys = new ReadableKeys(new KeysAside(), connection::readable);
-            new KeyLevels(TypedBytes.of(typed),
-                    (from, end, limit) -> read(keys, from, end, limit)).search(progress);
+            levels(typed, (from, end, limit) -> read(keys, from, end, limit)).search(progress);
         });
+    }
+
+    /// The names begin with the typed text, whatever bytes follow.
+    static KeyLevels levels(String typed, KeyLevels.Reader reader) {
+        ByteString prefix = TypedBytes.of(typed);
+        return new KeyLevels(prefix, reader, name ->
+                typed + TypedBytes.withoutControls(TypedBytes.text(name.substring(prefix.size()))));
     }
 
     private static List<ByteString> read(

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kv.client.keys.Found;
 import kv.client.keys.Found.Name;
 import kv.shell.flags.CommandGroups;
+import kv.shell.line.TypedBytes;
 import kv.shell.render.Formats;
 import kv.shell.session.Place;
 import org.jline.reader.Candidate;
@@ -108,7 +109,7 @@ public final class ShellCompleter implements Completer {
             case "URL" -> names.urls();
             case "USER" -> names.users();
             case "ROLE" -> names.roles();
-            case "FILE" -> files(typed);
+            case "FILE" -> TypedBytes.isBinary(typed) ? Found.NOTHING : files(typed);
             case "FORMAT" -> words(Formats.NAMES.stream());
             default -> kind.contains("|") ? words(Stream.of(kind.split("\\|"))) : Found.NOTHING;
         };
@@ -148,10 +149,10 @@ public final class ShellCompleter implements Completer {
     /// Offers names that begin with the typed text. If not all names are known, an additional
     /// candidate prevents JLine from completing a beginning that only the known ones share.
     /// Other people choose names and descriptions, so those with control characters are left out.
+    /// Keys have them as bytes, which are written with escapes.
     ///
     /// @param before text that is inserted before each name
-    private static void add(
-            Found found, String before, String typed, List<Candidate> candidates) {
+    static void add(Found found, String before, String typed, List<Candidate> candidates) {
         for (Name name : found.names()) {
             String word = before + name.text();
             if (word.startsWith(typed) && isPrintable(word)) {
@@ -174,6 +175,7 @@ public final class ShellCompleter implements Completer {
 
     /// Returns the last part of a path, which shells show in lists of files.
     private static String shown(String name) {
-        return name.substring(name.lastIndexOf('/', name.length() - 2) + 1);
+        String last = name.substring(name.lastIndexOf('/', name.length() - 2) + 1);
+        return TypedBytes.isBinary(last) ? TypedBytes.quoted(last) : last;
     }
 }

@@ -2,6 +2,7 @@ package kv.shell.line;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kv.shell.session.Draft;
 import org.jline.reader.CompletingParsedLine;
@@ -88,7 +89,7 @@ public final class LineParser implements Parser {
                 begin = found.end() + 1;
                 found = Words.from(before, begin);
             }
-            List<String> words = new ArrayList<>(found.texts());
+            List<String> words = new ArrayList<>(closed(before, begin, found).texts());
             // Another letter begins a new word if the cursor is between words.
             boolean between = Words.from(before + "x", begin).list().size() > words.size();
             if (between) {
@@ -98,9 +99,16 @@ public final class LineParser implements Parser {
                     between ? cursor : found.list().getLast().start(), found.open());
         }
 
+        /// Escapes such as `\xff` have their meaning only in quotes that are closed.
+        private static Words closed(String before, int begin, Words found) {
+            String quote = found.open() == '\'' || found.open() == '"' ? "" + found.open() : "";
+            Words closed = Words.from(before + quote, begin, Map.of(), true);
+            return closed.open() == 0 ? closed : found;
+        }
+
         @Override
         public String word() {
-            return words.getLast();
+            return TypedBytes.withoutControls(words.getLast());
         }
 
         @Override
@@ -127,6 +135,9 @@ public final class LineParser implements Parser {
         @Override
         public CharSequence escape(CharSequence word, boolean complete) {
             String text = word.toString();
+            if (TypedBytes.isBinary(text)) {
+                return TypedBytes.quoted(text);
+            }
             String end = complete ? String.valueOf(quote) : "";
             return switch (quote) {
                 case '\'' -> "'" + text.replace("'", "'\\''") + end;

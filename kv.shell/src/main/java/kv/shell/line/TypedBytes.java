@@ -3,6 +3,7 @@ package kv.shell.line;
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /// Keeps bytes that are not UTF-8 in a string, because arguments are strings. Each becomes a low
 /// surrogate without a high one, which no text contains.
@@ -38,6 +39,30 @@ public final class TypedBytes {
         text.codePoints().forEach(c -> bytes.writeBytes(isByte(c) ? new byte[] {(byte) c}
                 : Character.toString(c).getBytes(StandardCharsets.UTF_8)));
         return ByteString.copyFrom(bytes.toByteArray());
+    }
+
+    /// Returns a string for the same bytes, in which control characters are bytes too. JLine would
+    /// take them for commands to the terminal.
+    public static String withoutControls(String text) {
+        StringBuilder safe = new StringBuilder();
+        text.codePoints().forEach(c -> {
+            if (Character.isISOControl(c)) {
+                ByteString.copyFromUtf8(Character.toString(c))
+                        .forEach(b -> safe.append((char) (OFFSET + (b & BYTE))));
+            } else {
+                safe.appendCodePoint(c);
+            }
+        });
+        return safe.toString();
+    }
+
+    /// Writes an argument as `$'a\xff'`, which the shell reads back as the same bytes.
+    public static String quoted(String text) {
+        StringBuilder raw = new StringBuilder("$'");
+        withoutControls(text).codePoints().forEach(c -> raw.append(isByte(c)
+                ? "\\x" + HexFormat.of().toHexDigits((byte) c)
+                : (c == '\'' || c == '\\' ? "\\" : "") + Character.toString(c)));
+        return raw.append('\'').toString();
     }
 
     /// Whether an argument has bytes that are not UTF-8.
