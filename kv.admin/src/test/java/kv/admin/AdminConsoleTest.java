@@ -45,7 +45,7 @@ class AdminConsoleTest {
     }
 
     /// A cluster that offers only some services, and no single members.
-    private record FewServices(Services services) implements ClientSession {
+    record FewServices(Services services) implements ClientSession {
 
         FewServices() {
             this(Services.none());

@@ -8,12 +8,16 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.Unfinished;
 import kv.admin.frame.Visit;
+import kv.api.ErrorCode;
+import kv.api.KvException;
 import kv.client.history.Moment;
 import kv.client.history.Period;
 import kv.client.history.Restoration;
@@ -21,6 +25,7 @@ import kv.client.history.Revert;
 import kv.client.history.Revert.Effect;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
+import kv.client.keys.Tally;
 import kv.client.leases.LeaseReader;
 
 /// Returns a folder to an earlier state. Stateless.
@@ -79,7 +84,20 @@ final class FolderRevert {
     }
 
     static Result run(Visit visit) {
-        return result(visit, visit.values().number("from", 0), Revert::run);
+        return result(visit, visit.values().number("from", 0), FolderRevert::write);
+    }
+
+    private static void write(Revert revert, Consumer<Revert.Outcome> outcomes) {
+        Tally<Effect> done = new Tally<>();
+        try {
+            revert.run(outcomes.andThen(outcome -> done.add(outcome.effect())));
+        } catch (KvException refusal) {
+            throw done.sum(Effect::writes) == 0 ? refusal : new Unfinished(refusal, "revert", done,
+                    refusal.code().equals(Optional.of(ErrorCode.COMPACTED))
+                            ? "Only a backup has the rest."
+                            : "To continue, revert again from revision " + revert.period().from()
+                                    + " to " + revert.period().to() + ".");
+        }
     }
 
     private static Result result(

@@ -3,19 +3,20 @@ package kv.admin.keys;
 import com.google.protobuf.ByteString;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.EnumMap;
-import java.util.Map;
 import kv.admin.frame.Call;
 import kv.admin.frame.Download;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.Unfinished;
 import kv.admin.frame.Visit;
+import kv.api.KvException;
 import kv.client.copy.CopyOptions;
 import kv.client.copy.Export;
 import kv.client.copy.Outcome;
 import kv.client.copy.TreeCopy;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
+import kv.client.keys.Tally;
 import kv.client.leases.LeaseReader;
 
 /// The calls that export and copy all keys with a prefix, as kvsh does. Stateless.
@@ -72,10 +73,15 @@ final class Folders {
         if (!obstacle.isEmpty()) {
             throw Refusal.invalid("Choose another name: " + obstacle + ".");
         }
-        Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
-        copy.run(keys, new CopyOptions(false, false, MAX_OPERATIONS),
-                (outcome, _) -> counts.merge(outcome, 1L, Long::sum));
-        return new Copied(counts.getOrDefault(Outcome.CREATED, 0L),
-                counts.getOrDefault(Outcome.SAME, 0L), counts.getOrDefault(Outcome.KEPT, 0L));
+        Tally<Outcome> done = new Tally<>();
+        try {
+            copy.run(keys, new CopyOptions(false, false, MAX_OPERATIONS),
+                    (outcome, _) -> done.add(outcome));
+        } catch (KvException refusal) {
+            throw done.isEmpty() ? refusal : new Unfinished(
+                    refusal, "copy", done, "To continue, copy again to the same name.");
+        }
+        return new Copied(
+                done.count(Outcome.CREATED), done.count(Outcome.SAME), done.count(Outcome.KEPT));
     }
 }

@@ -1,15 +1,28 @@
 package kv.client.copy;
 
+import kv.client.keys.Tally;
+
 /// What happened, or would happen, to a key.
-public enum Outcome {
+public enum Outcome implements Tally.Worded {
     /// The key did not exist.
-    CREATED,
+    CREATED("new"),
     /// The key had another value or lease.
-    REPLACED,
+    REPLACED("changed"),
     /// The key already was as wanted, for example after an interrupted attempt.
-    SAME,
+    SAME("already there"),
     /// The key has a value that must not be replaced. It was left as it is.
-    KEPT,
+    KEPT("kept"),
     /// The lease of the key has ended, so the key was left out.
-    EXPIRED
+    EXPIRED("expired");
+
+    private final String words;
+
+    Outcome(String words) {
+        this.words = words;
+    }
+
+    @Override
+    public String words() {
+        return words;
+    }
 }

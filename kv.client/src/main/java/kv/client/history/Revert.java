@@ -23,6 +23,7 @@ import kv.client.diff.TreeDiff.Tree;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
+import kv.client.keys.Tally;
 import kv.client.keys.WriteCheck;
 
 /// Undoes what a period has done to a range of keys. A key that was changed after the period is
@@ -46,19 +47,30 @@ public final class Revert {
     private long batchBytes;
 
     /// What happens to a key.
-    public enum Effect {
+    public enum Effect implements Tally.Worded {
         /// It was deleted, and returns.
-        RESTORED,
+        RESTORED("restored"),
         /// It gets its earlier value or lease.
-        REVERTED,
+        REVERTED("set back"),
         /// It was created, and is deleted.
-        DELETED,
+        DELETED("deleted"),
         /// It already is as it was before the period.
-        SAME,
+        SAME("already back"),
         /// It was changed again after the period, and stays as it is.
-        CONFLICT,
+        CONFLICT("changed later"),
         /// It stays deleted, because its lease has ended.
-        EXPIRED;
+        EXPIRED("lease ended");
+
+        private final String words;
+
+        Effect(String words) {
+            this.words = words;
+        }
+
+        @Override
+        public String words() {
+            return words;
+        }
 
         /// Whether the key is written.
         public boolean writes() {

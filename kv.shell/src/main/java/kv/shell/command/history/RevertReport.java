@@ -1,14 +1,12 @@
 package kv.shell.command.history;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import kv.client.history.Revert.Effect;
 import kv.client.history.Revert.Outcome;
+import kv.client.keys.Tally;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -17,17 +15,13 @@ import kv.shell.session.Progress;
 /// Counts what a revert does or would do, and prints it.
 final class RevertReport implements Consumer<Outcome>, AutoCloseable {
 
-    /// The words for people. The constants of [Effect] are the words for programs.
-    private static final Map<Effect, String> WORDS = Map.of(Effect.RESTORED, "restored",
-            Effect.REVERTED, "set back", Effect.DELETED, "deleted", Effect.SAME, "already back",
-            Effect.CONFLICT, "changed later", Effect.EXPIRED, "lease ended");
     private static final int SAMPLE = 5;
 
     private final Runnable printed;
     private final Detail detail;
     private final ListingStream listing;
     private final Progress progress;
-    private final Map<Effect, Long> counts = new EnumMap<>(Effect.class);
+    private final Tally<Effect> counts = new Tally<>();
     private final List<String> sample = new ArrayList<>();
     private long done;
 
@@ -52,7 +46,7 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
     @Override
     public void accept(Outcome outcome) {
         Effect effect = outcome.effect();
-        long number = counts.merge(effect, 1L, Long::sum);
+        long number = counts.add(effect);
         done++;
         if (detail == Detail.SAMPLE) {
             if (number <= SAMPLE && effect != Effect.SAME) {
@@ -69,16 +63,16 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
     }
 
     private static String line(Outcome outcome) {
-        return String.format("%-14s %s", WORDS.get(outcome.effect()), KeyText.of(outcome.key()));
+        return String.format("%-14s %s", outcome.effect().words(), KeyText.of(outcome.key()));
     }
 
     long count(Effect effect) {
-        return counts.getOrDefault(effect, 0L);
+        return counts.count(effect);
     }
 
     /// The number of keys that are written.
     long writes() {
-        return counts.keySet().stream().filter(Effect::writes).mapToLong(this::count).sum();
+        return counts.sum(Effect::writes);
     }
 
     /// A line for each of the first keys.
@@ -87,9 +81,7 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
     }
 
     String sums() {
-        return counts.isEmpty() ? "No key differs" : counts.entrySet().stream()
-                .map(count -> count.getValue() + " " + WORDS.get(count.getKey()))
-                .collect(Collectors.joining(", ", "Keys: ", ""));
+        return counts.isEmpty() ? "No key differs" : counts.text();
     }
 
     @Override

@@ -1,13 +1,11 @@
 package kv.shell.command.tree;
 
 import com.google.protobuf.ByteString;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
 import kv.client.copy.Outcome;
 import kv.client.copy.Outcomes;
+import kv.client.keys.Tally;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -17,11 +15,6 @@ import kv.shell.session.Progress;
 /// Prints what happened to the keys of a copy: each key if requested, and the sums at the end.
 final class OutcomeReport implements Outcomes, AutoCloseable {
 
-    /// The words for people. The constants of [Outcome] are the words for programs.
-    private static final Map<Outcome, String> WORDS = Map.of(Outcome.CREATED, "new",
-            Outcome.REPLACED, "changed", Outcome.SAME, "already there", Outcome.KEPT, "kept",
-            Outcome.EXPIRED, "expired");
-
     private final Invocation kvsh;
     private final String verb;
     private final boolean detailed;
@@ -29,7 +22,7 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     private final long total;
     private final ListingStream listing;
     private final Progress progress;
-    private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    private final Tally<Outcome> counts = new Tally<>();
     private long done;
     private boolean complete;
 
@@ -48,11 +41,11 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
 
     @Override
     public void add(Outcome outcome, ByteString key) {
-        counts.merge(outcome, 1L, Long::sum);
+        counts.add(outcome);
         done++;
         if (detailed && outcome != Outcome.SAME || listing.simple() && isLeftOut(outcome)) {
             progress.close();
-            listing.add(String.format("%-8s %s", WORDS.get(outcome), KeyText.of(key)),
+            listing.add(String.format("%-8s %s", outcome.words(), KeyText.of(key)),
                     key, name(outcome));
             if (!dryRun) {
                 // Output that is flushed gets no pager, which would hold the command halfway.
@@ -84,14 +77,14 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
             kvsh.out().println(sums());
         } else if (!detailed) {
             for (Outcome outcome : List.of(Outcome.values())) {
-                listing.add("", name(outcome), counts.getOrDefault(outcome, 0L));
+                listing.add("", name(outcome), counts.count(outcome));
             }
         }
-        if (counts.containsKey(Outcome.EXPIRED)) {
+        if (counts.count(Outcome.EXPIRED) > 0) {
             kvsh.err().println("Keys whose leases have ended were left out"
                     + (verb.equals("import") ? ": --no-leases puts them without one." : "."));
         }
-        if (!counts.containsKey(Outcome.KEPT)) {
+        if (counts.count(Outcome.KEPT) == 0) {
             return 0;
         }
         kvsh.err().println(hint);
@@ -99,10 +92,8 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     }
 
     private String sums() {
-        return counts.isEmpty() ? "No keys." : counts.entrySet().stream()
-                .map(count -> count.getValue() + " " + WORDS.get(count.getKey()))
-                .collect(Collectors.joining(", ", "Keys: ",
-                        dryRun ? " (dry run, nothing was changed)" : ""));
+        return counts.isEmpty() ? "No keys."
+                : counts.text() + (dryRun ? " (dry run, nothing was changed)" : "");
     }
 
     @Override
