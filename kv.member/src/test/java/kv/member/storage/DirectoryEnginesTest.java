@@ -1,6 +1,7 @@
 package kv.member.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -68,6 +69,22 @@ class DirectoryEnginesTest {
     @Test
     void isUsedWhenItIsComplete() throws IOException {
         assertEquals("rocksdb.0000000000000002-0000000000000001", counting());
+    }
+
+    /// The saved key index belongs to the engine of one name.
+    @Test
+    void keepsANameThatDiffersFromThatOfTheReplacedEngine() throws IOException {
+        WalPosition later = new WalPosition(3, 1);
+        String name;
+        try (DirectoryEngines engines = open()) {
+            name = engines.name(engines.prepare(later, StorageEngine::sync));
+            assertNotEquals(name, engines.name(engines.current()));
+            engines.adopt(later);
+        }
+        try (DirectoryEngines engines = DirectoryEngines.check(
+                DiskFiles.INSTANCE, directory, ENGINE, StorageOptions.small(), log)) {
+            assertEquals(name, engines.name(engines.current()));
+        }
     }
 
     /// A snapshot record for the position does not prove that the engine is complete: the member

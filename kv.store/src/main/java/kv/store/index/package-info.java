@@ -4,7 +4,7 @@
 /// [Leaf] (some hundred keys, and how readers share them with the writer) and [Versions] (the
 /// versions of a key). [IndexCursor] iterates over a range in key order. [LeafPacker] replaces
 /// leaves that are full, and [Pages] keeps them out of the way of the garbage collector.
-/// [IndexLoader] builds the whole tree at start, or adds to one that was saved in the [IndexFormat].
+/// [IndexLoader] builds the whole tree at start, or adds to one in the [IndexFormat].
 ///
 /// Values are not here but in the rows of table `key`, which are found by revision.
 package kv.store.index;
