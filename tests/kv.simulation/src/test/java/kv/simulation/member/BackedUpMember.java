@@ -20,10 +20,10 @@ import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
+import kv.member.RunningMember;
 import kv.member.backup.BackupWriter;
 import kv.member.loop.Wakeup;
 import kv.member.peer.Network;
-import kv.member.upkeep.HeldHashes;
 import kv.simulation.backup.MapTarget;
 import kv.store.engine.KvHash;
 import kv.transport.peer.PeerEvents;
@@ -140,9 +140,12 @@ final class BackedUpMember implements BackupTarget, Network {
 
     @Override
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
-        return !request.path().equals(HeldHashes.PATH) ? Network.NONE.ask(request)
+        String rows = hashesOfOthers.stream().map(hash -> List.of(
+                Integer.toUnsignedLong(hash.hash()), hash.revision(), hash.compactRevision()))
+                .toList().toString();
+        return !request.path().equals(RunningMember.HASHES_PATH) ? Network.NONE.ask(request)
                 : CompletableFuture.completedFuture(PeerAnswer.of(200, Map.of(),
-                        HeldHashes.text(hashesOfOthers).getBytes(StandardCharsets.UTF_8)));
+                        rows.getBytes(StandardCharsets.UTF_8)));
     }
 
     private MapTarget reach() throws IOException {
