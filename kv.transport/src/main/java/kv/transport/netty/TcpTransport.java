@@ -118,6 +118,14 @@ public final class TcpTransport implements NettyTransport {
         }
     }
 
+    /// Limits the bytes that wait in the system's send buffer, where nothing can overtake them.
+    /// Those that are on their way do not count. Only has an effect on TCP with epoll.
+    public static void limitUnsent(Channel channel, long bytes) {
+        if (channel instanceof EpollSocketChannel socket && socket.isOpen()) {
+            socket.config().setTcpNotSentLowAt(bytes);
+        }
+    }
+
     @Override
     public URI bound(Endpoint endpoint, SocketAddress address) {
         String url = endpoint.url().toString();

@@ -6,6 +6,7 @@ import static kv.plugin.protocol.http2.Frames.frame;
 import static kv.plugin.protocol.http2.Frames.headers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -31,6 +32,8 @@ import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.protocol.ProtocolLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Tests clients that start many requests on one connection and do not finish them.
 @Timeout(60)
@@ -71,6 +74,23 @@ class AbandonedRequestsTest {
                     client.send(more);
                 }
             });
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void littleOfAnUnreadResponseWaitsInTheSocket() throws Exception {
+        try (var server = new TestServer(); var session = server.connect();
+                var client = RawConnection.http2(server)) {
+            storeLargeValue(session);
+            client.send(frame(8, 0, 0, bytes("40000000")), frame(4, 0, 0, bytes("000440000000")),
+                    call(1, "/etcdserverpb.KV/Range"), frame(0, 1, 1, bytes("00000000030a016b")));
+            storeLargeValue(session); // gives the only event loop turns to fill the socket
+            storeLargeValue(session);
+
+            client.send(frame(6, 0, 0, Frames.latin("overtake")));
+            int aheadBytes = client.readUntil("overtake").length();
+            assertTrue(aheadBytes < 700_000, aheadBytes + " bytes were ahead");
         }
     }
 

@@ -23,6 +23,7 @@ import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
 import kv.transport.netty.LingeringClose;
+import kv.transport.netty.TcpTransport;
 import kv.transport.netty.UnsentBytes;
 import kv.transport.tls.TlsConnections;
 
@@ -92,6 +93,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
                 instanceof MaxMessagesRecvByteBufAllocator reads) {
             reads.maxMessagesPerRead(Limits.READS_IN_TURN);
         }
+        TcpTransport.limitUnsent(ctx.channel(), Limits.SOCKET_AHEAD_BYTES);
         outbound = new Outbound(this, ctx, new QueuedBytes(port.limits().memory().responses()));
         inbound = new Inbound(this, outbound, port.limits());
         reader = new FrameReader(ctx.alloc(), new FrameDecoder(inbound));

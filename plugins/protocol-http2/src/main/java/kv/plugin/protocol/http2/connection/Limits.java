@@ -27,7 +27,7 @@ public record Limits(
     static final int FRAME_BYTES = 16 * 1024;
 
     /// Length of the socket's queue above which large responses pause, so that small ones are not
-    /// delayed.
+    /// delayed. The system's buffer takes as much again.
     static final int SOCKET_AHEAD_BYTES = 256 * 1024;
 
     /// Number of reads of up to 64 KiB after which the other connections have their turn.
