@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 /// are sent. Large values are not copied: the encoder passes their own arrays, which never change.
 final class Pieces extends OutputStream {
 
+    private static final int FIRST_BYTES = 1024;
     private static final int PIECE_BYTES = 64 * 1024;
     /// Larger arrays are values, because the encoder's own buffer has at most this size.
     private static final int ENCODER_BYTES = 4 * 1024;
@@ -55,7 +56,9 @@ final class Pieces extends OutputStream {
         while (copied < length) {
             if (end == block.length) {
                 passOn();
-                block = new byte[Math.min(left, PIECE_BYTES)];
+                // The blocks grow, because there may be only a few bytes between the values.
+                int wanted = Math.max(length - copied, 2 * block.length);
+                block = new byte[Math.min(left, Math.clamp(wanted, FIRST_BYTES, PIECE_BYTES))];
                 start = 0;
                 end = 0;
             }

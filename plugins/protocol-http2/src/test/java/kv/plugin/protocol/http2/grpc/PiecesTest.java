@@ -14,6 +14,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.mvccpb.KeyValue;
 import org.junit.jupiter.api.Test;
 
 class PiecesTest {
@@ -36,6 +38,19 @@ class PiecesTest {
 
             assertArrayEquals(expected.toByteArray(), ByteBufUtil.getBytes(got), "seed " + seed);
         }
+    }
+
+    @Test
+    void copyTheBufferThatTheEncoderReuses() {
+        RangeResponse.Builder pairs = RangeResponse.newBuilder();
+        for (int i = 1; i < 20_000; i++) {
+            pairs.addKvs(KeyValue.newBuilder().setVersion(i));
+        }
+        RangeResponse message = pairs.build();
+        List<ByteBuf> sent = new ArrayList<>();
+        Messages.write(message, new Pieces(message.getSerializedSize(), sent::add));
+        assertArrayEquals(message.toByteArray(),
+                ByteBufUtil.getBytes(Unpooled.wrappedBuffer(sent.toArray(ByteBuf[]::new))));
     }
 
     @Test
@@ -75,6 +90,6 @@ class PiecesTest {
         }
 
         arrays.remove(value);
-        assertEquals(64 * 1024, arrays.stream().mapToInt(array -> array.length).sum());
+        assertEquals(3 * 1024, arrays.stream().mapToInt(array -> array.length).sum());
     }
 }
