@@ -45,12 +45,7 @@ public final class Handshakes {
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> ends = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
-                ends.add(threads.submit(() -> {
-                    for (int done = 0; done < count / THREADS; done++) {
-                        connect(endpoint, contexts.call());
-                    }
-                    return null;
-                }));
+                ends.add(threads.submit(() -> connect(endpoint, count / THREADS, contexts)));
             }
             for (Future<?> end : ends) {
                 end.get();
@@ -58,6 +53,14 @@ public final class Handshakes {
         } catch (ExecutionException e) {
             throw new IllegalStateException("no TLS connection to " + endpoint, e.getCause());
         }
+    }
+
+    private static Void connect(String endpoint, int count, Callable<SSLContext> contexts)
+            throws Exception {
+        for (int i = 0; i < count; i++) {
+            connect(endpoint, contexts.call());
+        }
+        return null;
     }
 
     /// Waits for the server's first frame, which shows that it has finished the handshake too.
