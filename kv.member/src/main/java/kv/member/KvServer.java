@@ -147,9 +147,7 @@ public final class KvServer implements RunningMember {
         behind.add(member.tasks().sampler());
         engine.start(behind);
         separateThreads(membership()); // before the first round, which may apply a large entry
-        // The log is last, so that committed entries do not wait for the sync of later ones.
-        raftThread.start(
-                List.of(loops.raft(), loops.apply(), member.services().leases(), loops.wal()));
+        raftThread.start(member.loopsOfOneThread());
         backup.ifPresent(BackupThreads::start);
         member.tasks().publication().begin(ready);
     }
@@ -165,8 +163,8 @@ public final class KvServer implements RunningMember {
     private List<? extends Loop> moveLoops(List<? extends Loop> loops) {
         calls.wal().redirect(wal);
         calls.apply().redirect(apply);
-        wal.resume(loops.subList(3, 4));
-        apply.resume(loops.subList(1, 3));
+        wal.resume(List.of(member.loops().wal()));
+        apply.resume(List.of(member.loops().apply(), member.services().leases()));
         if (besideLinks.isEmpty()) {
             return loops.subList(0, 1);
         }

@@ -26,6 +26,7 @@ import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.consensus.RecoveredLog;
 import kv.member.log.Log;
+import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.service.Headers;
 import kv.member.service.ReadPool;
@@ -200,6 +201,13 @@ public final class Member {
     /// The loops, which the caller runs.
     public MemberLoops loops() {
         return loops;
+    }
+
+    /// The loops of raft, apply, log and leases, in the order in which one thread runs them.
+    /// Committed entries do not wait for the sync of later ones. Leases come last, because they
+    /// discount the time that the round has taken before them.
+    public List<Loop> loopsOfOneThread() {
+        return List.of(loops.raft(), loops.apply(), loops.wal(), services.leases());
     }
 
     /// The services for clients and other members.

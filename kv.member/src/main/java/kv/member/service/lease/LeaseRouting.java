@@ -143,7 +143,7 @@ public final class LeaseRouting implements LeaderLeases {
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
         Done done = found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
                 : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body())));
-        ask(new Query(Runnable::run, refused,
+        ask(new Query(call.loop(), refused,
                 failed -> timeToLiveHere(call, request, answer, failed),
                 (query, leader) -> timeToLiveThere(request, query, leader, done),
                 clock.nowNs() + timeoutNs));
