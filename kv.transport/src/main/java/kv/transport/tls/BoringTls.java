@@ -89,7 +89,10 @@ final class BoringTls {
             Optional<TlsIdentity> identity, TrustManager trust, TlsProtocols protocols) {
         boolean usable = identity.stream().allMatch(BoringTls::fits)
                 && "BoringSSL".equals(OpenSsl.versionString())
-                && protocols.cipherSuites().stream().allMatch(OpenSsl::isCipherSuiteAvailable);
+                && protocols.cipherSuites().stream().allMatch(OpenSsl::isCipherSuiteAvailable)
+                // Without any suite for TLS 1.2, Netty would enable BoringSSL's own list.
+                && (protocols.cipherSuites().isEmpty()
+                        || !SUITES_13.containsAll(protocols.cipherSuites()));
         return usable ? Optional.of(new BoringTls(identity, trust, protocols)) : Optional.empty();
     }
 

@@ -10,14 +10,16 @@ import kv.integration.program.ClusterMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member pays for the libraries for security and DNS only if it needs them.
+/// A member uses the libraries for security and DNS only if it needs them. The AOT cache is off,
+/// because it loads all its classes.
 class LoadedLibrariesIT {
 
     @Test
     void loadsNoneWithoutTlsAndUsers(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes");
         try (ClusterMember member = ClusterMember.kvd("kvd", directory).startedThrough(
-                List.of("env", "KVD_JVM_OPTS=-Xlog:class+load:file=" + log + ":none"))) {
+                List.of("env",
+                        "KVD_JVM_OPTS=-XX:AOTMode=off -Xlog:class+load:file=" + log + ":none"))) {
             member.start("--initial-cluster=" + ClusterMember.initialCluster(List.of(member)));
             member.awaitLeader();
         }
