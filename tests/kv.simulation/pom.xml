@@ -28,6 +28,7 @@
       --add-exports kv.store/kv.store.mvcc=kv.simulation
       --add-exports kv.store/kv.store.auth=kv.simulation
       --add-exports kv.store/kv.store.range=kv.simulation
+      --add-exports kv.store/kv.store.restore=kv.simulation
       --add-exports kv.member/kv.member=kv.simulation
       --add-exports kv.member/kv.member.archive=kv.simulation
       --add-exports kv.member/kv.member.backup=kv.simulation
@@ -126,6 +127,8 @@
             <arg>kv.store/kv.store.auth=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.range=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.store/kv.store.restore=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member=kv.simulation</arg>
             <arg>--add-exports</arg>
