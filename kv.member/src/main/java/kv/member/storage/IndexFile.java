@@ -84,12 +84,13 @@ public final class IndexFile {
     public void save(MvccStore store) {
         discard();
         origin = origin.filter(_ -> files.exists(path));
-        Optional<IndexCheckpoint> last = checkpoint(store).filter(IndexCheckpoint::committed)
+        Optional<IndexCheckpoint> newest = checkpoint(store);
+        newest.ifPresent(state -> deleteIfUseless(state.origin()));
+        Optional<IndexCheckpoint> last = newest.filter(IndexCheckpoint::committed)
                 .filter(state -> !has(state.origin()) && store.sizeBytes() >= MIN_STORE_BYTES);
         if (last.isPresent() && write(last.get(), 0, () -> false)) {
             adopt(last.get());
         }
-        checkpoint(store).ifPresent(state -> deleteIfUseless(state.origin()));
     }
 
     /// Deletes the file, so that the next start reads all rows, and finds any damage in them.
@@ -123,10 +124,14 @@ public final class IndexFile {
     }
 
     /// Deletes a file that a compaction or a snapshot has made useless for this state.
-    void deleteIfUseless(IndexOrigin state) {
-        if (origin.isPresent() && !serves(state)) {
+    ///
+    /// @return whether there was one
+    boolean deleteIfUseless(IndexOrigin state) {
+        boolean useless = origin.isPresent() && !serves(state);
+        if (useless) {
             delete();
         }
+        return useless;
     }
 
     /// Whether the file has the same versions as this state.

@@ -89,10 +89,9 @@ public final class IndexSaver implements Loop {
         if (!attempt.task.isDone()) {
             return 0;
         }
-        if (!attempt.task.join() || attempt.state.replaced()) {
+        if (!attempt.task.join() || attempt.state.replaced() || passed(attempt.state)) {
             parts.file.discard();
-            boolean overtaken = attempt.state.replaced() || parts.store.view().compactRevision()
-                    > attempt.state.origin().compactRevision();
+            boolean overtaken = attempt.state.replaced() || compactedSince(attempt.state);
             retryNs = overtaken ? nowNs : nowNs + RETRY_NS;
             attempt = null;
             return 1;
@@ -100,17 +99,33 @@ public final class IndexSaver implements Loop {
         return advance(nowNs) ? 1 : 0;
     }
 
+    private boolean passed(IndexCheckpoint state) {
+        return state.origin().passedBy(parts.store.view().compactRevision());
+    }
+
+    private boolean compactedSince(IndexCheckpoint state) {
+        return parts.store.view().compactRevision() > state.origin().compactRevision();
+    }
+
+    /// Later compactions wait for the writing. They must not if the file has become useless, or if
+    /// the member needs the memory that they free. Called on the thread that writes.
+    private boolean canceled(IndexCheckpoint state) {
+        return closed || passed(state) || compactedSince(state) && parts.store.exceedsShare();
+    }
+
     private boolean begin(long nowNs) {
         IndexCheckpoint state = parts.file.checkpoint(parts.store).orElse(null);
         if (state == null || parts.file.has(state.origin())) {
             return false;
+        }
+        if (parts.file.deleteIfUseless(state.origin())) {
+            retryNs = Long.MIN_VALUE; // the disk has more room now
         }
         boolean served = parts.file.serves(state.origin());
         long costBytes = served ? state.committedRows().costBytes() - savedCostBytes
                 : new RowCount(parts.store.view().keyCount(), parts.engineBytes.getAsLong())
                         .costBytes();
         if (costBytes < dueBytes()) {
-            parts.file.deleteIfUseless(state.origin());
             return false;
         }
         // No pause after a compaction that has passed the file: it costs much more than a new one.
@@ -137,7 +152,7 @@ public final class IndexSaver implements Loop {
                 }
                 long freeBytes = ROOM_FACTOR * minCostBytes + parts.store.footprint().usedBytes();
                 enter(Step.WRITE, nowNs);
-                run(() -> parts.file.write(state, freeBytes, () -> closed));
+                run(() -> parts.file.write(state, freeBytes, () -> canceled(state)));
             }
             case WRITE -> {
                 attempt.writeNs = nowNs - attempt.stepStartNs;

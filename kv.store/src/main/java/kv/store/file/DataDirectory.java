@@ -19,7 +19,8 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/storage-engine    name of the engine that wrote it, and of its directory
 ///   <data-dir>/member/<engine>/         the storage engine's own files, from the beginning
 ///   <data-dir>/member/<engine>.<at>/    the same, created from a snapshot of another member
-///   <data-dir>/member/keys.index        the key index, while a member with much data is stopped
+///   <data-dir>/member/keys.index        the key index, saved while running and at a stop
+///   <data-dir>/member/keys.index.tmp    the next such file, until it replaces that one
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
 ///   <data-dir>/member/wal/              the log, kv.store.wal

@@ -292,8 +292,12 @@ public final class MvccStore {
     /// and a compaction is about to free memory. A member that catches up would otherwise hold the
     /// history that the others have removed beside all that they have stored since.
     public boolean compactionFirst() {
-        return awaitsCompactions && state.compactor().hasMoreToPrune()
-                && footprint.usedBytes() > options.memory().bytes(Share.DATA);
+        return awaitsCompactions && state.compactor().hasMoreToPrune() && exceedsShare();
+    }
+
+    /// Whether the data uses more than its share of the heap. Any thread.
+    public boolean exceedsShare() {
+        return footprint.usedBytes() > options.memory().bytes(Share.DATA);
     }
 
     /// Turns [#compactionFirst] off, for a caller that never deletes compacted rows.

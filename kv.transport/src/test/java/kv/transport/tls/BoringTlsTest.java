@@ -90,15 +90,34 @@ class BoringTlsTest {
         "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, boringssl",
         "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384, java"})
     void offersTheConfiguredSuiteAndVersion(String suite, String provider) throws IOException {
-        TlsSettings all = authority.settings("server");
-        var narrow = new TlsSettings(all.certificate(), all.key(), all.authorities(), all.revoked(),
-                all.names(), all.hosts(), false, TlsProtocols.of("", "TLS1.2", List.of(suite)));
+        TlsSettings narrow = settings("server", TlsProtocols.of("", "TLS1.2", List.of(suite)));
         try (TestPort port = port(narrow, TlsProvider.AUTO, false)) {
             TlsContext client = member(TlsProvider.JAVA);
             assertEquals("java to " + provider, MemberCall.ask(port, client, HOST).join());
             assertEquals(suite, tls(dial(port, client, HOST)).engine().getSession()
                     .getCipherSuite());
         }
+    }
+
+    @Test
+    void refusesTls12IfAllSuitesAreOfTls13() throws IOException {
+        var suites = TlsProtocols.of("", "", List.of("TLS_AES_128_GCM_SHA256"));
+        try (TestPort port = port(settings("server", suites), TlsProvider.AUTO, false)) {
+            TlsContext old = javaMember(TlsProtocols.of("", "TLS1.2", List.of()));
+            assertEquals("remote error: tls: handshake failure", refusal(port, old, HOST));
+            TlsContext recent = javaMember(TlsProtocols.of("TLS1.3", "", List.of()));
+            assertEquals("java to java", MemberCall.ask(port, recent, HOST).join());
+        }
+    }
+
+    private TlsContext javaMember(TlsProtocols protocols) throws IOException {
+        return new TlsContext(settings("member", protocols), false, clock, TlsProvider.JAVA);
+    }
+
+    private TlsSettings settings(String name, TlsProtocols protocols) {
+        TlsSettings all = authority.settings(name);
+        return new TlsSettings(all.certificate(), all.key(), all.authorities(), all.revoked(),
+                all.names(), all.hosts(), false, protocols);
     }
 
     private static Channel dial(TestPort port, TlsContext client, String host) {

@@ -7,24 +7,36 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.member.consensus.RecoveredLog;
+import kv.member.loop.Wakeup;
 import kv.member.storage.IndexFile;
+import kv.member.storage.IndexSaver;
 import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.mvcc.MvccStore;
 import kv.store.restore.SavedIndex;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// When a running member saves its key index.
 class IndexSaverTest {
 
     private static final Path DATA = Path.of("/data");
     private static final Path FILE = DataDirectory.savedIndex(DATA);
+    private static final Path NEXT = DataDirectory.unfinishedIndex(DATA);
     private static final int UNSAVED_BYTES = 200_000;
     private static final int VALUE_BYTES = UNSAVED_BYTES / 10;
 
@@ -70,9 +82,7 @@ class IndexSaverTest {
         put(12);
         rest();
         put(1);
-        long revision = world.member().state().store().view().revision();
-        service().compact(ClientCall.unlimited(),
-                CompactionRequest.newBuilder().setRevision(revision).build(), new AwaitedReply<>());
+        long revision = compact(0);
         rest();
         assertEquals(revision, read().origin().orElseThrow().compactRevision());
     }
@@ -94,14 +104,135 @@ class IndexSaverTest {
     @Test
     void notOnANearlyFullDiskButWhenThereIsRoomAgain() throws Exception {
         start(3);
-        long usedBytes = Long.MAX_VALUE - world.disk().freeBytes(DATA);
-        world.disk().capacityBytes(usedBytes + 3 * UNSAVED_BYTES);
+        leaveFree(3 * UNSAVED_BYTES);
         put(12);
         rest();
         assertFalse(world.disk().exists(FILE));
         world.disk().capacityBytes(Long.MAX_VALUE);
         rest();
         assertEquals(12, read().index().current().liveKeys());
+    }
+
+    @Test
+    void betweenCompactionsAtTheNewestRevisionEvery30Seconds() throws Exception {
+        start(4);
+        put(12);
+        for (int round = 0; round < 5; round++) {
+            put(1);
+            long endNs = world.nowNs() + TimeUnit.SECONDS.toNanos(30);
+            long revision = compact(0);
+            while (world.nowNs() < endNs) {
+                world.turn();
+            }
+            assertEquals(revision, read().origin().orElseThrow().compactRevision());
+        }
+    }
+
+    /// The keys need more than the share of a heap of 1 MB.
+    @ParameterizedTest
+    @CsvSource({"1024, 0, false", "1024, 1, true", "1, 1, false"})
+    void givesWayToACompactionThatPassesItOrMustFreeMemory(long heapMegabytes, int age,
+            boolean finished) throws Exception {
+        startWithoutSaver();
+        put(32, VALUE_BYTES, 0);
+        rest();
+        world.loseAndRestorePower();
+        world.start(new MemberMemory(new MemoryPlan(2L << 30, heapMegabytes << 20, 1)));
+        world.awaitReady();
+        rest();
+        IndexFile file = openedFile(beforeOpeningNext(() -> {
+            if (age == 0) {
+                put(1);
+            }
+            compact(age);
+        }));
+        var saver = new IndexSaver(new IndexSaver.Parts(
+                file, store(), store()::sizeBytes, Runnable::run, Wakeup.NONE), UNSAVED_BYTES);
+        saver.doWork(world.nowNs()); // begins
+        saver.doWork(world.nowNs()); // writes
+        assertTrue(store().view().compactRevision() > 0);
+        assertEquals(finished, world.disk().exists(NEXT));
+
+        for (int turn = 0; turn < 1_000; turn++) {
+            world.turn();
+            saver.doWork(world.nowNs());
+        }
+        assertEquals(keys, read().index().current().liveKeys());
+    }
+
+    /// A disk that runs a task once, when the writing of a file has begun.
+    private FileAccess beforeOpeningNext(Runnable task) {
+        AtomicReference<Runnable> once = new AtomicReference<>(task);
+        return (FileAccess) Proxy.newProxyInstance(FileAccess.class.getClassLoader(),
+                new Class<?>[] {FileAccess.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("open") && NEXT.equals(arguments[0])) {
+                        once.getAndSet(() -> { }).run();
+                    }
+                    return method.invoke(world.disk(), arguments);
+                });
+    }
+
+    @Test
+    void inTheRoomOfAUselessFile() throws Exception {
+        start(5);
+        put(12, VALUE_BYTES, 0);
+        rest();
+        put(1, 0, 0);
+        leaveFree(4 * UNSAVED_BYTES + store().footprint().usedBytes()
+                - world.disk().bytes(FILE).length / 2);
+        long revision = compact(0);
+        rest();
+        assertEquals(revision, read().origin().orElseThrow().compactRevision());
+    }
+
+    @Test
+    void inTheRoomOfAUselessFileAtAStop() throws Exception {
+        startWithoutSaver();
+        put(17, VALUE_BYTES, 1 << 20);
+        rest();
+        IndexFile file = openedFile(world.disk());
+        file.save(store());
+        put(1);
+        long revision = compact(0);
+        rest();
+        leaveFree(world.disk().bytes(FILE).length / 2);
+        file.save(store());
+        assertEquals(revision, read().origin().orElseThrow().compactRevision());
+    }
+
+    private void startWithoutSaver() throws Exception {
+        world = new SimulatedMember(6);
+        restart();
+    }
+
+    private void leaveFree(long freeBytes) throws IOException {
+        world.disk().capacityBytes(Long.MAX_VALUE - world.disk().freeBytes(DATA) + freeBytes);
+    }
+
+    private IndexFile openedFile(FileAccess files) {
+        var file = new IndexFile(files, DATA, world.member().state().engines());
+        file.read(world.member().state().recoveredLog(), SimulatedMember.memory().plan());
+        return file;
+    }
+
+    private MvccStore store() {
+        return world.member().state().store();
+    }
+
+    /// Returns the revision of the compaction when that is published.
+    private long compact(int age) {
+        long revision = store().view().revision() - age;
+        service().compact(ClientCall.unlimited(),
+                CompactionRequest.newBuilder().setRevision(revision).build(), new AwaitedReply<>());
+        await(() -> store().view().compactRevision() == revision);
+        return revision;
+    }
+
+    private void await(BooleanSupplier condition) {
+        for (int turn = 0; !condition.getAsBoolean(); turn++) {
+            assertTrue(turn < 10_000, "the request is not applied");
+            world.turn();
+        }
     }
 
     private SavedIndex read() throws IOException {
@@ -115,14 +246,16 @@ class IndexSaverTest {
     }
 
     private void put(int count) {
+        put(count, 0, VALUE_BYTES);
+    }
+
+    private void put(int count, int paddingBytes, int valueBytes) {
         for (int i = 0; i < count; i++) {
             service().put(ClientCall.unlimited(), PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("key" + keys++))
-                    .setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).build(),
+                    .setKey(ByteString.copyFromUtf8("key" + keys++ + "x".repeat(paddingBytes)))
+                    .setValue(ByteString.copyFrom(new byte[valueBytes])).build(),
                     new AwaitedReply<>());
-            while (world.member().state().store().view().keyCount() < keys) {
-                world.turn();
-            }
+            await(() -> store().view().keyCount() == keys);
         }
     }
 
