@@ -28,6 +28,8 @@
       --add-exports kv.store/kv.store.mvcc=kv.simulation
       --add-exports kv.store/kv.store.auth=kv.simulation
       --add-exports kv.store/kv.store.range=kv.simulation
+      --add-exports kv.store/kv.store.index=kv.simulation
+      --add-exports kv.store/kv.store.rows=kv.simulation
       --add-exports kv.store/kv.store.restore=kv.simulation
       --add-exports kv.member/kv.member=kv.simulation
       --add-exports kv.member/kv.member.archive=kv.simulation
@@ -127,6 +129,10 @@
             <arg>kv.store/kv.store.auth=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.range=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.store/kv.store.index=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.store/kv.store.rows=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.store/kv.store.restore=kv.simulation</arg>
             <arg>--add-exports</arg>
