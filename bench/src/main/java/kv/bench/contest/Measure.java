@@ -17,6 +17,7 @@ public enum Measure {
     DIRECT_CPU("direct load: CPU for a write", "ms", "-"),
     DIRECT_P99("direct load: p99 of a write", "ms", "0.5"),
     DIRECT_RSS("direct load: largest RSS", "MB", "-"),
+    SCALED_RATE("direct load, scaled up: writes per second", "", "-"),
     SCALED_CPU("direct load, scaled up: CPU for a write", "ms", "-"),
     SCALED_P99("direct load, scaled up: p99 of a write", "ms", "0.5"),
     SCALED_RSS("direct load, scaled up: largest RSS", "MB", "-"),

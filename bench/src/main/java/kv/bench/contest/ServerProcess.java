@@ -24,6 +24,8 @@ import kv.bench.process.ProcessCosts;
 public final class ServerProcess implements AutoCloseable {
 
     private static final long POLL_MS = 5;
+    /// A long start is polled at this part of its time, because polls take CPU time from it.
+    private static final long POLL_SHARE = 50;
     private static final long DEADLINE_S = 600;
     private static final long QUOTA_BYTES = 64L << 30;
     private static final Pattern SAFEPOINT_NS = Pattern.compile("Total: (\\d+) ns");
@@ -124,8 +126,9 @@ public final class ServerProcess implements AutoCloseable {
     public void awaitHealth() throws InterruptedException {
         long from = System.nanoTime();
         while (!healthy()) {
-            pause(POLL_MS);
-            if (System.nanoTime() - from > TimeUnit.SECONDS.toNanos(DEADLINE_S)) {
+            long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
+            pause(Math.max(POLL_MS, waitedMs / POLL_SHARE));
+            if (waitedMs > TimeUnit.SECONDS.toMillis(DEADLINE_S)) {
                 throw new IllegalStateException(binary + " does not become healthy: " + log());
             }
         }

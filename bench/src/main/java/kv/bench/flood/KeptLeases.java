@@ -1,31 +1,31 @@
 package kv.bench.flood;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
-import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.service.ClientCall;
 import kv.api.service.LeaseService;
-import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.bench.load.Clients;
+import kv.bench.load.Responses;
 
 /// Leases of the shortest possible time, renewed after each third of it, as etcd's client does.
 /// Used by one thread.
-final class KeptLeases implements ReplyStream<LeaseKeepAliveResponse>, AutoCloseable {
+final class KeptLeases implements AutoCloseable {
 
     private static final int COUNT = 20;
     private static final int TTL_S = 2;
 
     private final Clients client;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    /// Null while no stream is open.
-    private volatile RequestSink<LeaseKeepAliveRequest> stream;
+    /// Only the timer's thread uses this field and the next.
+    private RequestSink<LeaseKeepAliveRequest> stream;
+    private CompletableFuture<Void> streamEnd = CompletableFuture.completedFuture(null);
 
     KeptLeases(Clients client) {
         this.client = client;
@@ -40,12 +40,12 @@ final class KeptLeases implements ReplyStream<LeaseKeepAliveResponse>, AutoClose
     }
 
     private void send(LeaseKeepAliveRequest renewal) {
-        RequestSink<LeaseKeepAliveRequest> open = stream;
-        if (open == null) {
-            open = client.leases(0).leaseKeepAlive(ClientCall.unlimited(), this);
-            stream = open;
+        if (streamEnd.isDone()) {
+            streamEnd = new CompletableFuture<>();
+            stream = client.leases(0).leaseKeepAlive(
+                    ClientCall.unlimited(), new Responses<>(_ -> { }, streamEnd));
         }
-        open.next(renewal);
+        stream.next(renewal);
     }
 
     /// The number of leases that have expired.
@@ -53,31 +53,6 @@ final class KeptLeases implements ReplyStream<LeaseKeepAliveResponse>, AutoClose
         return LongStream.rangeClosed(1, COUNT).filter(id -> client.caller(0).ask(
                 LeaseService.class, LeaseService::leaseTimeToLive,
                 LeaseTimeToLiveRequest.newBuilder().setID(id).build()).getTTL() < 0).count();
-    }
-
-    @Override
-    public boolean ready() {
-        return true;
-    }
-
-    @Override
-    public void onReady(Runnable action) {
-        action.run();
-    }
-
-    @Override
-    public void next(LeaseKeepAliveResponse response) {
-        // the lost leases are counted at the end
-    }
-
-    @Override
-    public void complete() {
-        stream = null;
-    }
-
-    @Override
-    public void fail(KvException refusal) {
-        stream = null;
     }
 
     @Override

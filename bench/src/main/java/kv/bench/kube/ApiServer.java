@@ -38,8 +38,8 @@ public final class ApiServer implements AutoCloseable {
     public ApiServer(Path binary, Path directory, Certificates files, List<String> endpoints)
             throws IOException {
         log = directory.resolve("log");
-        http = HttpClient.newBuilder().sslContext(files.newContext()).build();
-        watching = HttpClient.newBuilder().sslContext(files.newContext()).build();
+        http = client(files);
+        watching = client(files);
         Path tokens = Files.writeString(
                 directory.resolve("tokens"), token + ",bench,bench,system:masters\n");
         process = new ProcessBuilder(binary.toString(),
@@ -62,6 +62,12 @@ public final class ApiServer implements AutoCloseable {
                 // All writes share one connection, also while they stall.
                 "--http2-max-streams-per-connection=4000")
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    }
+
+    /// Works on the thread of its selector, to leave more CPU time to the servers.
+    private static HttpClient client(Certificates files) throws IOException {
+        return HttpClient.newBuilder().sslContext(files.newContext()).executor(Runnable::run)
+                .build();
     }
 
     /// Waits until the server is ready and has its default namespace.

@@ -16,9 +16,9 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
-import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.bench.load.Clients;
+import kv.bench.load.Responses;
 
 /// Grants and renews one set of leases. An instance is used for one run. Responses arrive on the
 /// event loops of the connections.
@@ -181,7 +181,7 @@ public final class LeaseRun {
     }
 
     /// A stream that renews every n-th lease, several at a time.
-    private final class Renewer implements ReplyStream<LeaseKeepAliveResponse> {
+    private final class Renewer {
 
         private final int stream;
         private final CountDownLatch running;
@@ -197,7 +197,12 @@ public final class LeaseRun {
         }
 
         synchronized void begin() {
-            requests = clients.leases(stream).leaseKeepAlive(ClientCall.unlimited(), this);
+            var responses = new Responses<>(this::renewed);
+            responses.end().whenComplete((_, refusal) -> {
+                failure.compareAndSet(null, (RuntimeException) refusal);
+                running.countDown();
+            });
+            requests = clients.leases(stream).leaseKeepAlive(ClientCall.unlimited(), responses);
             for (int i = 0; i < WINDOW; i++) {
                 send();
             }
@@ -214,18 +219,7 @@ public final class LeaseRun {
             }
         }
 
-        @Override
-        public boolean ready() {
-            return true;
-        }
-
-        @Override
-        public void onReady(Runnable action) {
-            action.run();
-        }
-
-        @Override
-        public synchronized void next(LeaseKeepAliveResponse answer) {
+        private synchronized void renewed(LeaseKeepAliveResponse answer) {
             if (answer.getTTL() <= 0) {
                 failure.compareAndSet(null, new IllegalStateException(
                         "lease " + answer.getID() + " was gone before it was renewed"));
@@ -233,17 +227,6 @@ public final class LeaseRun {
             deadlinesNs[answered] = end(answered);
             answered += plan.streams();
             send();
-        }
-
-        @Override
-        public void complete() {
-            running.countDown();
-        }
-
-        @Override
-        public void fail(KvException refusal) {
-            failure.compareAndSet(null, refusal);
-            running.countDown();
         }
     }
 }

@@ -7,8 +7,8 @@ import kv.bench.contest.ServerCluster;
 import kv.bench.kube.KubeLoad;
 import picocli.CommandLine.Option;
 
-/// Sends the calls of kube-apiserver to one cluster: at their usual rate, at a multiple of it, and
-/// as fast as possible.
+/// Sends the calls of kube-apiserver to one cluster: at their usual rate, as fast as possible, and
+/// at a multiple of the usual rate. That comes last, because it may leave a server overloaded.
 final class DirectTrial {
 
     private static final int CLIENTS = 100;
@@ -34,16 +34,17 @@ final class DirectTrial {
                 site.read(Measure.DIRECT_P99, usual.load().millisAt(99));
                 site.read(Measure.DIRECT_RSS, cluster.largestMegabytes());
             }
-            if (directS > 0 && scale > 0) {
-                Site.Spent scaled = load(site, cluster, scale, 0);
-                site.read(Measure.SCALED_CPU, scaled.cpuMillis());
-                site.read(Measure.SCALED_P99, scaled.load().millisAt(99));
-                site.read(Measure.SCALED_RSS, cluster.largestMegabytes());
-            }
             if (highestS > 0) {
                 Site.Spent highest = load(site, cluster, 1, CLIENTS);
                 site.read(Measure.HIGHEST_RATE, highest.load().throughput());
                 site.read(Measure.HIGHEST_CPU, highest.cpuMillis() * 1e3);
+            }
+            if (directS > 0 && scale > 0) {
+                Site.Spent scaled = load(site, cluster, scale, 0);
+                site.read(Measure.SCALED_RATE, scaled.load().throughput());
+                site.read(Measure.SCALED_CPU, scaled.cpuMillis());
+                site.read(Measure.SCALED_P99, scaled.load().millisAt(99));
+                site.read(Measure.SCALED_RSS, cluster.largestMegabytes());
             }
         }
     }
@@ -53,7 +54,8 @@ final class DirectTrial {
         Duration measured = Duration.ofSeconds(clients > 0 ? highestS : directS);
         try (KubeLoad load = new KubeLoad(site.direct(cluster, EVENT_TTL), times, clients)) {
             cluster.pause(clients > 0 ? measured : measured.dividedBy(2));
-            Site.Spent spent = site.observe(cluster, load, measured);
+            Site.Spent spent = times > 1 ? site.observeOverload(cluster, load, measured)
+                    : site.observe(cluster, load, measured);
             load.verify();
             return spent;
         }

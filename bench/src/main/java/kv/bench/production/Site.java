@@ -80,10 +80,25 @@ record Site(Contest.Turn turn, Certificates certificates) {
 
     /// Measures a running load from now on.
     Spent observe(ServerCluster cluster, KubeLoad load, Duration time) throws InterruptedException {
+        Spent spent = measure(cluster, load, time);
+        accept(spent.load());
+        return spent;
+    }
+
+    /// Measures a running load of which a server may refuse any part.
+    Spent observeOverload(ServerCluster cluster, KubeLoad load, Duration time)
+            throws InterruptedException {
+        Spent spent = measure(cluster, load, time);
+        report(spent.load());
+        return spent;
+    }
+
+    private Spent measure(ServerCluster cluster, KubeLoad load, Duration time)
+            throws InterruptedException {
         report(load.window().writes());
         double cpu = cluster.cpuSeconds();
         cluster.pause(time);
-        return new Spent(accept(load.window().writes()), cluster.cpuSeconds() - cpu);
+        return new Spent(load.window().writes(), cluster.cpuSeconds() - cpu);
     }
 
     /// Prints the failed requests of a load, and fails if they spoil its figures.
