@@ -1,6 +1,5 @@
 package kv.api.text;
 
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;
@@ -9,11 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Durations in Go's format: `300ms`, `1.5h`, `2h45m`. A unit is required, except for `0`.
+///
+/// Each start of a program parses some, so `BigDecimal` is avoided: its first use takes 30 ms.
 public final class GoDuration {
 
     private static final String NUMBER = "([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)";
     private static final Pattern WHOLE = Pattern.compile("[+-]?(" + NUMBER + ")+");
-    private static final Pattern PART = Pattern.compile("([0-9.]+)(ns|us|µs|μs|ms|s|m|h)");
+    private static final Pattern PART =
+            Pattern.compile("([0-9]*)\\.?([0-9]*)(ns|us|µs|μs|ms|s|m|h)");
     private static final Pattern LOOSE_PART =
             Pattern.compile("(?=\\.?[0-9])([0-9]*)(?:\\.[0-9]*)?([^0-9.]*)");
     private static final Map<String, Long> UNITS_NS = Map.of(
@@ -34,16 +36,16 @@ public final class GoDuration {
         if (!WHOLE.matcher(text).matches()) {
             return OptionalLong.empty();
         }
-        BigDecimal sumNs = BigDecimal.ZERO;
+        BigInteger sumNs = BigInteger.ZERO;
         Matcher parts = PART.matcher(text);
         while (parts.find()) {
-            BigDecimal unitNs = BigDecimal.valueOf(UNITS_NS.get(parts.group(2)));
-            sumNs = sumNs.add(new BigDecimal(parts.group(1)).multiply(unitNs));
+            BigInteger unitNs = BigInteger.valueOf(UNITS_NS.get(parts.group(3)));
+            sumNs = sumNs.add(new BigInteger(parts.group(1) + parts.group(2)).multiply(unitNs)
+                    .divide(BigInteger.TEN.pow(parts.group(2).length())));
         }
-        BigDecimal signed = text.startsWith("-") ? sumNs.negate() : sumNs;
-        long ns = signed.longValue();
-        boolean fits = BigDecimal.valueOf(ns).subtract(signed).abs().compareTo(BigDecimal.ONE) < 0;
-        return fits ? OptionalLong.of(ns) : OptionalLong.empty();
+        BigInteger signed = text.startsWith("-") ? sumNs.negate() : sumNs;
+        return signed.bitLength() < Long.SIZE
+                ? OptionalLong.of(signed.longValue()) : OptionalLong.empty();
     }
 
     /// Returns Go's error message for a text that [#parseNs] does not accept.
@@ -104,7 +106,7 @@ public final class GoDuration {
     }
 
     private static String decimal(long ns, long unitNs) {
-        return BigDecimal.valueOf(ns).divide(BigDecimal.valueOf(unitNs))
-                .stripTrailingZeros().toPlainString();
+        String fraction = Long.toString(unitNs + ns % unitNs).substring(1).replaceFirst("0+$", "");
+        return ns / unitNs + (fraction.isEmpty() ? "" : "." + fraction);
     }
 }

@@ -15,14 +15,15 @@ class GoDurationTest {
     @ParameterizedTest
     @CsvSource({"0,0", "5s,5000000000", "1h2m3s,3723000000000", "1.5h,5400000000000",
             "-1s,-1000000000", ".5us,500", "1us1ns,1001", "+2ms,2000000", "1.s,1000000000",
-            "2562047h,9223369200000000000"})
+            "2562047h,9223369200000000000", "0.5ns0.5ns,0", "1.05ms1.5us,1051500",
+            "-9223372036854775808ns,-9223372036854775808"})
     void readsWhatGoReads(String text, long ns) {
         assertEquals(OptionalLong.of(ns), GoDuration.parseNs(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "abc", "1d", "s", "1h 2m", "--1s", "1e3s", ".s",
-            "1..5s", "1.5.5s", "2562048h"})
+            "1..5s", "1.5.5s", "2562048h", "9223372036854775808ns"})
     void refusesWhatGoRefuses(String text) {
         assertEquals(OptionalLong.empty(), GoDuration.parseNs(text));
     }
