@@ -67,10 +67,21 @@ public final class FairQueue<T> {
     /// Removes the next item; null if there is none. The caller then calls [#charge], as soon as it
     /// knows the item's cost.
     public T poll() {
-        if (waiting.isEmpty()) {
-            return null;
+        return poll(_ -> true);
+    }
+
+    /// Like [#poll()], but passes over the clients whose next item is not ready.
+    public T poll(Predicate<T> ready) {
+        for (Client client : waiting) {
+            if (ready.test(client.items.peek())) {
+                return take(client);
+            }
         }
-        Client client = waiting.pollFirst();
+        return null;
+    }
+
+    private T take(Client client) {
+        waiting.remove(client);
         level = Math.max(level, client.used);
         client.used++; // so that a new client comes before the next item of this one
         T item = client.items.remove();
@@ -83,7 +94,7 @@ public final class FairQueue<T> {
         return item;
     }
 
-    /// The item that [#poll] would return; null if there is none.
+    /// The item that [#poll()] would return; null if there is none.
     public T peek() {
         return waiting.isEmpty() ? null : waiting.first().items.peek();
     }

@@ -76,7 +76,8 @@ final class LaneThreads {
     }
 
     private boolean floods(ReadLane.Task task) {
-        return pauseFactor > 0 && task.yields() && waiting.size(task.client()) >= FLOOD_TASKS;
+        return pauseFactor > 0 && waiting.size(task.client()) >= FLOOD_TASKS
+                && task.yields().getAsBoolean();
     }
 
     private boolean held(ReadLane.Task task) {
@@ -104,11 +105,13 @@ final class LaneThreads {
     }
 
     private synchronized ReadLane.Task take() {
-        if (waiting.size() == 0 || closed || running.size() >= size || held(waiting.peek())) {
+        if (closed || running.size() >= size) {
             return null;
         }
-        ReadLane.Task next = waiting.poll();
-        running.add(next.client());
+        ReadLane.Task next = waiting.poll(task -> !held(task));
+        if (next != null) {
+            running.add(next.client());
+        }
         return next;
     }
 

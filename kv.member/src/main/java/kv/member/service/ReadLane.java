@@ -1,6 +1,7 @@
 package kv.member.service;
 
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import kv.store.range.RangeSize;
 
 /// The kinds of work that run outside the event loops. Each kind has its own threads, so that long
@@ -45,13 +46,14 @@ public enum ReadLane {
     /// it like a plain task.
     ///
     /// @param client the address of the client; [#OWN] for work of the member
-    /// @param yields whether it is a long read while other clients make small calls
-    record Task(ReadLane lane, String client, boolean yields, Runnable work) implements Runnable {
+    /// @param yields tells whether it is a long read, and other clients make small calls now
+    record Task(ReadLane lane, String client, BooleanSupplier yields, Runnable work)
+            implements Runnable {
 
         static final String OWN = "member";
 
         Task(ReadLane lane, String client, Runnable work) {
-            this(lane, client, false, work);
+            this(lane, client, () -> false, work);
         }
 
         @Override

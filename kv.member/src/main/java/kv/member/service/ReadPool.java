@@ -2,6 +2,7 @@ package kv.member.service;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -61,7 +62,7 @@ public final class ReadPool {
     }
 
     private void run(String client, ReadLane lane, Runnable task, Reads.Refusal refusal) {
-        boolean yields = (lane == ReadLane.LARGE || lane == ReadLane.HUGE)
+        BooleanSupplier yields = () -> (lane == ReadLane.LARGE || lane == ReadLane.HUGE)
                 && smallCalls.besides(client);
         try {
             threads.execute(new ReadLane.Task(lane, client, yields, () -> guard(task, refusal)));

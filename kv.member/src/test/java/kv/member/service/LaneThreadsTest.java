@@ -42,7 +42,7 @@ class LaneThreadsTest implements Clock {
 
     private void read(String client, long tookNs, int count) {
         for (int i = 0; i < count; i++) {
-            lane.execute(new ReadLane.Task(ReadLane.LARGE, client, yields, () -> {
+            lane.execute(new ReadLane.Task(ReadLane.LARGE, client, () -> yields, () -> {
                 nowNs += tookNs;
                 served.add(client);
             }));
@@ -86,6 +86,29 @@ class LaneThreadsTest implements Clock {
         }
         assertEquals(201, served.size());
         assertEquals(400, nowNs / 1e6, 10);
+    }
+
+    @Test
+    void aPausingFloodHoldsUpNobodyElse() {
+        yields = true;
+        read("a:1", 500_000, 200);
+        read("b:1", 50_000_000, 3);
+        runAll();
+
+        assertEquals(1, timers.size(), "the flood pauses");
+        assertEquals(3, Collections.frequency(served, "b:1"));
+    }
+
+    @Test
+    void aBacklogIsNoLongerPacedWhenTheSmallCallsEnd() {
+        yields = true;
+        read("a:1", 500_000, 200);
+        runAll();
+        yields = false;
+        timers.remove().run();
+        runAll();
+
+        assertEquals(200, served.size());
     }
 
     @Test
