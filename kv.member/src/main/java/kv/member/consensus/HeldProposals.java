@@ -3,6 +3,7 @@ package kv.member.consensus;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import kv.raft.RaftNode;
 import kv.raft.model.Message;
 import kv.raft.model.Outcome;
@@ -20,6 +21,8 @@ final class HeldProposals {
     static final long MAX_BYTES = 4L << 20;
     /// Memory of a command besides its bytes.
     private static final int COMMAND_BYTES = 64;
+    /// An election can outlast the transfer that has caused it, and clients still wait then.
+    static final long OVERTIME_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Queue<List<Payload>> held = new ArrayDeque<>();
     private long heldBytes;
@@ -31,7 +34,7 @@ final class HeldProposals {
     void holdUntil(long deadlineNs, RaftNode node) {
         self = node.status().id();
         holding = true;
-        endNs = deadlineNs;
+        endNs = deadlineNs + OVERTIME_NS;
     }
 
     /// Passes on or keeps what another member has forwarded.

@@ -341,10 +341,21 @@ class RaftLoopTest {
         receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
         receive(new Message.Vote(1, 3, 3, new EntryId(1, 1), true));
         forward(2, 2);
-        nowNs += 100 * TICK_NS;
+        nowNs += 100 * TICK_NS + HeldProposals.OVERTIME_NS;
         turn();
         receive(new Heartbeat(1, 3, 3, 0, Context.EMPTY));
         assertEquals(List.of((int) HeldProposals.MAX_BYTES), forwardedSizes());
+    }
+
+    @Test
+    void proposalsAreHeldThroughAnElectionThatOutlastsTheTransfer() {
+        beginTransfer();
+        forward(3, 1);
+        receive(new Message.Vote(1, 2, 2, new EntryId(1, 1), true));
+        nowNs += 110 * TICK_NS;
+        turn();
+        receive(new Heartbeat(1, 3, 3, 0, Context.EMPTY));
+        assertEquals(List.of(1), forwardedSizes());
     }
 
     @Test
