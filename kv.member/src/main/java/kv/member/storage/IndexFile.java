@@ -37,6 +37,8 @@ public final class IndexFile {
     /// That of the file; empty if there is none that the next start could use.
     private Optional<IndexOrigin> origin = Optional.empty();
     private long startCostBytes;
+    /// Whether the log may be synced, which must not wait while the disk frees a large file.
+    private boolean running;
 
     /// Refers to the file in a data directory.
     public IndexFile(FileAccess files, Path dataDirectory, Engines engines) {
@@ -78,10 +80,12 @@ public final class IndexFile {
         if (origin.isEmpty()) {
             delete(path);
         }
+        running = true;
     }
 
     /// Saves the index of a large store whose loops have ended without a failure.
     public void save(MvccStore store) {
+        running = false;
         discard();
         origin = origin.filter(_ -> files.exists(path));
         Optional<IndexCheckpoint> newest = checkpoint(store);
@@ -101,7 +105,11 @@ public final class IndexFile {
 
     private void delete(Path file) {
         try {
-            files.delete(file);
+            if (running) {
+                files.deleteGradually(file);
+            } else {
+                files.delete(file);
+            }
         } catch (IOException failed) {
             LOG.warn("could not delete the saved key index",
                     "path", file, "error", failed.getMessage());
@@ -166,7 +174,7 @@ public final class IndexFile {
     /// @return whether it succeeded
     boolean adopt(IndexCheckpoint state) {
         try {
-            files.rename(unfinished, path);
+            files.replaceGradually(unfinished, path);
             origin = Optional.of(state.origin());
             files.syncDirectory(path.getParent());
             LOG.debug("saved the key index", "path", path, "revision", state.origin().revision());

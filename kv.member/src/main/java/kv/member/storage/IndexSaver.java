@@ -19,7 +19,7 @@ import kv.store.rows.RowCount;
 /// file only when the engine has synced its state, so a crash leaves a file that fits.
 public final class IndexSaver implements Loop {
 
-    /// The pause after a file is this many times as long as writing it took.
+    /// The pause after writing, also if that was in vain, is this many times as long.
     private static final int PAUSE_FACTOR = 32;
     /// Under load the engine is synced within this time anyway.
     private static final long SYNC_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -58,7 +58,6 @@ public final class IndexSaver implements Loop {
         final long costBytes;
         Step step = Step.COMMIT;
         long stepStartNs;
-        long writeNs;
         /// Whether the latest task for the disk has succeeded.
         CompletableFuture<Boolean> task = CompletableFuture.completedFuture(true);
 
@@ -88,6 +87,9 @@ public final class IndexSaver implements Loop {
         }
         if (!attempt.task.isDone()) {
             return 0;
+        }
+        if (attempt.step == Step.WRITE) {
+            pauseEndNs = nowNs + PAUSE_FACTOR * (nowNs - attempt.stepStartNs);
         }
         if (!attempt.task.join() || attempt.state.replaced() || passed(attempt.state)) {
             parts.file.discard();
@@ -128,8 +130,7 @@ public final class IndexSaver implements Loop {
         if (costBytes < dueBytes()) {
             return false;
         }
-        // No pause after a compaction that has passed the file: it costs much more than a new one.
-        long earliestNs = served ? Math.max(retryNs, pauseEndNs) : retryNs;
+        long earliestNs = Math.max(retryNs, pauseEndNs);
         if (nowNs < earliestNs) {
             deadlineNs = earliestNs;
             return false;
@@ -154,10 +155,7 @@ public final class IndexSaver implements Loop {
                 enter(Step.WRITE, nowNs);
                 run(() -> parts.file.write(state, freeBytes, () -> canceled(state)));
             }
-            case WRITE -> {
-                attempt.writeNs = nowNs - attempt.stepStartNs;
-                enter(Step.SYNC, nowNs);
-            }
+            case WRITE -> enter(Step.SYNC, nowNs);
             case SYNC -> {
                 if (!synced(nowNs)) {
                     return false;
@@ -167,7 +165,6 @@ public final class IndexSaver implements Loop {
             }
             case RENAME -> {
                 savedCostBytes = attempt.costBytes;
-                pauseEndNs = nowNs + PAUSE_FACTOR * attempt.writeNs;
                 attempt = null;
             }
         }

@@ -85,7 +85,16 @@ public final class DiskFiles implements FileAccess {
 
     @Override
     public void deleteGradually(Path file) throws IOException {
-        GradualDeletion.delete(file, Thread.ofPlatform().name("kvd-delete").daemon()::start);
+        GradualDeletion.delete(file, DiskFiles::freeSpace);
+    }
+
+    @Override
+    public void replaceGradually(Path from, Path to) throws IOException {
+        GradualDeletion.unlink(to, () -> rename(from, to), DiskFiles::freeSpace);
+    }
+
+    private static void freeSpace(Runnable steps) {
+        Thread.ofPlatform().name("kvd-delete").daemon().start(steps);
     }
 
     /// Creates a hard link. Returns false if the file system does not support it, or the paths are

@@ -60,6 +60,11 @@ public interface FileAccess {
         delete(file);
     }
 
+    /// Renames like [#rename], and frees the space of the replaced file like [#deleteGradually].
+    default void replaceGradually(Path from, Path to) throws IOException {
+        rename(from, to);
+    }
+
     /// Deletes a file, or a directory with its content, if it exists. A symbolic link is deleted
     /// without what it points to.
     default void deleteTree(Path path) throws IOException {

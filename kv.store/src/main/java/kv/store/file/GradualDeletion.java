@@ -28,17 +28,28 @@ final class GradualDeletion implements Runnable {
         this.file = file;
     }
 
+    /// Takes the name away from a file.
+    interface Unlinking {
+
+        void run() throws IOException;
+    }
+
     /// Deletes a file if it exists.
     ///
     /// @param beside frees its space
     static void delete(Path path, Executor beside) throws IOException {
+        unlink(path, () -> Files.deleteIfExists(path), beside);
+    }
+
+    /// Like [#delete], for any way in which the file loses its name.
+    static void unlink(Path path, Unlinking how, Executor beside) throws IOException {
         if (!mayShorten(path)) {
-            Files.deleteIfExists(path);
+            how.run();
             return;
         }
         FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE);
         try {
-            Files.delete(path);
+            how.run();
         } catch (IOException failed) {
             file.close();
             throw failed;

@@ -43,6 +43,18 @@ class GradualDeletionTest {
     }
 
     @Test
+    void shortensAReplacedFileAndNotItsSuccessor() throws IOException {
+        Path next = Files.write(temp.resolve("next"), new byte[SIZE_BYTES]);
+        try (FileChannel replaced = FileChannel.open(file)) {
+            GradualDeletion.unlink(
+                    file, () -> DiskFiles.INSTANCE.rename(next, file), Runnable::run);
+
+            assertEquals(5, replaced.size());
+            assertEquals(SIZE_BYTES, Files.size(file));
+        }
+    }
+
+    @Test
     void keepsTheContentOfLinkedFiles() throws IOException {
         GradualDeletion.delete(Files.createSymbolicLink(temp.resolve("soft"), file), Runnable::run);
         GradualDeletion.delete(Files.createLink(temp.resolve("hard"), file), Runnable::run);

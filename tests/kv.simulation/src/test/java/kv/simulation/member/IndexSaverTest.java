@@ -155,9 +155,31 @@ class IndexSaverTest {
 
         for (int turn = 0; turn < 1_000; turn++) {
             world.turn();
+            world.rest(turn == 250 ? TimeUnit.MINUTES.toNanos(2) : 0);
             saver.doWork(world.nowNs());
         }
         assertEquals(keys, read().index().current().liveKeys());
+    }
+
+    @Test
+    void afterAPauseIfACompactionHasPassedTheWriting() throws Exception {
+        startWithoutSaver();
+        put(32, VALUE_BYTES, 0);
+        rest();
+        IndexFile file = openedFile(beforeOpeningNext(() -> {
+            put(1);
+            compact(0);
+        }));
+        var saver = new IndexSaver(new IndexSaver.Parts(
+                file, store(), store()::sizeBytes, Runnable::run, Wakeup.NONE), UNSAVED_BYTES);
+        long secondNs = TimeUnit.SECONDS.toNanos(1);
+        saver.doWork(0); // begins
+        saver.doWork(0); // writes
+        saver.doWork(secondNs); // discards
+        rest();
+
+        assertEquals(0, saver.doWork(32 * secondNs));
+        assertEquals(1, saver.doWork(saver.nextDeadlineNs()));
     }
 
     /// A disk that runs a task once, when the writing of a file has begun.
