@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import kv.api.text.Secrets;
 import kv.api.text.Terminal;
-import kv.daemon.process.IdleCollection;
+import kv.daemon.process.HeapShrinker;
 import kv.daemon.process.MemoryLock;
 import kv.daemon.process.OldGeneration;
 import kv.daemon.process.ServiceNotifier;
@@ -92,7 +92,7 @@ final class ServerProcess implements Host {
     public void serving(
             URI client, Optional<URI> console, Supplier<CompletableFuture<Void>> probe) {
         OldGeneration.watch();
-        IdleCollection.watch();
+        HeapShrinker.watch();
         notifier.ready();
         SystemdWatchdog.start(notifier, probe, Clock.SYSTEM);
         if (conversational) {

@@ -86,7 +86,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     + " explicitly"),
             ban("java.lang.System", "gc", "a full GC stops all threads: leave it to the collector",
                     // These keep the heap small, each for one collector, and explain why.
-                    "kv.daemon.process.OldGeneration", "kv.daemon.process.IdleCollection",
+                    "kv.daemon.process.OldGeneration", "kv.daemon.process.HeapShrinker",
                     "kv.bench.*"));
 
     private static Ban ban(String owner, String member, String reason, String... allowed) {

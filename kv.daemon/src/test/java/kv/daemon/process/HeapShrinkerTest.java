@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-class IdleCollectionTest {
+class HeapShrinkerTest {
 
     private long collections;
     private int shrinks;
-    private final IdleCollection idle = new IdleCollection(() -> collections, () -> {
+    private boolean oversized;
+    private final HeapShrinker heap = new HeapShrinker(() -> collections, () -> oversized, () -> {
         shrinks++;
         collections += 3;
     });
@@ -16,7 +17,7 @@ class IdleCollectionTest {
     private void looks(int count, int collectionsBetween) {
         for (int i = 0; i < count; i++) {
             collections += collectionsBetween;
-            idle.look();
+            heap.look();
         }
     }
 
@@ -28,6 +29,15 @@ class IdleCollectionTest {
             looks(100, 0);
             assertEquals(load, shrinks);
         }
+    }
+
+    @Test
+    void shrinksAnOversizedHeapOnceAMinuteButNotAgainAndAgainWhenIdle() {
+        oversized = true;
+        looks(60, 5);
+        assertEquals(10, shrinks);
+        looks(100, 0);
+        assertEquals(11, shrinks);
     }
 
     @Test

@@ -1,0 +1,88 @@
+package kv.daemon.process;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/// Lets G1 return free heap. Confined to its own thread, which waits for the collections.
+///
+/// G1 shrinks the heap only after it has marked all objects. This class asks for a marking
+///
+/// - once after each load, because an idle server gives G1 no reason for one. With
+///   `G1PeriodicGCInterval` it would mark again and again, although nothing has changed;
+/// - while the heap is mostly unused. On a busy machine pauses take longer, so G1 adds regions that
+///   the young generation may not use, and marks only when garbage has filled them.
+public final class HeapShrinker {
+
+    /// Without this option, `System.gc()` would stop all threads until it has compacted the heap.
+    private static final String CONCURRENT = "-XX:+ExplicitGCInvokesConcurrent";
+    private static final long LOOK_SECONDS = 10;
+    private static final int QUIET_LOOKS = 2;
+    /// A heavy load lets the heap grow again, which must not be undone all the time.
+    private static final int LOOKS_BETWEEN_SHRINKS = 6;
+    /// The largest young generation, and room for its survivors.
+    private static final long YOUNG_BYTES = 80L << 20;
+    private static final String OLD_POOL = "G1 Old Gen";
+
+    private final LongSupplier collections;
+    private final BooleanSupplier oversized;
+    private final Runnable shrink;
+    private long seen;
+    private long quietLooks;
+    private long looksSinceShrink;
+
+    /// @param collections returns the number of garbage collections so far
+    /// @param oversized tells whether the heap is mostly unused
+    /// @param shrink returns when its own collections are done
+    HeapShrinker(LongSupplier collections, BooleanSupplier oversized, Runnable shrink) {
+        this.collections = collections;
+        this.oversized = oversized;
+        this.shrink = shrink;
+    }
+
+    /// Starts to look at the collector, if the JVM has the options of `g1.jvm`.
+    public static void watch() {
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(CONCURRENT)) {
+            var shrinker = new HeapShrinker(
+                    HeapShrinker::collections, HeapShrinker::oversized, HeapShrinker::shrink);
+            Executors.newSingleThreadScheduledExecutor(
+                            Thread.ofPlatform().name("kvd-heap").daemon().factory())
+                    .scheduleWithFixedDelay(shrinker::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    void look() {
+        quietLooks = collections.getAsLong() == seen ? quietLooks + 1 : 0;
+        looksSinceShrink++;
+        if (quietLooks == QUIET_LOOKS || quietLooks == 0
+                && looksSinceShrink >= LOOKS_BETWEEN_SHRINKS && oversized.getAsBoolean()) {
+            shrink.run();
+            looksSinceShrink = 0;
+        }
+        seen = collections.getAsLong();
+    }
+
+    private static long collections() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount).sum();
+    }
+
+    private static boolean oversized() {
+        long oldBytes = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getName().equals(OLD_POOL))
+                .mapToLong(pool -> pool.getUsage().getUsed()).sum();
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getCommitted()
+                > 2 * oldBytes + YOUNG_BYTES;
+    }
+
+    private static void shrink() {
+        MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+        if (heap.getCommitted() > heap.getInit()) {
+            System.gc();
+        }
+    }
+}
