@@ -23,12 +23,11 @@
 
   <modules>
     <module>kv.api</module>
-    <module>kv.manual</module>
     <module>kv.net</module>
     <module>kv.raft</module>
     <module>kv.store</module>
     <module>kv.transport</module>
-    <module>tests/kv.tck</module>
+    <module>kits/kv.tck</module>
     <module>plugins/storage-heap</module>
     <module>plugins/storage-rocksdb</module>
     <module>plugins/storage-mapdb</module>
@@ -43,11 +42,11 @@
     <module>plugins/backup-file</module>
     <module>plugins/backup-s3</module>
     <module>plugins/proxy-grpc</module>
-    <module>plugins/sample-echo</module>
+    <module>plugins/examples/sample-echo</module>
     <module>kv.member</module>
     <module>kv.server</module>
-    <module>embedded</module>
-    <module>tests/kv.junit</module>
+    <module>kits/embedded</module>
+    <module>kits/kv.junit</module>
     <module>kv.daemon</module>
     <module>kv.client</module>
     <module>kv.shell</module>
@@ -203,7 +202,6 @@
 
       <!-- The modules of this repository. -->
       <dependency><groupId>kvd</groupId><artifactId>kv.api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>kvd</groupId><artifactId>kv.manual</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.net</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.store</artifactId><version>${project.version}</version></dependency>

@@ -34,10 +34,6 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.manual</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
       <artifactId>kv.member</artifactId>
     </dependency>
     <dependency>

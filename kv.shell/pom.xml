@@ -28,10 +28,6 @@
       <artifactId>kv.client</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvd</groupId>
-      <artifactId>kv.manual</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

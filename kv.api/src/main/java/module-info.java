@@ -7,8 +7,17 @@
 /// 2. etcd's services as Java interfaces over these messages, and the table of its errors.
 /// 3. The interfaces of plugins, one package each under `kv.api.spi`.
 ///
-/// Not here: implementations, threads, sockets, files, and gRPC stubs, which would split this
-/// module's packages and tie every module to one gRPC library.
+/// It also has the code that plugins share with the server, because a plugin may depend on nothing
+/// else:
+///
+/// - [kv.api.method] passes each call through the member's gate, and wraps services in proxies for
+///   that. It starts the module's only thread: the loop for calls that bring none.
+/// - [kv.api.spi.memory] has the budgets in which the member and its plugins count memory.
+/// - [kv.api.meter] counts calls, and [kv.api.text] formats durations and sizes. Only kvd's own
+///   modules can use these two.
+///
+/// Not here: implementations of the services, sockets, files, and gRPC stubs, which would split
+/// this module's packages and tie every module to one gRPC library.
 module kv.api {
     // Not `requires transitive`, so that a plugin can bring its own version of protobuf.
     requires com.google.protobuf;

@@ -4,7 +4,8 @@
 /// Read the overview of [kv.client.cluster], then [kv.client.keys] and [kv.client.history].
 /// [kv.client.copy], [kv.client.diff] and [kv.client.usage] work on many keys. [kv.client.call]
 /// makes single calls, on which the views of members, leases and users are built.
-/// [kv.client.file] saves snapshots.
+/// Two packages also serve the program `kvd`: [kv.client.file] saves snapshots, and
+/// [kv.client.manual] writes man pages and shell completions.
 ///
 /// Not here: the client protocol, which is a plugin (`kv.api.spi.client`), and the output of shell
 /// and console.
@@ -13,6 +14,7 @@ module kv.client {
     requires kv.net;
     requires com.google.gson;
     requires com.google.protobuf;
+    requires info.picocli;
     requires org.snakeyaml.engine;
 
     // `kv.shell` prints the state of the cluster, `kv.admin` serves it to browsers.
@@ -34,10 +36,15 @@ module kv.client {
     exports kv.client.audit to kv.shell, kv.admin;
     // `kvsh snapshot save` and `kvd snapshot save`.
     exports kv.client.file to kv.shell, kv.daemon;
+    // The commands `completion` and `manual` of both programs.
+    exports kv.client.manual to kv.shell, kv.daemon;
     // The pages of the console: members, leases, access and advice.
     exports kv.client.metrics to kv.admin;
     exports kv.client.members to kv.admin;
     exports kv.client.leases to kv.shell, kv.admin;
     exports kv.client.access to kv.shell, kv.admin;
     exports kv.client.advice to kv.admin;
+
+    // picocli reads the annotations of the commands.
+    opens kv.client.manual to info.picocli;
 }

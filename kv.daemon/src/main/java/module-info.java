@@ -5,7 +5,6 @@
 module kv.daemon {
     requires kv.api;
     requires kv.client;
-    requires kv.manual;
     requires kv.member;
     requires kv.net;
     requires kv.raft;

@@ -9,7 +9,6 @@
 module kv.shell {
     requires kv.api;
     requires kv.client;
-    requires kv.manual;
     requires kv.net;
     requires ascii.table;
     requires com.google.gson;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramProvider;
-import kv.manual.ManualCommands;
+import kv.client.manual.ManualCommands;
 import kv.server.flags.Flags;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.Flag.Treatment;

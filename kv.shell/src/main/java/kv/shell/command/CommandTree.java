@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.text.GoDuration;
-import kv.manual.ManualCommands;
+import kv.client.manual.ManualCommands;
 import kv.shell.command.access.AuthCommand;
 import kv.shell.command.access.ElectCommand;
 import kv.shell.command.access.LockCommand;

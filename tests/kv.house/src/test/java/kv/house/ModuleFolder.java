@@ -22,6 +22,11 @@ record ModuleFolder(Path folder) {
         return Repository.name(folder);
     }
 
+    /// Whether even its main code runs only in tests: in kvd's, or as a kit in those of users.
+    boolean runsInTests() {
+        return name().startsWith("tests/") || name().startsWith("kits/");
+    }
+
     /// The required JPMS module name, which follows from the folder.
     String expectedModuleName() {
         String last = folder.getFileName().toString();

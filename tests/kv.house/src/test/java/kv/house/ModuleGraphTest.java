@@ -18,7 +18,6 @@ class ModuleGraphTest {
     /// protocol, transport and authentication plugins also `kv.transport`.
     private static final Map<String, Set<String>> MAY_REQUIRE = Map.ofEntries(
             Map.entry("kv.api", Set.of()),
-            Map.entry("kv.manual", Set.of()),
             Map.entry("kv.net", Set.of()),
             Map.entry("kv.raft", Set.of()),
             Map.entry("kv.store", Set.of("kv.api")),
@@ -27,10 +26,10 @@ class ModuleGraphTest {
                     Set.of("kv.api", "kv.net", "kv.raft", "kv.store", "kv.transport")),
             Map.entry("kv.server",
                     Set.of("kv.api", "kv.member", "kv.net", "kv.store", "kv.transport")),
-            Map.entry("kv.daemon", Set.of("kv.api", "kv.client", "kv.manual", "kv.member",
-                    "kv.net", "kv.raft", "kv.server", "kv.store", "kv.transport")),
+            Map.entry("kv.daemon", Set.of("kv.api", "kv.client", "kv.member", "kv.net",
+                    "kv.raft", "kv.server", "kv.store", "kv.transport")),
             Map.entry("kv.client", Set.of("kv.api", "kv.net")),
-            Map.entry("kv.shell", Set.of("kv.api", "kv.client", "kv.manual", "kv.net")),
+            Map.entry("kv.shell", Set.of("kv.api", "kv.client", "kv.net")),
             Map.entry("kv.admin", Set.of("kv.api", "kv.client", "kv.net")));
 
     /// Libraries that only certain modules may require, so that each library can be replaced in one
@@ -51,7 +50,7 @@ class ModuleGraphTest {
 
     private static final List<ModuleFolder> PRODUCT = Repository.modules().stream()
             .filter(ModuleFolder::declaresModule)
-            .filter(module -> !module.name().startsWith("tests/"))
+            .filter(module -> !module.runsInTests())
             .toList();
 
     @Test

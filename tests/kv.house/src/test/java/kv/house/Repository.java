@@ -43,9 +43,9 @@ public final class Repository {
     /// All modules with sources, sorted by name within each parent folder.
     static List<ModuleFolder> modules() {
         List<ModuleFolder> found = new ArrayList<>();
-        for (String parent : List.of("", "plugins", "tests")) {
+        for (String parent : List.of("", "kits", "plugins", "plugins/examples", "tests")) {
             try (Stream<Path> folders = Files.list(ROOT.resolve(parent))) {
-                folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
+                folders.filter(Repository::isPartOfTheBuild)
                         .filter(folder -> Files.exists(folder.resolve("src")))
                         .sorted()
                         .map(ModuleFolder::new)
@@ -55,6 +55,12 @@ public final class Repository {
             }
         }
         return found;
+    }
+
+    /// The examples that users copy are projects of their own, without kvd's parent POM.
+    private static boolean isPartOfTheBuild(Path folder) {
+        Path pom = folder.resolve("pom.xml");
+        return Files.exists(pom) && lines(pom).stream().anyMatch(line -> line.contains("<parent>"));
     }
 
     /// All files below a folder that match the condition, without generated ones.

@@ -29,8 +29,7 @@ record Source(
     private static List<Source> parseAll() {
         List<Source> all = new ArrayList<>();
         for (ModuleFolder module : Repository.modules()) {
-            boolean tests = module.name().startsWith("tests/");
-            all.addAll(parse(module, module.sources("main"), tests));
+            all.addAll(parse(module, module.sources("main"), module.runsInTests()));
             all.addAll(parse(module, module.sources("test"), true));
         }
         return List.copyOf(all);

@@ -46,7 +46,8 @@ class DroppedPluginIT {
     }
 
     private static Path jar() throws IOException {
-        Path target = Path.of(System.getProperty("kvd.root"), "plugins", "sample-echo", "target");
+        Path target = Path.of(System.getProperty("kvd.root"),
+                "plugins/examples/sample-echo/target");
         try (Stream<Path> files = Files.list(target)) {
             return files.filter(file -> file.getFileName().toString().endsWith(".jar"))
                     .findFirst().orElseThrow();

@@ -52,7 +52,7 @@ class ReleasedApiIT {
     }
 
     private static Path built(String module) throws IOException {
-        String folder = module.equals("kv.tck") ? "tests/kv.tck" : module;
+        String folder = module.equals("kv.tck") ? "kits/kv.tck" : module;
         Path target = Path.of(System.getProperty("kvd.root"), folder, "target");
         try (Stream<Path> files = Files.list(target)) {
             return files.filter(file -> file.toString().endsWith(".jar")).findFirst().orElseThrow();

@@ -1,4 +1,4 @@
-package kv.manual;
+package kv.client.manual;
 
 import java.io.IOException;
 import java.io.PrintStream;

@@ -8,7 +8,7 @@
     <groupId>kvd</groupId>
     <artifactId>kvd</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>kv.plugin.sample.echo</artifactId>

@@ -1,4 +1,4 @@
-package kv.manual;
+package kv.client.manual;
 
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,4 +1,4 @@
-package kv.manual;
+package kv.client.manual;
 
 import java.util.ArrayList;
 import java.util.Arrays;

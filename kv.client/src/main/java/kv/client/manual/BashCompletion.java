@@ -1,4 +1,4 @@
-package kv.manual;
+package kv.client.manual;
 
 import java.util.List;
 import java.util.stream.Collectors;
