@@ -19,13 +19,15 @@ import kv.api.service.LeaseService;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 
-/// Fills a server as fast as it allows. Keys are put in transactions of a hundred, so that millions
-/// take minutes instead of hours. Used by one thread.
+/// Fills a server as fast as it allows. Keys are put in transactions of up to a hundred, so that
+/// millions take minutes instead of hours. Used by one thread.
 ///
 /// @param progress receives a line for the user from time to time
 public record BulkLoad(Clients clients, Consumer<String> progress) {
 
     private static final int PUTS_PER_TXN = 100;
+    /// Keys and values of a transaction. Servers refuse a request of more than 1.5 MiB.
+    private static final int BYTES_PER_TXN = 1 << 20;
     private static final int TXNS_IN_FLIGHT = 10;
     private static final long LEASE_TTL_S = TimeUnit.DAYS.toSeconds(1);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(30);
@@ -46,16 +48,29 @@ public record BulkLoad(Clients clients, Consumer<String> progress) {
 
     private void put(KeySpace space, IntUnaryOperator leaseOfKey) {
         SplittableRandom random = new SplittableRandom();
-        send(Math.ceilDiv(space.keys(), PUTS_PER_TXN), TXNS_IN_FLIGHT, number -> {
-            TxnRequest.Builder txn = TxnRequest.newBuilder();
-            int first = number * PUTS_PER_TXN;
-            for (int key = first; key < Math.min(first + PUTS_PER_TXN, space.keys()); key++) {
-                txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
-                        .setKey(space.key(key)).setValue(space.value(random))
-                        .setLease(leaseOfKey.applyAsInt(key))));
-            }
-            return clients.caller(number).start(KvService.class, KvService::txn, txn.build());
-        });
+        send(transactions(space), TXNS_IN_FLIGHT, number -> clients.caller(number).start(
+                KvService.class, KvService::txn, transaction(space, number, leaseOfKey, random)));
+    }
+
+    /// The number of transactions that put all keys.
+    static int transactions(KeySpace space) {
+        return Math.ceilDiv(space.keys(), putsPerTxn(space));
+    }
+
+    static TxnRequest transaction(
+            KeySpace space, int number, IntUnaryOperator leaseOfKey, SplittableRandom random) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        int first = number * putsPerTxn(space);
+        for (int key = first; key < Math.min(first + putsPerTxn(space), space.keys()); key++) {
+            txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
+                    .setKey(space.key(key)).setValue(space.value(random))
+                    .setLease(leaseOfKey.applyAsInt(key))));
+        }
+        return txn.build();
+    }
+
+    private static int putsPerTxn(KeySpace space) {
+        return Math.clamp(BYTES_PER_TXN / (space.keyBytes() + space.valueBytes()), 1, PUTS_PER_TXN);
     }
 
     private void send(int count, int inFlight, IntFunction<AwaitedReply<?>> request) {
