@@ -3,11 +3,6 @@ package kv.bench;
 import java.util.ArrayList;
 import java.util.List;
 import kv.bench.backup.BackupCommand;
-import kv.bench.compare.BudgetCommand;
-import kv.bench.compare.ClusterCommand;
-import kv.bench.compare.CompareCommand;
-import kv.bench.compare.CompareLeasesCommand;
-import kv.bench.compare.SecureCommand;
 import kv.bench.contest.ReportCommand;
 import kv.bench.flood.FloodCommand;
 import kv.bench.kube.KubeCommand;
@@ -18,6 +13,7 @@ import kv.bench.micro.IndexCommand;
 import kv.bench.micro.MicroCommand;
 import kv.bench.production.ProductionCommand;
 import kv.bench.production.SoakCommand;
+import kv.bench.secure.SecureCommand;
 import kv.bench.watch.WatchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,10 +25,9 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             ProductionCommand.class, SoakCommand.class, KubeCommand.class, ReportCommand.class,
-            LoadCommand.class, LeaseCommand.class, WatchCommand.class, BudgetCommand.class,
-            CompareCommand.class, ClusterCommand.class, CompareLeasesCommand.class,
-            LargeCommand.class, SecureCommand.class, FloodCommand.class, MicroCommand.class,
-            BackupCommand.class, IndexCommand.class})
+            LoadCommand.class, LeaseCommand.class, WatchCommand.class, LargeCommand.class,
+            SecureCommand.class, FloodCommand.class, MicroCommand.class, BackupCommand.class,
+            IndexCommand.class})
 public final class Main {
 
     private Main() {

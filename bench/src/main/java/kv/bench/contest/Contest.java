@@ -70,10 +70,9 @@ public final class Contest {
     /// @param directory the path of a directory that does not exist yet; the trial creates and
     ///     deletes it
     /// @param readings receives the measurements
-    /// @param theirs all measurements of the other server so far
     /// @param progress receives lines for the user
-    public record Turn(String binary, Path directory, Readings readings, Readings theirs,
-            Consumer<String> progress) {
+    public record Turn(
+            String binary, Path directory, Readings readings, Consumer<String> progress) {
 
         /// Records a measurement and prints it.
         public void read(Measure measure, double value) {
@@ -111,7 +110,7 @@ public final class Contest {
         for (Trial trial : trials) {
             for (char server : order().toCharArray()) {
                 Turn turn = new Turn(server == 'k' ? kvd : peer, own.resolve("trial" + failures),
-                        server == 'k' ? now.kvd() : now.peer(), now.peer(), line -> {
+                        server == 'k' ? now.kvd() : now.peer(), line -> {
                             out.println(line);
                             out.flush();
                         });

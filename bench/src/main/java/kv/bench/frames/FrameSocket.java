@@ -70,17 +70,8 @@ public final class FrameSocket implements AutoCloseable {
     ///
     /// @param listens whether the client will read; false makes the flow-control windows small
     public static FrameSocket connect(String endpoint, boolean listens) throws IOException {
-        return connect(endpoint, listens, LARGE_BUFFER);
-    }
-
-    /// Connects to a server.
-    ///
-    /// @param bufferBytes size of the buffer, at least that of the largest frame that the client
-    ///     receives
-    public static FrameSocket connect(String endpoint, boolean listens, int bufferBytes)
-            throws IOException {
         URI uri = URI.create(endpoint);
-        return start(new Socket(uri.getHost(), uri.getPort()), uri, listens, bufferBytes);
+        return start(new Socket(uri.getHost(), uri.getPort()), uri, listens, LARGE_BUFFER);
     }
 
     /// Connects to a server with TLS, as a client that reads.

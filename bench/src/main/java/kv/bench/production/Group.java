@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /// The groups of rows that `--only` selects.
 enum Group {
-    APISERVER, DIRECT, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GAP, RANGE, VALUES, CONNECTIONS,
-    SHELL, RESTART;
+    APISERVER, DIRECT, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, GAP, RANGE,
+    VALUES, CONNECTIONS, WATCHERS, SHELL, RESTART;
 
     @Override
     public String toString() {

@@ -12,11 +12,13 @@ import kv.bench.large.BulkLoad;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadRun;
+import kv.bench.load.Operation;
 import kv.bench.secure.Handshakes;
 import kv.bench.secure.Lists;
+import kv.bench.watch.IdleWatches;
 import picocli.CommandLine.Option;
 
-/// Measures a single member with TLS: large responses, large requests and new connections.
+/// Measures a single member with TLS: large responses, large requests and connections.
 final class MemberTrial {
 
     static final List<Group> GROUPS =
@@ -28,6 +30,8 @@ final class MemberTrial {
     private static final int WRITERS = 4;
     /// Values in each range beside the watch.
     private static final int GAP_VALUES = 1000;
+    private static final int SETTLING_CLIENTS = 100;
+    private static final int SETTLING_GETS = 100_000;
 
     @Option(names = "--gap", description = "Seconds of the watch beside large ranges.",
             defaultValue = "5")
@@ -47,6 +51,10 @@ final class MemberTrial {
     @Option(names = "--handshakes", description = "Measured new connections, after as many others.",
             defaultValue = "400")
     private int handshakes;
+
+    @Option(names = "--idle-connections", description = "Idle connections with one watcher each.",
+            defaultValue = "2000")
+    private int idleConnections;
 
     void run(Site site, Set<Group> groups) throws IOException, InterruptedException {
         try (ServerProcess member = site.member()) {
@@ -116,5 +124,31 @@ final class MemberTrial {
         double cpu = member.costs().cpuSeconds();
         Handshakes.run(member.endpoint(), count, site.certificates()::newContext);
         site.read(Measure.CONNECTION_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / count);
+    }
+
+    /// Measures the memory of idle connections, on a member of its own: memory that other loads
+    /// have left behind would hide it.
+    void watchers(Site site) throws IOException, InterruptedException {
+        try (ServerProcess member = site.member()) {
+            member.start();
+            double before = settledMegabytes(site, member);
+            try (IdleWatches idle = IdleWatches.open(
+                    member.endpoint(), site.certificates().newContext(), idleConnections)) {
+                double grown = settledMegabytes(site, member) - before;
+                site.read(Measure.CONNECTION_RSS, grown * 1024 / idle.count());
+            }
+        }
+    }
+
+    /// Sends many gets first, because both servers release memory only when their garbage
+    /// collectors run.
+    private static double settledMegabytes(Site site, ServerProcess member)
+            throws InterruptedException {
+        try (Clients clients = site.connect(List.of(member.endpoint()), WRITERS)) {
+            LoadRun.repeat(clients, Operation.SERIALIZABLE, new KeySpace(1, KEY_BYTES, 1),
+                    SETTLING_CLIENTS, SETTLING_GETS);
+        }
+        member.pause(2000);
+        return member.costs().rssMegabytes();
     }
 }

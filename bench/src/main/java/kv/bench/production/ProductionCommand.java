@@ -46,6 +46,9 @@ public final class ProductionCommand implements Callable<Integer> {
     private RequestsTrial requests;
 
     @Mixin
+    private FailoverTrial failover;
+
+    @Mixin
     private MemberTrial member;
 
     @Mixin
@@ -69,7 +72,9 @@ public final class ProductionCommand implements Callable<Integer> {
         add(RequestsTrial.GROUPS, site -> requests.run(site, groups));
         add(List.of(Group.DIRECT), direct::run);
         add(List.of(Group.START), start::firstWrite);
+        add(List.of(Group.FAILOVER), failover::run);
         add(MemberTrial.GROUPS, site -> member.run(site, groups));
+        add(List.of(Group.WATCHERS), member::watchers);
         add(List.of(Group.SHELL), shell::run);
         if (api.possible()) {
             add(List.of(Group.APISERVER), api::run);

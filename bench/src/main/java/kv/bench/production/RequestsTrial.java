@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import kv.bench.contest.Measure;
 import kv.bench.contest.ServerCluster;
+import kv.bench.large.BulkLoad;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadPlan;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Option;
 /// Measures one cluster while it is idle, and then with small requests to all its members.
 final class RequestsTrial {
 
-    static final List<Group> GROUPS =
-            List.of(Group.IDLE, Group.PUTS, Group.LIGHT, Group.RENEWALS, Group.WARM);
+    static final List<Group> GROUPS = List.of(Group.IDLE, Group.PUTS, Group.LIGHT, Group.RENEWALS,
+            Group.WARM, Group.GETS, Group.OTHERS);
 
     private static final int CLIENTS = 100;
     private static final int CONNECTIONS = 12;
@@ -38,12 +39,12 @@ final class RequestsTrial {
             defaultValue = "500")
     private int rate;
 
-    @Option(names = "--duration", description = "Measured seconds of light, renewals and warm.",
-            defaultValue = "8")
+    @Option(names = "--duration", description = "Measured seconds of each load of the groups from"
+            + " light to others.", defaultValue = "8")
     private int durationS;
 
-    @Option(names = "--warmup", description = "Seconds of puts before those of warm.",
-            defaultValue = "20")
+    @Option(names = "--warmup", description = "Seconds before each measured load of warm, gets and"
+            + " others.", defaultValue = "20")
     private int warmupS;
 
     void run(Site site, Set<Group> groups) throws IOException, InterruptedException {
@@ -53,8 +54,9 @@ final class RequestsTrial {
                     Group.PUTS, () -> early(site, cluster),
                     Group.LIGHT, () -> light(site, cluster),
                     Group.RENEWALS, () -> renewals(site, cluster),
-                    Group.WARM, () -> site.read(Measure.WARM_PUT_CPU, 1e3 * puts(
-                            site, cluster, CLIENTS, 0, Duration.ofSeconds(warmupS)).cpuMillis()));
+                    Group.WARM, () -> warm(site, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
+                    Group.GETS, () -> gets(site, cluster),
+                    Group.OTHERS, () -> others(site, cluster));
             site.attempt(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
         }
     }
@@ -88,7 +90,7 @@ final class RequestsTrial {
 
     private void light(Site site, ServerCluster cluster) {
         Duration warmup = Duration.ofSeconds(durationS).dividedBy(4);
-        Site.Spent fixed = puts(site, cluster, CLIENTS, rate, warmup);
+        Site.Spent fixed = load(site, cluster, Operation.PUT, rate, warmup);
         site.read(Measure.LIGHT_PUT_CPU, fixed.cpuMillis() * 1e3);
         site.read(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
         // A put at a follower takes longer than one at the leader, so each member has its turn.
@@ -102,10 +104,33 @@ final class RequestsTrial {
         site.read(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
     }
 
-    private Site.Spent puts(
-            Site site, ServerCluster cluster, int inFlight, int perSecond, Duration warmup) {
+    private void gets(Site site, ServerCluster cluster) {
+        fill(site, cluster);
+        warm(site, cluster, Operation.GET, Measure.WARM_GET_CPU);
+    }
+
+    private void others(Site site, ServerCluster cluster) {
+        fill(site, cluster);
+        warm(site, cluster, Operation.SERIALIZABLE, Measure.SERIALIZABLE_CPU);
+        warm(site, cluster, Operation.RANGE, Measure.RANGE_CPU);
+        warm(site, cluster, Operation.TXN, Measure.TXN_CPU);
+    }
+
+    private static void fill(Site site, ServerCluster cluster) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
+            new BulkLoad(clients, site.turn().progress()).keys(KEYS);
+        }
+    }
+
+    private void warm(Site site, ServerCluster cluster, Operation operation, Measure measure) {
+        Site.Spent spent = load(site, cluster, operation, 0, Duration.ofSeconds(warmupS));
+        site.read(measure, spent.cpuMillis() * 1e3);
+    }
+
+    private Site.Spent load(
+            Site site, ServerCluster cluster, Operation operation, int perSecond, Duration warmup) {
         LoadPlan plan = new LoadPlan(
-                Operation.PUT, KEYS, inFlight, perSecond, warmup, Duration.ofSeconds(durationS));
+                operation, KEYS, CLIENTS, perSecond, warmup, Duration.ofSeconds(durationS));
         double[] before = new double[1];
         try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
             LoadResult result = LoadRun.of(clients, plan, () -> before[0] = cluster.cpuSeconds());

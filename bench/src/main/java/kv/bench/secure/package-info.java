@@ -1,5 +1,5 @@
-/// Clients that use TLS and users, for [kv.bench.compare.SecureCommand].
+/// Compares servers with TLS and users. Start at [SecureCommand].
 ///
-/// [kv.bench.secure.Users] turns authentication on and logs in, [kv.bench.secure.Handshakes] opens
-/// connections, and [kv.bench.secure.Lists] reads large responses without keeping them.
+/// [Users] turns authentication on and logs in, [Handshakes] opens connections, and [Lists] reads
+/// large responses without keeping them.
 package kv.bench.secure;

@@ -4,14 +4,11 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import kv.bench.frames.FrameSocket;
 
 /// Connections with one watcher each, which receives no events. Used by one thread.
 public final class IdleWatches implements AutoCloseable {
-
-    /// Size of the receive buffer, which is enough for the server's settings frame and the first
-    /// response.
-    private static final int BUFFER_BYTES = 1024;
 
     private final List<FrameSocket> connections = new ArrayList<>();
 
@@ -19,11 +16,11 @@ public final class IdleWatches implements AutoCloseable {
     }
 
     /// Opens connections, and waits on each until its watcher is created.
-    public static IdleWatches open(String endpoint, int count) throws IOException {
+    public static IdleWatches open(String endpoint, SSLContext tls, int count) throws IOException {
         IdleWatches idle = new IdleWatches();
         try {
             for (int i = 0; i < count; i++) {
-                FrameSocket connection = FrameSocket.connect(endpoint, true, BUFFER_BYTES);
+                FrameSocket connection = FrameSocket.connect(endpoint, tls);
                 idle.connections.add(connection);
                 connection.open(1, Listener.PATH);
                 connection.send(1, Listener.request(ByteString.copyFromUtf8("idle/" + i)));

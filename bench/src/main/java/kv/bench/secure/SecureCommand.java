@@ -1,4 +1,4 @@
-package kv.bench.compare;
+package kv.bench.secure;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +15,6 @@ import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
-import kv.bench.secure.Handshakes;
-import kv.bench.secure.Lists;
-import kv.bench.secure.Users;
 import kv.transport.tls.file.OwnCertificate;
 import kv.transport.tls.file.TlsFile;
 import picocli.CommandLine;
