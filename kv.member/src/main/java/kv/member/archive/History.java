@@ -101,11 +101,6 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs) {
                 spans.stream().map(Span::to).filter(end -> end.index() == after).findFirst());
     }
 
-    /// The newest snapshot that is not after an index.
-    public Optional<Piece> snapshotAtIndex(long index) {
-        return newestSnapshot(snapshot -> snapshot.last() <= index);
-    }
-
     /// The newest snapshot that is not after a revision.
     public Optional<Piece> snapshotAtRevision(long revision) {
         return newestSnapshot(snapshot -> snapshot.revision() <= revision);

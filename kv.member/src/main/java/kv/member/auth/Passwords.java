@@ -17,8 +17,8 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.store.password.Bcrypt;
 
-/// Hashes and verifies passwords on separate threads, at most two at a time, so that logins do not
-/// delay reads. Any thread.
+/// Hashes and verifies passwords on separate threads, so that logins do not delay reads. Any
+/// thread.
 ///
 /// Bcrypt is slow on purpose, so correct passwords are cached: a repeated login costs one HMAC. The
 /// cache maps the stored hash to a keyed digest of its password. A new password has a new hash, so
@@ -27,8 +27,6 @@ public final class Passwords {
 
     static final int MAX_KNOWN = 1_024;
 
-    private static final int MAX_RUNNING = 2;
-    private static final int MAX_WAITING = 1_000;
     private static final String DIGEST = "HmacSHA256";
     private static final int KEY_BYTES = 32;
 
@@ -46,11 +44,11 @@ public final class Passwords {
         }
     };
 
-    /// @param threads runs the slow work; may reject a task
+    /// @param threads runs the slow work; rejects a task if too many wait
     /// @param random creates salts and the key of the cache; must be unpredictable
     /// @param cost cost factor for new hashes, see [Bcrypt]
     public Passwords(Executor threads, RandomGenerator random, int cost) {
-        this.threads = new SharedThreads(threads, MAX_RUNNING, MAX_WAITING);
+        this.threads = threads;
         this.random = random;
         this.cost = cost;
         digestKey = new SecretKeySpec(randomBytes(KEY_BYTES), DIGEST);

@@ -17,7 +17,6 @@ import kv.member.loop.FairQueue;
 /// the calls of others. While there are such calls, a flood gets one thread, and pauses.
 final class LaneThreads {
 
-    private static final int MAX_WAITING = 10_000;
     /// A client with fewer waiting tasks may exceed the limit, which others have reached.
     private static final int FEW_WAITING = 100;
 
@@ -29,6 +28,7 @@ final class LaneThreads {
     private static final long MAX_PAUSE_MS = 100;
 
     private final int size;
+    private final int maxWaiting;
     /// The length of a pause, as a multiple of the time that a flood has used; 0 for no pacing.
     private final int pauseFactor;
     private final Executor threads;
@@ -41,11 +41,11 @@ final class LaneThreads {
     private boolean paused;
     private long owedPauseNs;
 
-    /// @param size the usual number of running tasks
-    /// @param threads runs one more than that at once
-    LaneThreads(int size, Executor threads, Clock clock, int processors) {
+    /// @param threads runs one task more at once than the lane's size
+    LaneThreads(ReadLane lane, Executor threads, Clock clock, int processors) {
         this.pauseFactor = (FLOOD_PROCESSORS - 1) / processors;
-        this.size = size;
+        this.size = lane.size();
+        this.maxWaiting = lane.maxWaiting();
         this.threads = threads;
         this.clock = clock;
     }
@@ -61,7 +61,7 @@ final class LaneThreads {
 
     private synchronized boolean startsNow(ReadLane.Task task) {
         String client = task.client();
-        int limit = waiting.size(client) < FEW_WAITING ? 2 * MAX_WAITING : MAX_WAITING;
+        int limit = waiting.size(client) < FEW_WAITING ? 2 * maxWaiting : maxWaiting;
         if (closed || waiting.size() >= limit) {
             throw new RejectedExecutionException();
         }

@@ -74,4 +74,9 @@ public enum ReadLane {
     int size() {
         return size;
     }
+
+    /// How many tasks may wait. A password takes so long that few make a long wait.
+    int maxWaiting() {
+        return this == PASSWORD ? 1_000 : 10_000;
+    }
 }

@@ -31,7 +31,7 @@ public final class ReadThreads implements Executor, AutoCloseable {
         this.onFailure = onFailure;
         for (ReadLane lane : ReadLane.values()) {
             pools.put(lane, threads(lane));
-            lanes.put(lane, new LaneThreads(lane.size(), pools.get(lane), clock, processors));
+            lanes.put(lane, new LaneThreads(lane, pools.get(lane), clock, processors));
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.store.password.Bcrypt;
@@ -81,21 +80,5 @@ class PasswordsTest {
         check("x".repeat(Bcrypt.MAX_PASSWORD_BYTES - 1), stored, checked::add);
         runThreads();
         assertEquals(List.of(true, false), checked);
-    }
-
-    @Test
-    void waitForAShareOfTheThreads() {
-        SharedThreads share = new SharedThreads(threads::add, 2, 1);
-        List<Integer> ran = new ArrayList<>();
-        share.execute(() -> ran.add(1));
-        share.execute(() -> ran.add(2));
-        share.execute(() -> ran.add(3));
-        assertEquals(2, threads.size());
-        assertThrows(RejectedExecutionException.class, () -> share.execute(() -> ran.add(4)));
-        runThreads();
-        assertEquals(List.of(1, 3, 2), ran);
-        share.execute(() -> ran.add(5));
-        runThreads();
-        assertEquals(List.of(1, 3, 2, 5), ran);
     }
 }

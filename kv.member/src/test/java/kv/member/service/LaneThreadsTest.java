@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LaneThreadsTest implements Clock {
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
-    private final LaneThreads lane = new LaneThreads(2, threads::add, this, 2);
+    private final LaneThreads lane = new LaneThreads(ReadLane.LARGE, threads::add, this, 2);
     private final List<String> served = new ArrayList<>();
     private final Queue<Runnable> timers = new ArrayDeque<>();
     private boolean yields;
@@ -128,6 +128,23 @@ class LaneThreadsTest implements Clock {
         read("b:1", 1, 10);
         runAll();
         assertEquals(10, Collections.frequency(served, "b:1"));
+    }
+
+    @Test
+    void twoPasswordsAreHashedAtATimeAndAThousandWait() {
+        var passwords = new LaneThreads(ReadLane.PASSWORD, threads::add, this, 2);
+        Runnable hash = () -> passwords.execute(
+                new ReadLane.Task(ReadLane.PASSWORD, ReadLane.Task.OWN, () -> served.add("hash")));
+        for (int i = 0; i < 1_002; i++) {
+            hash.run();
+        }
+        assertEquals(2, threads.size());
+        assertThrows(RejectedExecutionException.class, hash::run);
+
+        runAll();
+        hash.run();
+        runAll();
+        assertEquals(1_003, served.size());
     }
 
     @Test
