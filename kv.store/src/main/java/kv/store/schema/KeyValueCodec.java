@@ -130,7 +130,7 @@ public final class KeyValueCodec {
             return at;
         }
         to[at] = (byte) (field << 3);
-        return writeVarint(to, at + 1, number);
+        return Varints.write(to, at + 1, number);
     }
 
     private static int writeLength(byte[] to, int at, int field, int length) {
@@ -138,17 +138,6 @@ public final class KeyValueCodec {
             return at;
         }
         to[at] = (byte) (field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED);
-        return writeVarint(to, at + 1, length);
-    }
-
-    private static int writeVarint(byte[] to, int offset, long number) {
-        int at = offset;
-        long rest = number;
-        while ((rest & ~0x7fL) != 0) {
-            to[at++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        to[at++] = (byte) rest;
-        return at;
+        return Varints.write(to, at + 1, length);
     }
 }

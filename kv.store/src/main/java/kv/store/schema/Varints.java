@@ -2,7 +2,8 @@ package kv.store.schema;
 
 import com.google.protobuf.CodedOutputStream;
 
-/// Variable-length numbers of Protobuf, in byte arrays. Stateless.
+/// Variable-length numbers of Protobuf, in byte arrays. CodedOutputStream would need a new
+/// instance for each array. Stateless.
 public final class Varints {
 
     /// Maximum size of an encoded number.

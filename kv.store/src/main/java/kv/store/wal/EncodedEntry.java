@@ -3,6 +3,7 @@ package kv.store.wal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import kv.store.schema.Varints;
 
 /// An entry of the replicated log in its format on disk and between peers, a `raftpb.Entry` with
 /// opaque data. Immutable, provided that its array is not changed; any thread.
@@ -71,12 +72,12 @@ public final class EncodedEntry {
 
     /// Size of the encoding in bytes.
     public int sizeBytes() {
-        int size = 2 + Varint.sizeBytes(term) + Varint.sizeBytes(index);
+        int size = 2 + Varints.size(term) + Varints.size(index);
         if (type != 0) {
-            size += 1 + Varint.sizeBytes(type);
+            size += 1 + Varints.size(type);
         }
         if (content.length > 0) {
-            size += 1 + Varint.sizeBytes(content.length) + content.length;
+            size += 1 + Varints.size(content.length) + content.length;
         }
         return size;
     }
@@ -94,15 +95,15 @@ public final class EncodedEntry {
         int at = offset;
         if (type != 0) {
             target[at++] = TYPE;
-            at = Varint.put(target, at, type);
+            at = Varints.write(target, at, type);
         }
         target[at++] = TERM;
-        at = Varint.put(target, at, term);
+        at = Varints.write(target, at, term);
         target[at++] = INDEX;
-        at = Varint.put(target, at, index);
+        at = Varints.write(target, at, index);
         if (content.length > 0) {
             target[at++] = DATA;
-            at = Varint.put(target, at, content.length);
+            at = Varints.write(target, at, content.length);
         }
         return at;
     }

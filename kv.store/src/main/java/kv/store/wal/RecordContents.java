@@ -3,6 +3,7 @@ package kv.store.wal;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
+import kv.store.schema.Varints;
 
 /// Encodes and decodes the contents of records. The decoder is strict and accepts only etcd's exact
 /// encoding, because the checksum does not cover the record type.
@@ -55,14 +56,14 @@ final class RecordContents {
     }
 
     static byte[] encode(WalState state) {
-        byte[] bytes = new byte[3 + Varint.sizeBytes(state.term())
-                + Varint.sizeBytes(state.vote()) + Varint.sizeBytes(state.commit())];
+        byte[] bytes = new byte[3 + Varints.size(state.term())
+                + Varints.size(state.vote()) + Varints.size(state.commit())];
         bytes[0] = FIRST;
-        int at = Varint.put(bytes, 1, state.term());
+        int at = Varints.write(bytes, 1, state.term());
         bytes[at] = SECOND;
-        at = Varint.put(bytes, at + 1, state.vote());
+        at = Varints.write(bytes, at + 1, state.vote());
         bytes[at] = THIRD;
-        Varint.put(bytes, at + 1, state.commit());
+        Varints.write(bytes, at + 1, state.commit());
         return bytes;
     }
 
@@ -83,16 +84,16 @@ final class RecordContents {
 
     static byte[] encode(WalSnapshot snapshot) {
         int confBytes = snapshot.confState().size();
-        byte[] bytes = new byte[2 + Varint.sizeBytes(snapshot.index())
-                + Varint.sizeBytes(snapshot.term())
-                + (confBytes == 0 ? 0 : 1 + Varint.sizeBytes(confBytes) + confBytes)];
+        byte[] bytes = new byte[2 + Varints.size(snapshot.index())
+                + Varints.size(snapshot.term())
+                + (confBytes == 0 ? 0 : 1 + Varints.size(confBytes) + confBytes)];
         bytes[0] = FIRST;
-        int at = Varint.put(bytes, 1, snapshot.index());
+        int at = Varints.write(bytes, 1, snapshot.index());
         bytes[at] = SECOND;
-        at = Varint.put(bytes, at + 1, snapshot.term());
+        at = Varints.write(bytes, at + 1, snapshot.term());
         if (confBytes > 0) {
             bytes[at] = THIRD_BYTES;
-            at = Varint.put(bytes, at + 1, confBytes);
+            at = Varints.write(bytes, at + 1, confBytes);
             snapshot.confState().copyTo(bytes, at);
         }
         return bytes;

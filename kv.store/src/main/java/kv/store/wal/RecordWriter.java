@@ -3,6 +3,7 @@ package kv.store.wal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import kv.store.file.StoreFile;
+import kv.store.schema.Varints;
 
 /// Collects framed records in a buffer and writes them to the end of a segment with one call.
 /// Confined to the log's owner.
@@ -89,7 +90,7 @@ final class RecordWriter {
         checksum.update(content, 0, content.length);
         int end = putTypeAndChecksum(type);
         front[end++] = 3 << 3 | 2;
-        end = Varint.put(front, end, contentBytes);
+        end = Varints.write(front, end, contentBytes);
         putFrame(end, headBytes, content);
     }
 
@@ -97,7 +98,8 @@ final class RecordWriter {
         front[Frame.WORD_BYTES] = 1 << 3;
         front[Frame.WORD_BYTES + 1] = (byte) type;
         front[Frame.WORD_BYTES + 2] = 2 << 3;
-        return Varint.put(front, Frame.WORD_BYTES + 3, Integer.toUnsignedLong(checksum.value()));
+        return Varints.write(
+                front, Frame.WORD_BYTES + 3, Integer.toUnsignedLong(checksum.value()));
     }
 
     private void putFrame(int frontBytes, int headBytes, byte[] content) {
