@@ -57,9 +57,9 @@ public final class NettyPeerLinks implements PeerLinks {
 
     /// The handlers of the peer port for streams, posts and snapshots.
     public List<HttpHandler> handlers() {
-        RequestCheck check = new RequestCheck(self, metrics);
+        RequestCheck check = new RequestCheck(this, self, metrics);
         return List.of(new StreamHandler(this, self, check, shared.events()),
-                new PostHandler(this, self, check, shared.events(), metrics),
+                new PostHandler(self, check, shared.events(), metrics),
                 new SnapshotHandler(this, self, check, shared.events(), snapshotCounts));
     }
 

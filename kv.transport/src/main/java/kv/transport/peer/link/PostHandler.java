@@ -2,7 +2,6 @@ package kv.transport.peer.link;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import kv.api.pb.raftpb.Message;
 import kv.api.spi.http.HttpExchange;
@@ -20,15 +19,12 @@ final class PostHandler implements HttpHandler {
     private static final String PATH = "/raft";
     private static final byte[] NO_BODY = {};
 
-    private final NettyPeerLinks links;
     private final PeerIdentity self;
     private final RequestCheck check;
     private final PeerEvents events;
     private final MetricRegistry.Counter failures;
 
-    PostHandler(NettyPeerLinks links, PeerIdentity self, RequestCheck check, PeerEvents events,
-            MetricRegistry metrics) {
-        this.links = links;
+    PostHandler(PeerIdentity self, RequestCheck check, PeerEvents events, MetricRegistry metrics) {
         this.self = self;
         this.check = check;
         this.events = events;
@@ -43,21 +39,9 @@ final class PostHandler implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) {
-        if (!exchange.path().equals(PATH)) {
-            PlainText.notFound(exchange);
+        if (!check.acceptsPost(exchange, PATH, text -> refuse(exchange, 412, text))) {
             return;
         }
-        if (!exchange.method().equals("POST")) {
-            PlainText.methodNotAllowed(exchange, "POST");
-            return;
-        }
-        Optional<String> refusal = check.refusal(exchange);
-        if (refusal.isPresent()) {
-            refuse(exchange, 412, refusal.get());
-            return;
-        }
-        RequestCheck.sender(exchange).ifPresent(
-                sender -> links.introduce(sender, RequestCheck.urls(exchange)));
         try {
             take(exchange, Message.parseFrom(exchange.body()));
         } catch (InvalidProtocolBufferException e) {

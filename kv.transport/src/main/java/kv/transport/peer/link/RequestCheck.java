@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.net.Url;
+import kv.transport.http.PlainText;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerVersion;
 
@@ -22,10 +24,12 @@ final class RequestCheck {
     /// The assumed version of a member whose requests contain no version.
     private static final String OLDEST = "2.0.0";
 
+    private final NettyPeerLinks links;
     private final PeerIdentity self;
     private final MetricRegistry.Counter refusals;
 
-    RequestCheck(PeerIdentity self, MetricRegistry metrics) {
+    RequestCheck(NettyPeerLinks links, PeerIdentity self, MetricRegistry metrics) {
+        this.links = links;
         this.self = self;
         this.refusals = metrics.counter("kvd_network_peer_requests_refused_total",
                 "The total number of requests of peers that were refused for their version, cluster"
@@ -35,6 +39,25 @@ final class RequestCheck {
     /// Counts a request that was refused for a reason that this class does not check.
     void count() {
         refusals.increment();
+    }
+
+    /// Checks a POST request, and remembers the URLs of an accepted sender for the replies.
+    ///
+    /// @param refuse responds with status 412 and a text, if there is a [#refusal]
+    /// @return false if the request has been refused
+    boolean acceptsPost(HttpExchange exchange, String path, Consumer<String> refuse) {
+        if (!exchange.path().equals(path)) {
+            PlainText.notFound(exchange);
+            return false;
+        }
+        if (!exchange.method().equals("POST")) {
+            PlainText.methodNotAllowed(exchange, "POST");
+            return false;
+        }
+        Optional<String> refusal = refusal(exchange);
+        refusal.ifPresentOrElse(refuse,
+                () -> sender(exchange).ifPresent(id -> links.introduce(id, urls(exchange))));
+        return refusal.isEmpty();
     }
 
     /// @return etcd's error text if the request must be refused with status 412; empty if it is

@@ -1,7 +1,6 @@
 package kv.transport.peer.link;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import kv.api.spi.http.HttpExchange;
@@ -44,21 +43,9 @@ final class SnapshotHandler implements StreamedHandler {
 
     @Override
     public void handle(HttpExchange exchange) {
-        if (!exchange.path().equals(PATH)) {
-            PlainText.notFound(exchange);
+        if (!check.acceptsPost(exchange, PATH, text -> refuse(exchange, 412, text))) {
             return;
         }
-        if (!exchange.method().equals("POST")) {
-            PlainText.methodNotAllowed(exchange, "POST");
-            return;
-        }
-        Optional<String> refusal = check.refusal(exchange);
-        if (refusal.isPresent()) {
-            refuse(exchange, 412, refusal.get());
-            return;
-        }
-        RequestCheck.sender(exchange).ifPresent(
-                sender -> links.introduce(sender, RequestCheck.urls(exchange)));
         if (!receptions.tryAcquire()) {
             refuse(exchange, 503, "too many snapshots are being received");
             return;
