@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
@@ -18,10 +17,10 @@ import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
-import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.spi.program.ProgramLog;
+import kv.plugin.proxy.grpc.member.MemberResponses;
 
 /// Keeps the address of this proxy registered in a key with a lease. The lease is renewed three
 /// times within its lifetime. If it has expired nevertheless, a new one is granted. Confined to the
@@ -90,8 +89,8 @@ public final class Registration implements AutoCloseable {
     private void registered(long id) {
         lease = id;
         log.info("registered session with lease", "addr", address.url(), "lease-ttl", seconds);
-        renewals = services.find(LeaseService.class).orElseThrow()
-                .leaseKeepAlive(ClientCall.unlimited(), new Renewed());
+        renewals = services.find(LeaseService.class).orElseThrow().leaseKeepAlive(
+                ClientCall.unlimited(), new MemberResponses<>(this::renewed, this::notRenewed));
         renew(id);
     }
 
@@ -124,36 +123,15 @@ public final class Registration implements AutoCloseable {
         }
     }
 
-    /// Receives the responses to lease renewals.
-    private final class Renewed implements ReplyStream<LeaseKeepAliveResponse> {
+    private void renewed(LeaseKeepAliveResponse response) {
+        thread.execute(() -> {
+            if (response.getTTL() <= 0 && response.getID() == lease) {
+                expired();
+            }
+        });
+    }
 
-        @Override
-        public boolean ready() {
-            return true;
-        }
-
-        @Override
-        public void onReady(Runnable action) {
-            // The action is not needed, because this stream is always ready.
-        }
-
-        @Override
-        public void next(LeaseKeepAliveResponse message) {
-            thread.execute(() -> {
-                if (message.getTTL() <= 0 && message.getID() == lease) {
-                    expired();
-                }
-            });
-        }
-
-        @Override
-        public void complete() {
-            fail(new KvException(ErrorCode.STOPPED));
-        }
-
-        @Override
-        public void fail(KvException refusal) {
-            log.warn("cannot renew the lease of the registration", "error", refusal);
-        }
+    private void notRenewed(KvException refusal) {
+        log.warn("cannot renew the lease of the registration", "error", refusal);
     }
 }

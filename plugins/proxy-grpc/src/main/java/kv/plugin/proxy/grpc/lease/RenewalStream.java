@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -16,6 +15,7 @@ import kv.api.service.LeaseService;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.plugin.proxy.grpc.member.Caller;
+import kv.plugin.proxy.grpc.member.MemberResponses;
 import kv.plugin.proxy.grpc.member.Members;
 import kv.plugin.proxy.grpc.member.Refusals;
 
@@ -143,9 +143,9 @@ final class RenewalStream {
         }
     }
 
-    /// A stream of renewals to a member. Its methods are called on the session's thread, except
-    /// [#send].
-    private final class Connection implements ReplyStream<LeaseKeepAliveResponse> {
+    /// A stream of renewals to a member. Its responses need no limit, because they are small and
+    /// there is one for each request.
+    private final class Connection {
 
         private final Members.Member member;
         private final ClientCall call = caller.call(Long.MAX_VALUE);
@@ -153,7 +153,9 @@ final class RenewalStream {
 
         Connection(Members.Member member) {
             this.member = member;
-            this.requests = member.service(LeaseService.class).leaseKeepAlive(call, this);
+            this.requests = member.service(LeaseService.class).leaseKeepAlive(call,
+                    new MemberResponses<>(response -> inTurn(() -> received(response)),
+                            refusal -> inTurn(() -> failed(refusal))));
         }
 
         void send(long id) {
@@ -166,32 +168,6 @@ final class RenewalStream {
                     task.run();
                 }
             });
-        }
-
-        @Override
-        public boolean ready() {
-            return true;
-        }
-
-        @Override
-        public void onReady(Runnable action) {
-            // ignored: this stream is always ready, because the responses are small and there is
-            // one for each request
-        }
-
-        @Override
-        public void next(LeaseKeepAliveResponse message) {
-            inTurn(() -> received(message));
-        }
-
-        @Override
-        public void complete() {
-            fail(new KvException(ErrorCode.STOPPED));
-        }
-
-        @Override
-        public void fail(KvException refusal) {
-            inTurn(() -> failed(refusal));
         }
     }
 }

@@ -17,10 +17,10 @@ import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.service.ClientCall;
-import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
 import kv.plugin.proxy.grpc.member.Caller;
+import kv.plugin.proxy.grpc.member.MemberResponses;
 import kv.plugin.proxy.grpc.member.Members;
 import kv.plugin.proxy.grpc.member.Refusals;
 
@@ -139,9 +139,7 @@ final class MemberStream {
         }
         byId.clear();
         requested.clear();
-        connection = new Connection(owner.members().next(), caller.call(Long.MAX_VALUE));
-        connection.requests = connection.member.service(WatchService.class)
-                .watch(connection.call, connection);
+        connection = new Connection(owner.members().next());
         feeds.forEach(this::request);
         if (!waitForProgress.isEmpty()) {
             requestProgress();
@@ -240,16 +238,18 @@ final class MemberStream {
         }
     }
 
-    /// The stream to one member. Its methods are called on the session's thread.
-    private final class Connection implements ReplyStream<WatchResponse> {
+    /// The stream to one member. Its events are buffered in the feeds, whose memory is limited.
+    private final class Connection {
 
         private final Members.Member member;
-        private final ClientCall call;
-        private RequestSink<WatchRequest> requests;
+        private final ClientCall call = caller.call(Long.MAX_VALUE);
+        private final RequestSink<WatchRequest> requests;
 
-        Connection(Members.Member member, ClientCall call) {
+        Connection(Members.Member member) {
             this.member = member;
-            this.call = call;
+            this.requests = member.service(WatchService.class).watch(call,
+                    new MemberResponses<>(response -> inTurn(() -> received(response)),
+                            refusal -> inTurn(() -> failed(refusal))));
         }
 
         private void inTurn(Runnable task) {
@@ -258,32 +258,6 @@ final class MemberStream {
                     task.run();
                 }
             });
-        }
-
-        @Override
-        public boolean ready() {
-            return true;
-        }
-
-        @Override
-        public void onReady(Runnable action) {
-            // ignored: this stream is always ready, because events are buffered in the feeds, whose
-            // memory is limited
-        }
-
-        @Override
-        public void next(WatchResponse message) {
-            inTurn(() -> received(message));
-        }
-
-        @Override
-        public void complete() {
-            fail(new KvException(ErrorCode.STOPPED));
-        }
-
-        @Override
-        public void fail(KvException refusal) {
-            inTurn(() -> failed(refusal));
         }
     }
 }
