@@ -22,10 +22,10 @@ public sealed interface Moment {
     String FORMS = "a revision such as @12, an age such as @5m, or a time such as @14:05 or"
             + " @2026-03-01T14:05";
 
-    /// Returns the revision.
+    /// Returns the revision that was the newest one at this moment.
     ///
-    /// @param times is asked only for a time
-    /// @throws KvException if the members cannot tell it
+    /// @param times supplies the times of revisions; not called if this moment is a revision
+    /// @throws KvException if the members do not know the revision at this time
     long revision(Supplier<RevisionTimes> times);
 
     /// A revision.

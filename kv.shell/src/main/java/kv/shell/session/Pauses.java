@@ -14,7 +14,7 @@ public final class Pauses implements AutoCloseable {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final Interrupt interrupt;
 
-    /// Handles Ctrl-C until it is closed.
+    /// From now until [#close], Ctrl-C ends the command and cancels its running call.
     public Pauses(Connection connection) {
         interrupt = new Interrupt(connection, () -> {
             end();

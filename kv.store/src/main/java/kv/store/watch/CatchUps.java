@@ -88,9 +88,10 @@ final class CatchUps {
         index.remove(watcher.slot());
     }
 
-    /// Runs some passes. While one reads from storage, others may read from the ring.
+    /// Serves up to [#PASSES_PER_TURN] groups of watchers. While the events of one group are read
+    /// from storage, only groups whose events are still in the ring can be served.
     ///
-    /// @return whether there is more to do now
+    /// @return whether another call could serve more watchers at once
     boolean run() {
         for (int pass = 0; pass < PASSES_PER_TURN && !queue.isEmpty(); pass++) {
             if (awaitingMemory > 0 && hub.counts().waitingBytes() >= hub.limits().waitingBytes()) {

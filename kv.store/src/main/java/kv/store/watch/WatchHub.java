@@ -239,7 +239,8 @@ public final class WatchHub {
     void unregister(Watcher watcher) {
         withdraw(watcher);
         counts().watchers(-1);
-        // There is no pin if the stream ends during the delivery in pin().
+        // `pin` can be null here: pin() delivers events while it replaces the pin, and a delivery
+        // can end a stream.
         if (watcher.has(Watcher.Flag.PREV_KV) && --watchersWithPrev == 0 && pin != null) {
             pin.end();
             pin = null;

@@ -134,7 +134,8 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Called when the bytes since the last request were no part of another.
+    /// Called at the end of a message or control frame of a WebSocket. Unless memory is reserved
+    /// for them, the bytes read so far must not count towards the size of the next message.
     void skip() {
         if (arriving == null) {
             readBytes = 0;

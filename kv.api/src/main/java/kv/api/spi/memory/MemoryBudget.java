@@ -164,9 +164,10 @@ public final class MemoryBudget {
             }
         }
 
-        /// Releases what it holds, and waits until it has a size.
+        /// Releases the memory that it holds, and queues for `sizeBytes` bytes. Returns at once.
         ///
-        /// @param granted runs on `loop` then. It may still run after [#close()]
+        /// @param granted runs on `loop` when the reservation holds these bytes. It may still run
+        ///     after [#close()]
         public void await(long sizeBytes, Executor loop, Runnable granted) {
             synchronized (MemoryBudget.this) {
                 leaveQueue();

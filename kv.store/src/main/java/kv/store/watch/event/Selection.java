@@ -90,9 +90,9 @@ public record Selection(EventBatch batch, int[] events, PrevValues prevs, int fr
         return new Selection(batch, events, values, from, to);
     }
 
-    /// Copies the events if their batch is much larger, for responses that are queued. Otherwise
-    /// such a response would keep the whole batch in memory, with the previous pairs of all its
-    /// events.
+    /// Returns a selection for a response that waits in a queue. A selection keeps its whole batch
+    /// in memory, with the previous pairs of all its events. So if the batch is much larger than
+    /// the selected events, they are copied into a batch of their own.
     public Selection detached() {
         long held = batch.heldBytes() + (prevs == null ? 0 : prevs.heldBytes());
         // Other watchers may load more pairs of the same batch later.
