@@ -16,7 +16,7 @@
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <kvd.test.jvm>--add-reads kv.server=java.logging</kvd.test.jvm>
+    <kvd.test.jvm>--add-reads kv.server=java.logging,java.net.http --add-modules java.net.http</kvd.test.jvm>
   </properties>
 
   <dependencies>
@@ -101,4 +101,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Only tests use Java's HTTP client. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>--add-modules=java.net.http</arg>
+                <arg>--add-reads=kv.server=java.net.http</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

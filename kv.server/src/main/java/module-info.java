@@ -14,7 +14,6 @@ module kv.server {
     requires com.google.protobuf;
     requires info.picocli;
     requires java.management;
-    requires java.net.http;
     requires jdk.jfr;
     requires org.snakeyaml.engine;
 

@@ -26,8 +26,8 @@ final class PrivateLoader extends URLClassLoader {
 
     private static final String JARS = "META-INF/kvd/";
     /// On a module path, Java leaves out the modules of the JDK that no module there requires.
-    private static final List<String> JDK_MODULES = List.of("java.net.http", "jdk.httpserver",
-            "jdk.jfr", "jdk.management", "jdk.net", "jdk.unsupported");
+    private static final List<String> JDK_MODULES =
+            List.of("jdk.httpserver", "jdk.jfr", "jdk.management", "jdk.net", "jdk.unsupported");
     private static final ClassLoader OUTSIDE = PrivateLoader.class.getClassLoader();
     /// One loader for each list of added classes. They stay, so that only the first cluster of a
     /// JVM waits for classes to be loaded and compiled.
