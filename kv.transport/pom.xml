@@ -109,5 +109,10 @@
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.tck</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -27,5 +27,10 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.tck</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

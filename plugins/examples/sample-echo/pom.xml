@@ -19,5 +19,10 @@
       <groupId>kvd</groupId>
       <artifactId>kv.api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.tck</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -3,11 +3,6 @@ package kv.server.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Executor;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.HashKVRequest;
@@ -15,7 +10,7 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
-import kv.api.spi.http.HttpExchange;
+import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.Test;
 
 /// Compares responses with those of etcd 3.7.1 on the same path.
@@ -51,54 +46,10 @@ class HashKvHandlerTest {
         }
     }
 
-    private record Asked(String method, String path, String cluster, String content,
-            StringBuilder answer) implements HttpExchange {
-
-        @Override
-        public Map<String, List<String>> query() {
-            return Map.of();
-        }
-
-        @Override
-        public Optional<String> header(String name) {
-            return cluster.isEmpty() ? Optional.empty() : Optional.of(cluster);
-        }
-
-        @Override
-        public byte[] body() {
-            return content.getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public String peer() {
-            return "127.0.0.1:1";
-        }
-
-        @Override
-        public Executor loop() {
-            return Runnable::run;
-        }
-
-        @Override
-        public void respond(int status, Map<String, String> headers, byte[] text) {
-            answer.append(status).append(' ').append(new String(text, StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public HttpBody stream(int status, Map<String, String> headers) {
-            throw new AssertionError("the whole answer is there at once");
-        }
-
-        @Override
-        public void onClose(Runnable action) {
-            // the client never disconnects
-        }
-    }
-
     private String ask(String method, String path, String cluster, String body) {
-        StringBuilder answer = new StringBuilder();
-        handler.handle(new Asked(method, path, cluster, body, answer));
-        return answer.toString();
+        var exchange = new TestExchange(method, path, body).with("X-Etcd-Cluster-ID", cluster);
+        handler.handle(exchange);
+        return exchange.status() + " " + exchange.text();
     }
 
     private String get(String cluster, String body) {

@@ -14,14 +14,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
+import kv.tck.http.TestExchange;
 import kv.transport.http.ForwardableExchange;
 import kv.transport.netty.EventLoops;
 import kv.transport.peer.client.Dialer;
@@ -135,17 +134,11 @@ class ForwarderTest {
         }
     }
 
-    private final class Client implements ForwardableExchange, HttpExchange.HttpBody {
-
-        private final String method;
+    private final class Client extends TestExchange
+            implements ForwardableExchange, HttpExchange.HttpBody {
 
         Client(String method) {
-            this.method = method;
-        }
-
-        @Override
-        public String method() {
-            return method;
+            super(method, "/v2/keys", "");
         }
 
         @Override
@@ -154,38 +147,8 @@ class ForwarderTest {
         }
 
         @Override
-        public String path() {
-            return "/v2/keys";
-        }
-
-        @Override
-        public Map<String, List<String>> query() {
-            return Map.of();
-        }
-
-        @Override
         public Map<String, List<String>> headers() {
             return Map.of("Accept", List.of("a"), "Upgrade", List.of("h2c"));
-        }
-
-        @Override
-        public Optional<String> header(String name) {
-            return Optional.empty();
-        }
-
-        @Override
-        public byte[] body() {
-            return new byte[0];
-        }
-
-        @Override
-        public String peer() {
-            return "127.0.0.1:1";
-        }
-
-        @Override
-        public Executor loop() {
-            return Runnable::run;
         }
 
         @Override

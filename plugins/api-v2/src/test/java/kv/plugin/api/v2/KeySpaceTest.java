@@ -19,6 +19,7 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
 import kv.plugin.api.v2.http.V2Handler;
+import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,14 @@ class KeySpaceTest {
         var handler = new V2Handler(MemberServices.over(cluster), clock);
         members.add(handler);
         return handler;
+    }
+
+    private static TestExchange form(String method, String target, String fields) {
+        return new TestExchange(method, target, fields).with("Content-Type", FORM);
+    }
+
+    private static TestExchange put(String target, String value) {
+        return form("PUT", target, "value=" + value);
     }
 
     private static TestExchange send(V2Handler member, TestExchange exchange) {
@@ -58,7 +67,7 @@ class KeySpaceTest {
         List<TestExchange> posts = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             posts.add(send(both.get(i % 2),
-                    new TestExchange("POST", "/v2/keys/queue", FORM, "value=" + i)));
+                    form("POST", "/v2/keys/queue", "value=" + i)));
         }
         var indexes = new TreeSet<Long>();
         for (TestExchange post : posts) {
@@ -79,7 +88,7 @@ class KeySpaceTest {
         V2Handler member = member();
         List<TestExchange> puts = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            puts.add(send(member, TestExchange.put("/v2/keys/a", "" + i)));
+            puts.add(send(member, put("/v2/keys/a", "" + i)));
         }
         for (int i = 1; i < 50; i++) {
             String text = puts.get(i).ended().text();
@@ -91,8 +100,8 @@ class KeySpaceTest {
     @Test
     void aRestartedMemberHasTheSameTree() {
         V2Handler before = member();
-        send(before, TestExchange.put("/v2/keys/dir/a?ttl=100", "1")).ended();
-        send(before, TestExchange.put("/v2/keys/dir/b", "2")).ended();
+        send(before, put("/v2/keys/dir/a?ttl=100", "1")).ended();
+        send(before, put("/v2/keys/dir/b", "2")).ended();
         String tree = body(before, TestExchange.get("/v2/keys?recursive=true"));
         before.close();
         assertEquals(tree, body(member(), TestExchange.get("/v2/keys?recursive=true")));
@@ -102,7 +111,7 @@ class KeySpaceTest {
     void aWatcherSeesTheChangesOfOtherMembers() {
         V2Handler here = member();
         TestExchange watch = send(here, TestExchange.get("/v2/keys/a?wait=true")).begun();
-        String put = body(member(), TestExchange.put("/v2/keys/a", "1"));
+        String put = body(member(), put("/v2/keys/a", "1"));
         assertEquals(put, watch.ended().text());
     }
 
@@ -110,7 +119,7 @@ class KeySpaceTest {
     void refusesWatchersWhoseEventsAreGone() {
         V2Handler member = member();
         for (int i = 0; i < 1_005; i++) {
-            send(member, TestExchange.put("/v2/keys/a", "" + i));
+            send(member, put("/v2/keys/a", "" + i));
         }
         send(member, TestExchange.get("/v2/keys/a?quorum=true")).ended();
         TestExchange late = send(member, TestExchange.get("/v2/keys/a?wait=true&waitIndex=5"));
@@ -122,14 +131,14 @@ class KeySpaceTest {
     @Test
     void reportsATransactionThatFailed() {
         V2Handler member = member();
-        send(member, TestExchange.put("/v2/keys/a", "1")).ended();
+        send(member, put("/v2/keys/a", "1")).ended();
         cluster.refuse(true);
-        TestExchange put = send(member, TestExchange.put("/v2/keys/a", "2")).ended();
+        TestExchange put = send(member, put("/v2/keys/a", "2")).ended();
         assertEquals(500, put.status());
         assertEquals("{\"errorCode\":300,\"message\":\"Raft Internal Error\","
                 + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n", put.text());
         cluster.refuse(false);
-        assertEquals(200, send(member, TestExchange.put("/v2/keys/a", "3")).ended().status());
+        assertEquals(200, send(member, put("/v2/keys/a", "3")).ended().status());
     }
 
     @Test
@@ -149,32 +158,32 @@ class KeySpaceTest {
                 throw new AssertionError("the v2 API opens no stream at the gate");
             }
         };
-        send(member(), TestExchange.put("/v2/keys/a", "secret")).ended();
+        send(member(), put("/v2/keys/a", "secret")).ended();
         String stored = cluster.dump();
         var late = new V2Handler(
                 MemberServices.over(cluster).with(CallGate.class, catchingUp), clock);
         members.add(late);
-        for (TestExchange request : List.of(TestExchange.put("/v2/keys/a", "changed"),
+        for (TestExchange request : List.of(put("/v2/keys/a", "changed"),
                 TestExchange.get("/v2/keys/a?quorum=true"))) {
             checksWhileBehind.set(2); // the client and its request pass, the command does not
             assertEquals(401, send(late, request).ended().status(), request.text());
         }
         checksWhileBehind.set(1);
-        assertEquals(401, send(late, TestExchange.put("/v2/keys/a", "changed")).ended().status());
+        assertEquals(401, send(late, put("/v2/keys/a", "changed")).ended().status());
         assertEquals(stored, cluster.dump());
     }
 
     @Test
     void storesTheTreeAsV3Keys() {
         V2Handler member = member();
-        send(member, TestExchange.put("/v2/keys/dir/a", "1")).ended();
+        send(member, put("/v2/keys/dir/a", "1")).ended();
         assertEquals("""
                 _kvd/v2/keys/dir {"dir":true,"modifiedIndex":4,"createdIndex":4}
                 _kvd/v2/keys/dir/a {"value":"1","modifiedIndex":4,"createdIndex":4}
                 _kvd/v2/log {"index":4,"events":[{"action":"set","node":{"key":"/dir/a",\
                 "value":"1","modifiedIndex":4,"createdIndex":4}}]}
                 """, cluster.dump());
-        send(member, new TestExchange("DELETE", "/v2/keys/dir?recursive=true", "", "")).ended();
+        send(member, new TestExchange("DELETE", "/v2/keys/dir?recursive=true", "")).ended();
         assertEquals("_kvd/v2/log", cluster.dump().lines()
                 .map(line -> line.split(" ")[0]).collect(Collectors.joining(",")));
     }
@@ -182,8 +191,8 @@ class KeySpaceTest {
     @Test
     void anExpiredDirectoryTakesItsContentWithIt() {
         V2Handler member = member();
-        send(member, new TestExchange("PUT", "/v2/keys/d?dir=true", FORM, "ttl=5")).ended();
-        send(member, TestExchange.put("/v2/keys/d/a", "1")).ended();
+        send(member, form("PUT", "/v2/keys/d?dir=true", "ttl=5")).ended();
+        send(member, put("/v2/keys/d/a", "1")).ended();
         TestExchange watch = send(member, TestExchange.get("/v2/keys/d/a?wait=true")).begun();
         clock.advance(Duration.ofSeconds(6));
         assertTrue(watch.ended().text().startsWith("{\"action\":\"expire\""), watch.text());

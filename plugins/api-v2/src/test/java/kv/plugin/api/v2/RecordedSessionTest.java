@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import kv.plugin.api.v2.http.V2Handler;
+import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.Test;
 
 /// Sends the requests of a session recorded with etcd 3.4 and compares the responses. Only the
@@ -61,7 +62,7 @@ class RecordedSessionTest {
 
     private static TestExchange send(V2Handler handler, JsonObject request) {
         var exchange = new TestExchange(text(request, "method"), text(request, "path"),
-                text(request, "ctype"), text(request, "body"));
+                text(request, "body")).with("Content-Type", text(request, "ctype"));
         handler.handle(exchange);
         return exchange;
     }
@@ -72,7 +73,7 @@ class RecordedSessionTest {
         Map<String, String> actual = new TreeMap<>();
         for (String name : HEADERS) {
             expected.put(name, text(headers, name.toLowerCase(Locale.ROOT)));
-            actual.put(name, exchange.headers().getOrDefault(name, ""));
+            actual.put(name, exchange.responseHeaders().getOrDefault(name, ""));
         }
         assertEquals(recorded.get("status") + " " + expected + "\n"
                         + withoutTimes(text(recorded, "body")),

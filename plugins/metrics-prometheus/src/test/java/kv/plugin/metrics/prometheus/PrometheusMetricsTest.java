@@ -9,6 +9,7 @@ import io.prometheus.client.CollectorRegistry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -135,8 +136,8 @@ class PrometheusMetricsTest {
     }
 
     private static String scraped(PrometheusMetrics metrics) {
-        var exchange = new RecordedExchange("GET", "/metrics", Map.of());
+        var exchange = TestExchange.get("/metrics");
         metrics.handler().handle(exchange);
-        return exchange.text();
+        return exchange.ended().text();
     }
 }

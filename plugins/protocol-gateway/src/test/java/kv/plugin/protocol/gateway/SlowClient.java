@@ -1,19 +1,15 @@
 package kv.plugin.protocol.gateway;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.OpenBody;
+import kv.tck.http.TestExchange;
 
 /// A POST request whose client reads the first line of the response, and each further line only
 /// when the test calls [#catchUp]. Everything runs on the test's thread.
-final class SlowClient implements HttpExchange, HttpExchange.HttpBody {
+final class SlowClient extends TestExchange implements HttpExchange.HttpBody {
 
-    private final String path;
-    private final String request;
     private Runnable whenReady = () -> { };
     private Runnable whenClosed = () -> { };
     /// Null if the body is complete.
@@ -24,8 +20,7 @@ final class SlowClient implements HttpExchange, HttpExchange.HttpBody {
     private int received;
 
     SlowClient(String path, String request) {
-        this.path = path;
-        this.request = request;
+        super("POST", path, request);
     }
 
     /// Reads the last line of the response that was sent.
@@ -35,7 +30,8 @@ final class SlowClient implements HttpExchange, HttpExchange.HttpBody {
     }
 
     /// The status of a response without a stream; 0 before.
-    int status() {
+    @Override
+    public int status() {
         return status;
     }
 
@@ -50,31 +46,6 @@ final class SlowClient implements HttpExchange, HttpExchange.HttpBody {
     }
 
     @Override
-    public String method() {
-        return "POST";
-    }
-
-    @Override
-    public String path() {
-        return path;
-    }
-
-    @Override
-    public Map<String, List<String>> query() {
-        return Map.of();
-    }
-
-    @Override
-    public Optional<String> header(String name) {
-        return Optional.empty();
-    }
-
-    @Override
-    public byte[] body() {
-        return request.getBytes(StandardCharsets.UTF_8);
-    }
-
-    @Override
     public Optional<OpenBody> openBody() {
         return Optional.ofNullable(open);
     }
@@ -82,16 +53,6 @@ final class SlowClient implements HttpExchange, HttpExchange.HttpBody {
     @Override
     public void mayIdle() {
         mayIdle = true;
-    }
-
-    @Override
-    public String peer() {
-        return "127.0.0.1:1";
-    }
-
-    @Override
-    public Executor loop() {
-        return Runnable::run;
     }
 
     @Override

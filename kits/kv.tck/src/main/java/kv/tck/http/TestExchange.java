@@ -1,4 +1,4 @@
-package kv.plugin.api.v2;
+package kv.tck.http;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URLDecoder;
@@ -14,10 +14,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
 
-/// A request whose response a test can wait for.
-final class TestExchange implements HttpExchange {
+/// An HTTP request without a connection, whose response a test can wait for. The handler may
+/// respond from any thread.
+public class TestExchange implements HttpExchange {
 
-    private static final long LIMIT_S = 20;
+    private static final long LIMIT_S = 60;
 
     private final String method;
     private final String path;
@@ -30,11 +31,15 @@ final class TestExchange implements HttpExchange {
     private volatile int status;
     private volatile Map<String, String> headers = Map.of();
 
-    /// @param target the path and the query
-    /// @param type the content type; empty for none
-    TestExchange(String method, String target, String type, String body) {
+    /// @param target the path and the query, encoded as in a URL
+    public TestExchange(String method, String target, String body) {
+        this(method, target, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// A request whose body need not be text.
+    public TestExchange(String method, String target, byte[] body) {
         this.method = method;
-        this.body = body.getBytes(StandardCharsets.UTF_8);
+        this.body = body;
         String[] parts = target.split("\\?", 2);
         path = decode(parts[0].replace("+", "%2B"));
         if (parts.length > 1) {
@@ -44,27 +49,22 @@ final class TestExchange implements HttpExchange {
                         .add(named.length > 1 ? decode(named[1]) : "");
             }
         }
-        if (!type.isEmpty()) {
-            requestHeaders.put("Content-Type", type);
-        }
     }
 
     private static String decode(String text) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    /// Creates a request that writes a value.
-    static TestExchange put(String target, String value) {
-        return new TestExchange(
-                "PUT", target, "application/x-www-form-urlencoded", "value=" + value);
+    /// A GET request without a body.
+    public static TestExchange get(String target) {
+        return new TestExchange("GET", target, "");
     }
 
-    static TestExchange get(String target) {
-        return new TestExchange("GET", target, "", "");
-    }
-
-    TestExchange with(String header, String value) {
-        requestHeaders.put(header, value);
+    /// Adds a header to the request, unless its value is empty.
+    public TestExchange with(String header, String value) {
+        if (!value.isEmpty()) {
+            requestHeaders.put(header, value);
+        }
         return this;
     }
 
@@ -73,30 +73,35 @@ final class TestExchange implements HttpExchange {
     }
 
     /// Waits for the response's headers.
-    TestExchange begun() {
+    public TestExchange begun() {
         await(begun);
         return this;
     }
 
     /// Waits for the end of the response.
-    TestExchange ended() {
+    public TestExchange ended() {
         await(ended);
         return this;
     }
 
-    int status() {
+    /// The status of the response; 0 before it has begun.
+    public int status() {
         return status;
     }
 
-    Map<String, String> headers() {
+    /// The headers of the response.
+    public Map<String, String> responseHeaders() {
         return headers;
     }
 
     /// The part of the response body that was sent so far.
-    String text() {
-        synchronized (sent) {
-            return sent.toString(StandardCharsets.UTF_8);
-        }
+    public byte[] bytes() {
+        return sent.toByteArray();
+    }
+
+    /// The [#bytes()] as text.
+    public String text() {
+        return sent.toString(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -151,9 +156,7 @@ final class TestExchange implements HttpExchange {
         return new HttpBody() {
             @Override
             public void write(byte[] piece) {
-                synchronized (sent) {
-                    sent.writeBytes(piece);
-                }
+                sent.writeBytes(piece);
             }
 
             @Override
