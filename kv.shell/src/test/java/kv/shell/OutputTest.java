@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.text.TerminalText;
+import kv.shell.line.TypedBytes;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -126,5 +127,17 @@ class OutputTest {
                 ProgramArguments.exact(decoded, line));
         assertEquals(Optional.empty(), ProgramArguments.exact(List.of("other\ufffd"), line));
         assertEquals(Optional.empty(), ProgramArguments.exact(decoded, directory.resolve("none")));
+    }
+
+    @Test
+    void aTerminalGetsOnlyUtf8() throws IOException {
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        try (var terminal = new TerminalText(screen)) {
+            for (byte b : TypedBytes.of("é😀\uFFFD\udc9b\udce2\udc82é\udcff\n").toByteArray()) {
+                terminal.write(b);
+            }
+        }
+        assertEquals("é😀\uFFFD\\x9b\\xe2\\x82é\\xff\n",
+                screen.toString(StandardCharsets.UTF_8));
     }
 }

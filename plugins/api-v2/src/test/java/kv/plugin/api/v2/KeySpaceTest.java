@@ -66,8 +66,7 @@ class KeySpaceTest {
         List<V2Handler> both = List.of(member(), member());
         List<TestExchange> posts = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
-            posts.add(send(both.get(i % 2),
-                    form("POST", "/v2/keys/queue", "value=" + i)));
+            posts.add(send(both.get(i % 2), form("POST", "/v2/keys/queue", "value=" + i)));
         }
         var indexes = new TreeSet<Long>();
         for (TestExchange post : posts) {

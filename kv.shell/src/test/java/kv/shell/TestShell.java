@@ -1,0 +1,117 @@
+package kv.shell;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.io.ByteArrayOutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.mvccpb.KeyValue;
+import kv.api.service.AuthService;
+import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.api.service.Services;
+import kv.api.service.WatchService;
+import kv.api.spi.client.ClientSession;
+import kv.shell.command.Kvsh;
+import kv.shell.line.TypedBytes;
+import kv.shell.session.Connection;
+import kv.shell.session.UserInput;
+
+/// The interactive shell, connected to a server that records requests and gives fixed responses.
+final class TestShell {
+
+    static final ByteString BINARY = ByteString.copyFrom(new byte[] {'b', -1});
+
+    /// The requests that the server has received.
+    final List<MessageLite> sent = new ArrayList<>();
+    /// What the shell has asked the user.
+    final List<String> questions = new ArrayList<>();
+    final Session session = new Session(new Connection(_ -> fake(ClientSession.class,
+            (_, method, _) -> method.getName().equals("page") ? "etcd_server_has_leader 0\n"
+                    : services())), new HashMap<>());
+    /// Unless it is null, the server responds to everything with it.
+    KvException failure;
+    /// The user's answer to every question.
+    String answer = "no";
+    private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+
+    private static <T> T fake(Class<T> type, InvocationHandler methods) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, methods));
+    }
+
+    private Services services() {
+        InvocationHandler server = (_, _, arguments) -> respond(arguments);
+        return Services.none().with(KvService.class, fake(KvService.class, server))
+                .with(LeaseService.class, fake(LeaseService.class, server))
+                .with(AuthService.class, fake(AuthService.class, server))
+                .with(WatchService.class, fake(WatchService.class, (_, _, arguments) -> {
+                    ((ReplyStream<?>) arguments[1]).fail(failure);
+                    return fake(RequestSink.class, (_, _, _) -> null);
+                }));
+    }
+
+    @SuppressWarnings("unchecked") // the response matches the request
+    private Object respond(Object[] arguments) {
+        Reply<MessageLite> reply = (Reply<MessageLite>) arguments[2];
+        sent.add((MessageLite) arguments[1]);
+        if (failure != null) {
+            reply.fail(failure);
+            return null;
+        }
+        reply.complete(switch (arguments[1]) {
+            case RangeRequest range -> range(range);
+            case LeaseTimeToLiveRequest _ ->
+                    LeaseTimeToLiveResponse.newBuilder().addKeys(BINARY).build();
+            case CompactionRequest _ -> CompactionResponse.getDefaultInstance();
+            default -> PutResponse.getDefaultInstance();
+        });
+        return null;
+    }
+
+    /// The folder `/f/` has a text key and a binary one.
+    private static RangeResponse range(RangeRequest request) {
+        ByteString folder = ByteString.copyFromUtf8("/f/");
+        return !request.getKey().equals(folder) ? RangeResponse.getDefaultInstance()
+                : RangeResponse.newBuilder().setCount(2)
+                        .addKvs(KeyValue.newBuilder().setKey(TypedBytes.of("/f/a\177\205")))
+                        .addKvs(KeyValue.newBuilder().setKey(folder.concat(BINARY))).build();
+    }
+
+    int run(String line) {
+        Output output = new Output(screen, screen, () -> { });
+        CommandInput input = new CommandInput(fake(UserInput.class, (_, _, arguments) -> {
+            questions.add((String) arguments[0]);
+            return Optional.of(answer);
+        }), session.variables());
+        var streams = new Kvsh.Streams(Kvsh.Source.TERMINAL, input, output.out(), output.err());
+        return new Interpreter(session.commands(streams), session, input, output,
+                Optional.of(new Jobs(_ -> { }, session))).run(line, false);
+    }
+
+    String printed() {
+        return screen.toString(StandardCharsets.UTF_8);
+    }
+
+    void assertPrinted(String part) {
+        assertTrue(printed().contains(part), printed());
+    }
+}
