@@ -41,12 +41,13 @@ public final class BackgroundTasks {
         services.tracking().localCalls()
                 .add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
         loops.add(services.gate());
-        loops.add(context.pool().stalls());
+        loops.add(context.pool().stalls().loop());
         loops.add(services.versions());
         loops.add(new VersionMetric(member.world().metrics(),
-                () -> context.cluster().membership().version()));
-        loops.add(checks.monitor(services.unchecked().find(MaintenanceService.class).orElseThrow(),
-                context.reads(), context.proposer()));
+                () -> context.cluster().membership().version()).loop());
+        loops.addAll(checks.monitor(
+                services.unchecked().find(MaintenanceService.class).orElseThrow(),
+                context.reads(), context.proposer()).loops());
         loops.add(new IndexSaver(new IndexSaver.Parts(index, member.state().store(),
                 () -> member.loops().engine().sizes().totalBytes(),
                 context.pool().threads(ReadLane.INDEX), thread),

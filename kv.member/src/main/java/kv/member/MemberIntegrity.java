@@ -21,11 +21,13 @@ import kv.store.wal.WalDirectory;
 final class MemberIntegrity {
 
     private final HashWatch hashes;
+    private final Loop comparisons;
     private final Optional<FileVerification> files;
 
     MemberIntegrity(OpenedMember member, ReadPool pool) {
-        hashes = new HashWatch(member.config().corruption().compactionsNs(),
+        hashes = new HashWatch(
                 () -> member.leadingTerm() != 0 && !own(member).isEmpty(), () -> askAll(member));
+        comparisons = hashes.loop(member.config().corruption().compactionsNs());
         MemberEnvironment world = member.world();
         world.metrics().gauge("kvd_members_with_different_data", "At the leader: the number of"
                 + " members whose hash of a compaction differs from that of the others.", Map.of(),
@@ -38,7 +40,7 @@ final class MemberIntegrity {
     }
 
     List<Loop> loops() {
-        return Stream.<Loop>concat(Stream.of(hashes), files.stream()).toList();
+        return Stream.concat(Stream.of(comparisons), files.stream()).toList();
     }
 
     /// Compares now, because a new leader has no result yet: whether the member is among those

@@ -5,11 +5,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Loop;
+import kv.member.loop.Periodic;
 
 /// The metric `etcd_cluster_version`. It has a series for each version that the cluster has had
 /// since the start; the current one has the value 1. Checks the version every second. Confined to
 /// the thread that runs it.
-final class VersionMetric implements Loop {
+final class VersionMetric {
 
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -17,7 +18,6 @@ final class VersionMetric implements Loop {
     private final Supplier<String> version;
     private String shown = "";
     private MetricRegistry.Gauge series;
-    private long nextNs;
 
     /// @param version returns the cluster version; empty if there is none yet
     VersionMetric(MetricRegistry registry, Supplier<String> version) {
@@ -25,22 +25,15 @@ final class VersionMetric implements Loop {
         this.version = version;
     }
 
-    @Override
-    public String roleName() {
-        return "kvd-version-metric";
+    Loop loop() {
+        return Periodic.every(CHECK_NS, _ -> check());
     }
 
-    @Override
-    public int doWork(long nowNs) {
-        if (nextNs - nowNs > 0) {
-            return 0;
-        }
-        nextNs = nowNs + CHECK_NS;
+    private void check() {
         String now = version.get();
         if (!now.isEmpty() && !now.equals(shown)) {
             show(now);
         }
-        return 0;
     }
 
     private void show(String now) {
@@ -53,10 +46,5 @@ final class VersionMetric implements Loop {
                         now.substring(0, now.lastIndexOf('.'))));
         series.set(1);
         shown = now;
-    }
-
-    @Override
-    public long nextDeadlineNs() {
-        return nextNs;
     }
 }

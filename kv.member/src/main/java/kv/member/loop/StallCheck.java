@@ -5,8 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Ends responses whose client has taken nothing for a minute. Any thread adds and removes them.
-/// The loop has no deadline of its own, so it must share its thread with a periodic task.
-public final class StallCheck implements Loop {
+public final class StallCheck {
 
     private static final long STALL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
@@ -25,7 +24,6 @@ public final class StallCheck implements Loop {
     }
 
     private final Map<Response, Progress> responses = new ConcurrentHashMap<>();
-    private long nextCheckNs = Long.MIN_VALUE;
 
     /// Begins to check a response.
     public void add(Response response) {
@@ -37,18 +35,10 @@ public final class StallCheck implements Loop {
         responses.remove(response);
     }
 
-    @Override
-    public String roleName() {
-        return "kvd-stalls";
-    }
-
-    @Override
-    public int doWork(long nowNs) {
-        if (nowNs >= nextCheckNs) {
-            nextCheckNs = nowNs + CHECK_NS;
-            responses.forEach((response, last) -> check(response, last, nowNs));
-        }
-        return 0;
+    /// Creates the loop that checks the responses.
+    public Loop loop() {
+        return Periodic.every(CHECK_NS,
+                nowNs -> responses.forEach((response, last) -> check(response, last, nowNs)));
     }
 
     private void check(Response response, Progress last, long nowNs) {

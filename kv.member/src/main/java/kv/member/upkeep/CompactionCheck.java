@@ -7,7 +7,8 @@ import java.util.Map;
 import kv.member.log.Log;
 import kv.store.engine.KvHash;
 
-/// Compares the hashes that all members computed at one compaction. Used by the leader. Stateless.
+/// Compares the hashes that all members computed at one compaction. Used by the leader. As in etcd,
+/// the majority is that of all members, including those that were not compared. Stateless.
 final class CompactionCheck {
 
     private static final Log LOG = Log.of(CompactionCheck.class);

@@ -1,8 +1,8 @@
 package kv.member.upkeep;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
@@ -10,21 +10,18 @@ import java.util.function.Supplier;
 import kv.member.config.CorruptionConfig;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
+import kv.member.loop.Periodic;
 import kv.store.engine.KvHash;
 
 /// While this member leads, periodically compares the hashes of all members and raises the alarm
-/// `CORRUPT` for members that differ. Flags enable the checks. The loop runs on one thread, but the
-/// responses arrive on others. At most one check of each type is in progress.
-public final class CorruptionMonitor implements Loop {
+/// `CORRUPT` for members that differ. Flags enable the checks. They start on one thread, but the
+/// responses arrive on others.
+public final class CorruptionMonitor {
 
     private static final Log LOG = Log.of(CorruptionMonitor.class);
 
     private final CorruptionConfig config;
     private final Parts parts;
-    private final AtomicBoolean periodic = new AtomicBoolean();
-    private final AtomicBoolean compactions = new AtomicBoolean();
-    private long nextPeriodicNs;
-    private long nextCompactionsNs;
     private volatile long checkedRevision;
 
     /// What the monitor needs from the member.
@@ -50,54 +47,28 @@ public final class CorruptionMonitor implements Loop {
     public CorruptionMonitor(CorruptionConfig config, Parts parts) {
         this.config = config;
         this.parts = parts;
+    }
+
+    /// Creates a loop for each check that is enabled.
+    public List<Loop> loops() {
+        List<Loop> loops = new ArrayList<>();
         if (config.periodicNs() > 0) {
             LOG.info("enabled corruption checking",
                     "local-member-id", Long.toHexString(parts.selfId()));
+            loops.add(asLeader(config.periodicNs(), this::checkAll));
         }
-    }
-
-    @Override
-    public String roleName() {
-        return "kvd-corruption";
-    }
-
-    @Override
-    public int doWork(long nowNs) {
-        if (nextPeriodicNs == 0) {
-            nextPeriodicNs = config.periodicNs() > 0
-                    ? nowNs + config.periodicNs() : Long.MAX_VALUE;
-            nextCompactionsNs = config.compactions()
-                    ? nowNs + config.compactionsNs() : Long.MAX_VALUE;
+        if (config.compactions()) {
+            loops.add(asLeader(config.compactionsNs(), this::checkCompactions));
         }
-        if (due(nextPeriodicNs, nowNs)) {
-            nextPeriodicNs = nowNs + config.periodicNs();
-            begin(periodic, this::checkAll);
-        }
-        if (due(nextCompactionsNs, nowNs)) {
-            nextCompactionsNs = nowNs + config.compactionsNs();
-            begin(compactions, this::checkCompactions);
-        }
-        return 0;
+        return loops;
     }
 
-    private static boolean due(long atNs, long nowNs) {
-        return atNs != Long.MAX_VALUE && atNs - nowNs <= 0;
-    }
-
-    @Override
-    public long nextDeadlineNs() {
-        return Math.min(nextPeriodicNs, nextCompactionsNs);
-    }
-
-    private void begin(AtomicBoolean running, Supplier<CompletableFuture<Void>> check) {
-        if (parts.leads().getAsBoolean() && running.compareAndSet(false, true)) {
-            check.get().whenComplete((_, failure) -> {
-                running.set(false);
-                if (failure != null) {
+    private Loop asLeader(long intervalNs, Supplier<CompletableFuture<Void>> check) {
+        return new Periodic(intervalNs, intervalNs, _ -> !parts.leads().getAsBoolean()
+                ? Periodic.DONE : check.get().exceptionally(failure -> {
                     LOG.warn("failed to check hash KV", "error", failure.getMessage());
-                }
-            });
-        }
+                    return null;
+                }));
     }
 
     private CompletableFuture<Void> checkAll() {

@@ -9,25 +9,23 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
+import kv.member.loop.Periodic;
 import kv.store.engine.KvHash;
 
 /// While this member leads, compares the hashes that the members hold from their compactions, and
 /// warns of a difference. It needs no flag, so it raises no alarm and makes nobody read data. The
 /// loop runs on one thread; the responses arrive on others.
-public final class HashWatch implements Loop {
+public final class HashWatch {
 
     private static final Log LOG = Log.of(HashWatch.class);
 
-    private final long intervalNs;
     private final BooleanSupplier active;
     private final Supplier<CompletableFuture<List<Held>>> members;
-    private final AtomicBoolean asking = new AtomicBoolean();
-    private long nextNs = Long.MAX_VALUE;
     private volatile Result result = Result.NONE;
 
     /// The hashes of one member; none if they are unknown.
@@ -46,9 +44,7 @@ public final class HashWatch implements Loop {
 
     /// @param active whether this member leads and holds a hash
     /// @param members asks all members, including this one
-    public HashWatch(long intervalNs, BooleanSupplier active,
-            Supplier<CompletableFuture<List<Held>>> members) {
-        this.intervalNs = intervalNs;
+    public HashWatch(BooleanSupplier active, Supplier<CompletableFuture<List<Held>>> members) {
         this.active = active;
         this.members = members;
     }
@@ -58,29 +54,17 @@ public final class HashWatch implements Loop {
         return result;
     }
 
-    @Override
-    public String roleName() {
-        return "kvd-hash-watch";
+    /// Creates the loop that compares at an interval.
+    public Loop loop(long intervalNs) {
+        return new Periodic(0, intervalNs, _ -> check());
     }
 
-    @Override
-    public int doWork(long nowNs) {
-        if (nextNs != Long.MAX_VALUE && nextNs - nowNs > 0) {
-            return 0;
-        }
-        nextNs = nowNs + intervalNs;
+    private Future<?> check() {
         if (!active.getAsBoolean()) {
             result = Result.NONE;
-        } else if (asking.compareAndSet(false, true)) {
-            members.get().thenApply(HashWatch::compare).thenAccept(this::report)
-                    .whenComplete((_, _) -> asking.set(false));
+            return Periodic.DONE;
         }
-        return 0;
-    }
-
-    @Override
-    public long nextDeadlineNs() {
-        return nextNs;
+        return members.get().thenApply(HashWatch::compare).thenAccept(this::report);
     }
 
     private void report(Result found) {
@@ -94,7 +78,9 @@ public final class HashWatch implements Loop {
     }
 
     /// A member is judged by the newest compaction that it shares with another one. So one that
-    /// lags is still compared, and damage that has been compacted away no longer counts.
+    /// lags is still compared, and damage that has been compacted away no longer counts. Unlike
+    /// in [CompactionCheck], the majority is that of the members that hold this hash, because a
+    /// member holds none after a start, or if it runs etcd.
     public static Result compare(List<Held> all) {
         SortedSet<String> different = new TreeSet<>();
         SortedSet<String> judged = new TreeSet<>();

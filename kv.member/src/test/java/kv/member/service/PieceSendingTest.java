@@ -86,7 +86,7 @@ class PieceSendingTest {
     }
 
     private List<StatusCode> failuresAt(int seconds) {
-        threads.add(() -> context.pool().stalls().doWork(TimeUnit.SECONDS.toNanos(seconds)));
+        threads.add(() -> context.pool().stalls().loop().doWork(TimeUnit.SECONDS.toNanos(seconds)));
         while (!threads.isEmpty()) {
             threads.remove().run();
         }

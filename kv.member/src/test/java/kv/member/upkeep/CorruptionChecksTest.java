@@ -111,5 +111,8 @@ class CorruptionChecksTest {
                 compactions(peer(2, held(8, 10, 3)), peer(3, held(9, 10, 3))));
         assertEquals(new CompactionCheck.Different(List.of(0L)),
                 compactions(peer(2, held(8, 10, 3)), silent(3, "down")));
+        assertEquals(new CompactionCheck.Different(List.of(0L)),
+                compactions(peer(2, held(7, 10, 3)), peer(3, held(8, 10, 3)),
+                        silent(4, "down"), silent(5, "down")));
     }
 }

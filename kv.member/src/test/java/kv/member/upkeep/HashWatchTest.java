@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import kv.member.loop.Loop;
 import kv.member.upkeep.HashWatch.Held;
 import kv.member.upkeep.HashWatch.Result;
 import kv.store.engine.KvHash;
@@ -40,6 +41,12 @@ class HashWatchTest {
     }
 
     @Test
+    void membersWithoutAHashDoNotCountForTheMajority() {
+        assertEquals(new Result(10, List.of("a"), true), compare(held("a", BAD_10),
+                held("b", GOOD_10), held("c", GOOD_10), held("etcd"), held("restarted")));
+    }
+
+    @Test
     void onlyHashesOfTheSameRevisionsAreCompared() {
         assertEquals(Result.NONE,
                 compare(held("a", GOOD_20), held("b", new KvHash(4, 20, 15)), held("c", BAD_10)));
@@ -55,15 +62,16 @@ class HashWatchTest {
     void onlyALeaderAsksAndOnlyOnceInAnInterval() {
         var leads = new AtomicBoolean(true);
         var asked = new AtomicInteger();
-        var watch = new HashWatch(100, leads::get, () -> {
+        var watch = new HashWatch(leads::get, () -> {
             asked.incrementAndGet();
             return CompletableFuture.completedFuture(
                     List.of(held("a", BAD_10), held("b", GOOD_10)));
         });
-        List.of(0L, 99L, 100L).forEach(watch::doWork);
+        Loop loop = watch.loop(100);
+        List.of(0L, 99L, 100L).forEach(loop::doWork);
         assertEquals(List.of("a", "b"), watch.result().different());
         leads.set(false);
-        watch.doWork(watch.nextDeadlineNs());
+        loop.doWork(loop.nextDeadlineNs());
         assertEquals(Result.NONE, watch.result());
         assertEquals(2, asked.get());
     }
