@@ -2,7 +2,6 @@ package kv.client.audit;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -43,15 +42,17 @@ public record AuditTrail(List<AuditEntry> entries, long lost,
 
     private static AuditTrail read(MemberCalls calls, JsonObject request, int most) {
         request.addProperty("limit", most);
-        Answers<JsonObject> answers = calls.askAll("audit", request, json -> json);
-        List<AuditEntry> entries = new ArrayList<>();
-        answers.forEach((member, json) -> json.getAsJsonArray("records")
-                .forEach(one -> entries.add(AuditEntry.of(one.getAsJsonObject(), member))));
-        return new AuditTrail(
-                entries.stream().sorted(Comparator.comparing(AuditEntry::time).reversed())
-                        .limit(most).toList(),
-                answers.values().stream().mapToLong(json -> json.get("lost").getAsLong()).sum(),
-                answers.values().size(), answers.unknown());
+        Answers<AuditTrail> answers = calls.askAll("audit", request, AuditTrail::ofMember);
+        List<AuditTrail> each = answers.values();
+        return new AuditTrail(each.stream().flatMap(one -> one.entries.stream())
+                .sorted(Comparator.comparing(AuditEntry::time).reversed()).limit(most).toList(),
+                each.stream().mapToLong(AuditTrail::lost).sum(), each.size(), answers.unknown());
+    }
+
+    private static AuditTrail ofMember(String member, JsonObject json) {
+        return new AuditTrail(json.getAsJsonArray("records").asList().stream()
+                .map(one -> AuditEntry.of(one.getAsJsonObject(), member)).toList(),
+                json.get("lost").getAsLong(), 1, List.of());
     }
 
     /// The record of the call that has created a revision.

@@ -32,7 +32,8 @@ public final class RevisionTimes {
     ///
     /// @throws KvException if the login is refused
     public static RevisionTimes read(MemberCalls calls) {
-        var answers = calls.askAll("revision-times", new JsonObject(), MemberTimeline::of);
+        var answers = calls.askAll(
+                "revision-times", new JsonObject(), (_, json) -> MemberTimeline.of(json));
         return new RevisionTimes(answers.values(), answers.unknown().stream()
                 .map(unknown -> unknown.member() + ": " + unknown.reason())
                 .collect(Collectors.joining("; ")));

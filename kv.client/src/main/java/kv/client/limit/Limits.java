@@ -54,25 +54,28 @@ public record Limits(List<Entry> entries, List<String> members, List<Unknown> un
     }
 
     private static Limits ask(MemberCalls calls, String name, JsonObject request) {
-        return of(calls.askAll(name, request, json -> json));
+        return of(calls.askAll(name, request, Limits::ofMember));
     }
 
-    static Limits of(Answers<JsonObject> answers) {
+    static Limits ofMember(String member, JsonObject json) {
+        List<Entry> entries = json.getAsJsonArray("limits").asList().stream()
+                .map(JsonElement::getAsJsonObject).map(row ->
+                        new Entry(Limit.of(row), List.of(member), row.get("refused").getAsLong()))
+                .toList();
+        return new Limits(entries, List.of(member), !json.has("unsaved") ? List.of()
+                : List.of(new Unknown(member, "it applies its limits, but a restart would undo"
+                        + " the last change: " + json.get("unsaved").getAsString())));
+    }
+
+    static Limits of(Answers<Limits> answers) {
         Map<Limit, Entry> entries = new LinkedHashMap<>();
         List<String> members = new ArrayList<>();
         List<Unknown> unknown = new ArrayList<>(answers.unknown());
-        answers.forEach((member, json) -> {
-            members.add(member);
-            for (JsonElement row : json.getAsJsonArray("limits")) {
-                Limit limit = Limit.of(row.getAsJsonObject());
-                entries.merge(limit, new Entry(limit, List.of(member),
-                        row.getAsJsonObject().get("refused").getAsLong()), Entry::plus);
-            }
-            if (json.has("unsaved")) {
-                unknown.add(new Unknown(member, "it applies its limits, but a restart would undo"
-                        + " the last change: " + json.get("unsaved").getAsString()));
-            }
-        });
+        for (Limits one : answers.values()) {
+            one.entries.forEach(entry -> entries.merge(entry.limit, entry, Entry::plus));
+            members.addAll(one.members);
+            unknown.addAll(one.unknown);
+        }
         return new Limits(entries.values().stream().sorted(
                 Comparator.comparing((Entry entry) -> entry.limit().subject().kind())
                         .thenComparing(entry -> entry.limit().subject().name())).toList(),

@@ -1,7 +1,6 @@
 package kv.client.local;
 
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /// What the members of a cluster have answered.
 ///
@@ -12,12 +11,6 @@ public record Answers<T>(List<Answer<T>> all) {
     /// The answers that have arrived.
     public List<T> values() {
         return all.stream().flatMap(answer -> answer.value().stream()).toList();
-    }
-
-    /// Passes on each answer that has arrived, with the name of its member.
-    public void forEach(BiConsumer<String, T> action) {
-        all.forEach(answer -> answer.value()
-                .ifPresent(value -> action.accept(answer.member(), value)));
     }
 
     /// The members that have not answered.

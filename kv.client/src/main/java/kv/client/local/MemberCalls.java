@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
@@ -64,21 +64,23 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     /// Asks all members.
     ///
     /// @param name the path after `/kvd/`
-    /// @param parse reads the answer of one member
+    /// @param parse reads all of one member's answer, and is given that member's name. If it
+    ///     throws, the member is unknown
     /// @throws KvException if the members cannot be listed, or if none answers and one refuses the
     ///     caller or the request
-    public <T> Answers<T> askAll(String name, JsonObject request, Function<JsonObject, T> parse) {
+    public <T> Answers<T> askAll(
+            String name, JsonObject request, BiFunction<String, JsonObject, T> parse) {
         return askSome(_ -> true, name, request, parse);
     }
 
     /// Like [#askAll], but asks only the members with certain ids.
-    public <T> Answers<T> askSome(
-            LongPredicate ids, String name, JsonObject request, Function<JsonObject, T> parse) {
+    public <T> Answers<T> askSome(LongPredicate ids, String name, JsonObject request,
+            BiFunction<String, JsonObject, T> parse) {
         ClientCall call = context.get();
         List<Member> members = members(call).stream().filter(member -> ids.test(member.getID()))
                 .sorted(Comparator.comparing(MemberCalls::name)).toList();
         List<CompletableFuture<T>> asked = members.stream().map(member ->
-                start(() -> parse.apply(ask(member, name, request, call)))).toList();
+                start(() -> parse.apply(name(member), ask(member, name, request, call)))).toList();
         asked.forEach(one -> one.whenComplete((_, failure) -> {
             if (failure == null || refusal(failure).status() != StatusCode.UNAVAILABLE) {
                 asked.forEach(other -> other.orTimeout(AFTER_FIRST_MS, TimeUnit.MILLISECONDS));

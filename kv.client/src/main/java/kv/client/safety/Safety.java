@@ -35,25 +35,28 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
             return UNKNOWN;
         }
         try {
-            return of(calls.askSome(responding, "backup", new JsonObject(), Backup::of),
-                    calls.askSome(responding, "integrity", new JsonObject(), json -> json));
+            return of(calls.askSome(responding, "backup", new JsonObject(),
+                            (_, json) -> Backup.of(json)),
+                    calls.askSome(responding, "integrity", new JsonObject(), Safety::findings));
         } catch (KvException _) {
             return UNKNOWN;
         }
     }
 
-    static Safety of(Answers<Backup> backups, Answers<JsonObject> reports) {
-        List<Verdict> damage = new ArrayList<>();
-        reports.forEach((member, report) -> {
-            difference(report).ifPresent(damage::add);
-            if (report.get("logDamaged").getAsBoolean()) {
-                damage.add(new Verdict(Level.CONCERN, "The log of " + member + " is damaged, so it"
-                        + " may not start again.", "Replace it, or save a snapshot if it is the"
-                        + " only member.", List.of()));
-            }
-        });
+    static Safety of(Answers<Backup> backups, Answers<List<Verdict>> findings) {
         return new Safety(backups.values().stream().max(Comparator.comparing(Backup::writing)),
-                List.copyOf(damage));
+                findings.values().stream().flatMap(List::stream).toList());
+    }
+
+    static List<Verdict> findings(String member, JsonObject report) {
+        List<Verdict> found = new ArrayList<>();
+        difference(report).ifPresent(found::add);
+        if (report.get("logDamaged").getAsBoolean()) {
+            found.add(new Verdict(Level.CONCERN, "The log of " + member + " is damaged, so it may"
+                    + " not start again.", "Replace it, or save a snapshot if it is the only"
+                    + " member.", List.of()));
+        }
+        return found;
     }
 
     private static Optional<Verdict> difference(JsonObject report) {

@@ -2,11 +2,11 @@ package kv.client.traffic;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
@@ -59,28 +59,35 @@ public record Clients(Table users, Table addresses, Table prefixes,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static Clients read(MemberCalls calls) {
-        Answers<JsonObject> answers = calls.askAll("clients", new JsonObject(), json -> json);
-        return new Clients(table(answers, "users", "user"), table(answers, "addresses", "address"),
-                table(answers, "prefixes", "prefix"),
-                answers.values().size(), answers.unknown());
+        Answers<Clients> answers = calls.askAll("clients", new JsonObject(), Clients::ofMember);
+        List<Clients> each = answers.values();
+        return new Clients(sum(each, Clients::users), sum(each, Clients::addresses),
+                sum(each, Clients::prefixes), each.size(), answers.unknown());
     }
 
-    private static Table table(Answers<JsonObject> answers, String table, String nameField) {
+    private static Table sum(List<Clients> each, Function<Clients, Table> table) {
         Map<String, Row> rows = new LinkedHashMap<>();
-        List<Double> errors = new ArrayList<>();
-        answers.forEach((member, json) -> {
-            double seconds = Math.max(1, json.get("period_ns").getAsLong() / NS_PER_SECOND);
-            JsonObject requests = json.getAsJsonObject("requests").getAsJsonObject(table);
-            errors.add(requests.get("error").getAsLong() / seconds);
-            Stream.concat(
-                    rows(requests).map(row -> requests(row, nameField, seconds, member)),
-                    rows(json.getAsJsonObject("watchers").getAsJsonObject(table))
-                            .map(row -> watchers(row, nameField, member)))
-                    .forEach(row -> rows.merge(row.name(), row, Row::plus));
-        });
+        each.stream().map(table).flatMap(one -> one.rows().stream())
+                .forEach(row -> rows.merge(row.name(), row, Row::plus));
         return new Table(rows.values().stream().sorted(Comparator.comparingDouble(Row::load)
                 .thenComparingLong(Row::watchers).reversed().thenComparing(Row::name)).toList(),
-                errors.stream().mapToDouble(Double::doubleValue).sum());
+                each.stream().map(table).mapToDouble(Table::errorPerSecond).sum());
+    }
+
+    private static Clients ofMember(String member, JsonObject json) {
+        return new Clients(table(member, json, "users", "user"),
+                table(member, json, "addresses", "address"),
+                table(member, json, "prefixes", "prefix"), 1, List.of());
+    }
+
+    private static Table table(String member, JsonObject json, String table, String nameField) {
+        double seconds = Math.max(1, json.get("period_ns").getAsLong() / NS_PER_SECOND);
+        JsonObject requests = json.getAsJsonObject("requests").getAsJsonObject(table);
+        JsonObject watchers = json.getAsJsonObject("watchers").getAsJsonObject(table);
+        return new Table(Stream.concat(
+                rows(requests).map(row -> requests(row, nameField, seconds, member)),
+                rows(watchers).map(row -> watchers(row, nameField, member))).toList(),
+                requests.get("error").getAsLong() / seconds);
     }
 
     private static Stream<JsonObject> rows(JsonObject table) {

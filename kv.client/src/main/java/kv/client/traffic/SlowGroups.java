@@ -47,18 +47,21 @@ public record SlowGroups(List<Group> groups, long dropped,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static SlowGroups read(MemberCalls calls) {
-        Answers<JsonObject> answers = calls.askAll("slow", new JsonObject(), json -> json);
+        Answers<SlowGroups> answers = calls.askAll("slow", new JsonObject(), SlowGroups::ofMember);
         Map<List<String>, Group> groups = new LinkedHashMap<>();
-        answers.forEach((member, json) -> json.getAsJsonArray("groups").forEach(one -> {
-            Group group = group(one.getAsJsonObject(), member);
-            groups.merge(List.of(group.call, group.prefix, group.user, group.address),
-                    group, Group::plus);
-        }));
+        answers.values().stream().flatMap(one -> one.groups.stream()).forEach(group -> groups.merge(
+                List.of(group.call, group.prefix, group.user, group.address), group, Group::plus));
         return new SlowGroups(
                 groups.values().stream().sorted(Comparator.comparing(Group::total).reversed())
                         .toList(),
-                answers.values().stream().mapToLong(json -> json.get("dropped").getAsLong()).sum(),
+                answers.values().stream().mapToLong(SlowGroups::dropped).sum(),
                 answers.values().size(), answers.unknown());
+    }
+
+    private static SlowGroups ofMember(String member, JsonObject json) {
+        return new SlowGroups(json.getAsJsonArray("groups").asList().stream()
+                .map(one -> group(one.getAsJsonObject(), member)).toList(),
+                json.get("dropped").getAsLong(), 1, List.of());
     }
 
     private static Group group(JsonObject json, String member) {

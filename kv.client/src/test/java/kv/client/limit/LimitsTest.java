@@ -50,10 +50,11 @@ class LimitsTest {
         assertEquals(List.of(), commands(List.of(), row("a", 30_000, 0, 29_900)));
     }
 
-    private static Answer<JsonObject> answer(String member, int requests, String more) {
-        return new Answer<>(1, member, Optional.of(JsonParser.parseString("{limits: [{user: a,"
-                + " refused: 2, requests_per_second: " + requests + "}]" + more + "}")
-                .getAsJsonObject()), Optional.empty());
+    private static Answer<Limits> answer(String member, int requests, String more) {
+        JsonObject json = JsonParser.parseString("{limits: [{user: a, refused: 2,"
+                + " requests_per_second: " + requests + "}]" + more + "}").getAsJsonObject();
+        return new Answer<>(
+                1, member, Optional.of(Limits.ofMember(member, json)), Optional.empty());
     }
 
     @Test

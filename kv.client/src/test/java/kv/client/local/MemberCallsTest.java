@@ -12,15 +12,22 @@ import java.util.concurrent.CompletableFuture;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
 import kv.client.audit.AuditEntry;
 import kv.client.audit.AuditTrail;
+import kv.client.cluster.ClusterView;
+import kv.client.cluster.MemberView;
+import kv.client.limit.Limits;
+import kv.client.safety.Safety;
 import kv.client.traffic.Clients;
 import kv.client.traffic.SlowGroups;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three members without a quorum, at the URLs `a`, `b` and `c`.
 class MemberCallsTest implements ClientSession {
@@ -102,6 +109,24 @@ class MemberCallsTest implements ClientSession {
                 "b b", audit.replace("changed:N", "changed:0").replace("N", "2")));
         AuditEntry entry = AuditTrail.latest(calls, 9).at(9).orElseThrow();
         assertEquals("u1 from h:1 [/a/*, a .. f]", entry.who() + " " + entry.keys());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "{", "{}", "{period_ns:1,groups:[],records:[],limits:[{}]}",
+        "{period_ns:x,groups:[{}],records:[{time:x}],limits:null,dropped:0,lost:0}"})
+    void aMemberWhoseAnswerIsMalformedOrPartialIsUnknown(String answer) {
+        String whole = clients(1, 1, 1)
+                .replaceFirst("\\{", "{groups:[],dropped:0,records:[],lost:0,limits:[],");
+        responses.putAll(Map.of("a a", whole, "b b", answer, "c c", whole));
+        List<Unknown> unknown = List.of(new Unknown("m2", "its answer cannot be read"));
+        assertEquals(unknown, Clients.read(calls).unknown());
+        assertEquals(unknown, SlowGroups.read(calls).unknown());
+        assertEquals(unknown, AuditTrail.latest(calls, 9).unknown());
+        assertEquals(unknown, Limits.read(calls).unknown());
+        var leader = new MemberView(0xb, "m2", false, List.of("b"),
+                Optional.of(StatusResponse.getDefaultInstance()), Optional.empty());
+        assertEquals(Safety.UNKNOWN, Safety.read(calls, new ClusterView(Optional.empty(), 1, 0xb,
+                0xb, 1, 1, List.of(leader), List.of(), new ClusterView.Read(Optional.empty(), 0))));
     }
 
     @Override

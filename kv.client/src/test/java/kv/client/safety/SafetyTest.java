@@ -2,7 +2,6 @@ package kv.client.safety;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.time.Duration;
 import java.util.List;
@@ -73,11 +72,12 @@ class SafetyTest {
 
     @Test
     void damageNamesTheMember() {
-        List<JsonObject> reports = Stream.of(
+        List<List<Verdict>> reports = Stream.of(
                         "{revision: 9, different: [], majority: true, logDamaged: false}",
                         "{revision: 9, different: [m3], majority: true, logDamaged: true}",
                         "{revision: 9, different: [m2, m3], majority: false, logDamaged: false}")
-                .map(text -> JsonParser.parseString(text).getAsJsonObject()).toList();
+                .map(text -> JsonParser.parseString(text).getAsJsonObject())
+                .map(json -> Safety.findings("m1", json)).toList();
         assertEquals(List.of("The data of m3 differs from that of the others at revision 9.",
                 "The log of m1 is damaged, so it may not start again.",
                 "The data of m2, m3 differs at revision 9."),
