@@ -49,6 +49,28 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.server</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The library of the recorded plugin journal, in the version that it was built with. -->
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+      <version>5.0.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
       <scope>test</scope>

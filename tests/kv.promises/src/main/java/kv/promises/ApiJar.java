@@ -12,15 +12,18 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
 /// Records the public API of a module for comparisons with later versions. It writes a jar with the
@@ -47,24 +50,28 @@ public final class ApiJar {
         try (JarFile jar = new JarFile(module.toFile());
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(target))) {
             out.setLevel(Deflater.BEST_COMPRESSION);
-            Set<String> exported = exportedFolders(jar);
+            Set<String> exported = exports(module);
             jar.stream().filter(entry -> isOffered(entry, exported))
                     .forEach(entry -> copy(jar, entry, out));
         }
     }
 
-    private static Set<String> exportedFolders(JarFile jar) throws IOException {
-        try (InputStream descriptor = jar.getInputStream(jar.getEntry(MODULE))) {
-            return ModuleDescriptor.read(descriptor).exports().stream()
-                    .map(exports -> exports.source().replace('.', '/') + "/")
-                    .collect(Collectors.toSet());
-        }
+    /// The packages that a jar exports to all modules. A jar without a module descriptor offers
+    /// the package that has its name.
+    static Set<String> exports(Path jar) {
+        ModuleDescriptor module = ModuleFinder.of(jar).findAll().iterator().next().descriptor();
+        Stream<String> packages = module.isAutomatic()
+                ? module.packages().stream().filter(module.name()::equals)
+                : module.exports().stream().filter(exports -> !exports.isQualified())
+                        .map(ModuleDescriptor.Exports::source);
+        return packages.collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static boolean isOffered(JarEntry entry, Set<String> exported) {
         String name = entry.getName();
-        String folder = name.substring(0, name.lastIndexOf('/') + 1);
-        return name.equals(MODULE) || name.endsWith(".class") && exported.contains(folder);
+        String folder = name.substring(0, Math.max(0, name.lastIndexOf('/')));
+        return name.equals(MODULE)
+                || name.endsWith(".class") && exported.contains(folder.replace('/', '.'));
     }
 
     private void copy(JarFile jar, JarEntry entry, JarOutputStream out) {

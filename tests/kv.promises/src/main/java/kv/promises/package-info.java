@@ -4,9 +4,12 @@
 /// `tests/golden/released` records those versions. The tests compare the linked image with them:
 ///
 /// - `ReleasedDataIT` opens old data directories.
-/// - `ReleasedFeaturesIT` uses stored users, v2 keys, a key index, etcd's files and an export.
-/// - `ReleasedApiIT` compares exported packages, and runs an old plugin.
-/// - `ReleasedSurfaceIT` compares flags, variables, paths, commands, exit codes and metrics.
+/// - `ReleasedFeaturesIT` uses what else was stored, such as users, limits and exports.
+/// - `ReleasedBackupIT` restores old backups.
+/// - `ReleasedApiIT` compares exported packages.
+/// - `ReleasedPluginsIT` runs old plugins.
+/// - `ReleasedSurfaceIT` compares flags, variables, paths, commands, metrics and chart values.
+/// - `ReleasedCallsIT` compares the outcomes of calls, their audit records, counts and reports.
 ///
 /// [ApiJar] records the exported packages of a module.
 package kv.promises;

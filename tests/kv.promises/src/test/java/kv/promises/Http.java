@@ -19,8 +19,7 @@ final class Http {
     }
 
     static HttpResponse<String> get(URI url) throws IOException, InterruptedException {
-        return CLIENT.send(HttpRequest.newBuilder(url).build(),
-                HttpResponse.BodyHandlers.ofString());
+        return send(HttpRequest.newBuilder(url).build());
     }
 
     /// Sends the fields as a JSON object.
@@ -29,11 +28,16 @@ final class Http {
     static HttpResponse<String> post(URI url, String token, Map<String, String> fields)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
+                .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(new Gson().toJson(fields)));
         if (!token.isEmpty()) {
             request.header("Authorization", token);
         }
-        return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return send(request.build());
+    }
+
+    static HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
+        return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
     static JsonObject json(HttpResponse<String> response) {

@@ -1,7 +1,11 @@
 package kv.promises;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -9,16 +13,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import kv.integration.program.RunningServer;
 
-/// Reads the record of the released versions in `tests/golden/released`. Stateless.
+/// Reads the record of the released versions in `tests/golden/released`, and compares with it.
+/// With `-Dkvd.record=true`, a comparison first records what it has found. Stateless.
 final class Released {
 
     /// Size of a log segment. Recorded segments lack the zeros at their end, which are added again.
     private static final long SEGMENT_BYTES = 64_000_000;
 
+    private static final boolean RECORDING = Boolean.getBoolean("kvd.record");
     private static final Path FOLDER =
             Path.of(System.getProperty("kvd.root"), "tests", "golden", "released");
 
@@ -43,28 +52,61 @@ final class Released {
         }
     }
 
-    /// The last responses of the server that wrote a data directory.
-    static JsonObject responses(String name) throws IOException {
-        String json = Files.readString(file("data/" + name + ".json"));
-        return new Gson().fromJson(json, JsonObject.class);
+    /// The lines of a recorded file.
+    static List<String> lines(String name) throws IOException {
+        return Files.readAllLines(file(name));
     }
 
-    /// Opens the archive of a data directory.
+    /// Fails if a line of a recorded list is no longer offered. Additions are allowed.
+    static void assertOffered(String name, Set<String> offered) throws IOException {
+        SortedSet<String> recorded = new TreeSet<>(lines(name));
+        if (RECORDING) {
+            recorded.addAll(offered);
+            Files.write(file(name), recorded);
+        }
+        recorded.removeAll(offered);
+        assertEquals(Set.of(), recorded, name + " has these, which are missing or different now");
+    }
+
+    /// Fails unless a recorded file has exactly these lines.
+    static void assertSame(String name, List<String> found) throws IOException {
+        if (RECORDING) {
+            Files.write(file(name), found);
+        }
+        assertIterableEquals(lines(name), found, () -> name + " differs from\n"
+                + String.join("\n", found) + "\n");
+    }
+
+    /// The jar of a dependency of this module, such as `kv.raft`.
+    static Path onClassPath(String artifact) {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(jar -> jar.getFileName().toString().startsWith(artifact + "-"))
+                .findFirst().orElseThrow();
+    }
+
+    /// The JSON beside a data directory, a backup or an export: what its server answered last.
+    static JsonObject json(String name) throws IOException {
+        return new Gson().fromJson(Files.readString(file(name + ".json")), JsonObject.class);
+    }
+
+    /// Opens the archive of a data directory or a backup.
     static ZipFile archive(String name) throws IOException {
-        return new ZipFile(file("data/" + name + ".zip").toFile());
+        return new ZipFile(file(name + ".zip").toFile());
     }
 
     /// Restores a data directory as `data` in the folder, and starts a server on it.
     ///
-    /// @param name the directory's name, in the form `RELEASE/ENGINE-CASE`
+    /// @param name the directory's name, in the form `data/RELEASE/ENGINE-CASE`
     static RunningServer start(String name, Path folder, String... flags) throws IOException {
-        String engine = name.substring(name.indexOf('/') + 1, name.indexOf('-'));
+        String engine = name.substring(name.lastIndexOf('/') + 1, name.indexOf('-'));
         return RunningServer.start(unpack(name, folder.resolve("data")),
                 Stream.concat(Stream.of("--storage-engine", engine), Arrays.stream(flags))
                         .toArray(String[]::new));
     }
 
-    private static Path unpack(String name, Path target) throws IOException {
+    /// Unpacks a data directory or a backup.
+    static Path unpack(String name, Path target) throws IOException {
         try (ZipFile zip = archive(name)) {
             for (var entry : zip.stream().toList()) {
                 Path file = target.resolve(entry.getName());

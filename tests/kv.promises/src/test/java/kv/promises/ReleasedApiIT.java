@@ -13,24 +13,15 @@ import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
-import java.io.IOException;
-import java.lang.module.ModuleFinder;
-import java.lang.module.ModuleReference;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.integration.program.RunningServer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plugins that were compiled against a released version must work with this one.
+/// Programs that were compiled against a released version must still link with this one.
 @Timeout(180)
 class ReleasedApiIT {
 
@@ -51,38 +42,23 @@ class ReleasedApiIT {
         return Released.file("api/" + module + ".jar");
     }
 
-    private static Path built(String module) throws IOException {
-        String folder = module.equals("kv.tck") ? "kits/kv.tck" : module;
-        Path target = Path.of(System.getProperty("kvd.root"), folder, "target");
-        try (Stream<Path> files = Files.list(target)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).findFirst().orElseThrow();
-        }
-    }
-
     @ParameterizedTest
     @MethodSource("modules")
-    void exportedPackagesStayExported(String module) throws IOException {
-        Set<String> missing = exports(released(module));
-        missing.removeAll(exports(built(module)));
+    void exportedPackagesStayExported(String module) {
+        Set<String> missing = ApiJar.exports(released(module));
+        missing.removeAll(ApiJar.exports(Released.onClassPath(module)));
         assertEquals(Set.of(), missing);
     }
 
-    private static Set<String> exports(Path jar) {
-        ModuleReference module = ModuleFinder.of(jar).findAll().iterator().next();
-        return module.descriptor().exports().stream().filter(exports -> !exports.isQualified())
-                .map(exports -> exports.source())
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     @ParameterizedTest
     @MethodSource("modules")
-    void exportedTypesStillOfferAllThatTheyDid(String module) throws IOException {
+    void exportedTypesStillOfferAllThatTheyDid(String module) {
         Options options = Options.newDefault();
         options.setIgnoreMissingClasses(true);
         options.setAccessModifier(AccessModifier.PROTECTED);
         List<JApiClass> types = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                 .compare(new JApiCmpArchive(released(module).toFile(), "released"),
-                        new JApiCmpArchive(built(module).toFile(), "built"));
+                        new JApiCmpArchive(Released.onClassPath(module).toFile(), "built"));
         assertEquals(List.of(), types.stream().flatMap(ReleasedApiIT::breaks).toList());
     }
 
@@ -123,19 +99,5 @@ class ReleasedApiIT {
     /// have such a method, so it breaks them.
     private static boolean isNewDuty(String place, JApiCompatibilityChange change) {
         return NEW_DUTIES.contains(change.getType()) && !place.startsWith(GENERATED);
-    }
-
-    @Test
-    void anOldStoragePluginServes(@TempDir Path folder) throws IOException {
-        Path plugins = Files.createDirectories(folder.resolve("plugins"));
-        Files.copy(Released.file("plugin/filetree.jar"), plugins.resolve("filetree.jar"));
-        String[] flags = {"--plugin-dir", plugins.toString(), "--storage-engine", "filetree"};
-
-        try (RunningServer server = RunningServer.start(folder.resolve("data"), flags)) {
-            KeyClient.put(server, "key", "value");
-        }
-        try (RunningServer server = RunningServer.start(folder.resolve("data"), flags)) {
-            assertEquals("value", KeyClient.get(server, "key"));
-        }
     }
 }

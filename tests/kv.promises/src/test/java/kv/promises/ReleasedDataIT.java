@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedDataIT {
 
     static List<String> allDirectories() {
-        return Released.names("data", ".zip");
+        return Released.names("data", ".zip").stream().map(name -> "data/" + name).toList();
     }
 
     static List<String> directories() {

@@ -25,19 +25,22 @@ import kv.integration.wire.Rpc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a released version stored besides keys must keep its effect: users, the key index, v2 keys,
-/// the files of etcd, and exports.
+/// the files of etcd, limits, times of revisions, audit records, and exports.
 @Timeout(180)
 class ReleasedFeaturesIT {
 
-    private static final String USERS = "4c0bf616/rocksdb-users";
-    private static final String INDEX = "4c0bf616/mapdb-index";
-    private static final String V2 = "4c0bf616/rocksdb-v2";
-    private static final String TAKEOVER = "4c0bf616/rocksdb-takeover";
+    private static final String USERS = "data/4c0bf616/rocksdb-users";
+    private static final String INDEX = "data/4c0bf616/mapdb-index";
+    private static final String V2 = "data/4c0bf616/rocksdb-v2";
+    private static final String TAKEOVER = "data/4c0bf616/rocksdb-takeover";
+    private static final String LIMITS = "data/d9b154be/rocksdb-limits";
 
     /// The directories that this class opens, so that [ReleasedDataIT] need not.
-    static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER);
+    static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS);
 
     @TempDir
     private Path folder;
@@ -97,7 +100,7 @@ class ReleasedFeaturesIT {
 
     @Test
     void v2KeysAreServed() throws Exception {
-        JsonObject expected = Released.responses(V2).getAsJsonObject("v2");
+        JsonObject expected = Released.json(V2).getAsJsonObject("v2");
         assertFalse(expected.isEmpty());
         try (RunningServer server = Released.start(V2, folder, "--enable-v2")) {
             for (String path : expected.keySet()) {
@@ -125,17 +128,43 @@ class ReleasedFeaturesIT {
     }
 
     @Test
-    void exportIsImported() throws IOException {
+    void limitsTimesAndAuditRecordsAreKept() throws Exception {
+        JsonObject recorded = Released.json(LIMITS);
+        try (RunningServer server = Released.start(LIMITS, folder)) {
+            URI url = server.clientUrl();
+            assertEquals(recorded.get("limits"), report(url, "limits").get("limits"));
+            assertEquals(recorded.get("records"), report(url, "audit").get("records"));
+            assertEquals(recorded.get("spans"), report(url, "revision-times").get("spans"));
+
+            assertEquals(429, access(url, "", "range", "k0001"));
+            report(url, "lift-all-limits");
+            Served.assertWhole(LIMITS, server);
+        }
+    }
+
+    private static JsonObject report(URI url, String call) throws Exception {
+        HttpResponse<String> response = Http.post(url.resolve("/kvd/" + call), "", Map.of());
+        assertEquals(200, response.statusCode(), response.body());
+        return Http.json(response);
+    }
+
+    static List<String> exports() {
+        return Released.names("export", ".jsonl");
+    }
+
+    @ParameterizedTest
+    @MethodSource("exports")
+    void exportIsImported(String release) throws IOException {
+        String name = "export/" + release;
         try (RunningServer server = RunningServer.start(folder.resolve("data"));
                 Rpc client = new Rpc(server.clientUrl())) {
             Program shell = Program.run("kvsh", Map.of(), "",
                     List.of("--endpoints", server.clientUrl().toString(),
-                            "import", Released.file("export/4c0bf616.jsonl").toString()));
+                            "import", Released.file(name + ".jsonl").toString()));
             assertEquals(0, shell.exitCode(), shell.output());
 
             var keys = Served.keys(client);
-            String expected = Files.readString(Released.file("export/4c0bf616.json"));
-            assertEquals(new Gson().fromJson(expected, Map.class),
+            assertEquals(new Gson().fromJson(Released.json(name), Map.class),
                     keys.stream().map(Served.Row::of).collect(Collectors.toMap(
                             Served.Row::key, row -> Objects.toString(row.value(), ""))));
             assertEquals(List.of("/app/lock"), keys.stream().filter(key -> key.getLease() != 0)

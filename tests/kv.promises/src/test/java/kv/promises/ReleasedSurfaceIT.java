@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /// Scripts, service units, probes and dashboards for a released version must work with this one.
 /// The lists contain what any released image offered. `-Dkvd.record=true` adds what the image in
@@ -31,20 +34,11 @@ class ReleasedSurfaceIT {
     private static final String ANY_PORT = "http://127.0.0.1:0";
 
     private static List<String> recorded(String list) throws IOException {
-        return Files.readAllLines(Released.file("surface/" + list + ".txt"));
+        return Released.lines("surface/" + list + ".txt");
     }
 
-    /// Fails if something in the recorded list no longer exists. Additions are allowed.
     private static void compare(String list, SortedSet<String> offered) throws IOException {
-        if (Boolean.getBoolean("kvd.record")) {
-            SortedSet<String> all = new TreeSet<>(recorded(list));
-            all.addAll(offered);
-            Files.write(Released.file("surface/" + list + ".txt"), all);
-        }
-        SortedSet<String> missing = new TreeSet<>(recorded(list));
-        missing.removeAll(offered);
-        assertEquals(new TreeSet<>(), missing,
-                "part of the released version, but now missing or different");
+        Released.assertOffered("surface/" + list + ".txt", offered);
     }
 
     @ParameterizedTest
@@ -113,6 +107,14 @@ class ReleasedSurfaceIT {
     }
 
     @Test
+    void theChartHasItsValues() throws IOException {
+        Path file = Path.of(System.getProperty("kvd.root"), "jlink/deploy/chart/values.yaml");
+        Object values =
+                new Load(LoadSettings.builder().build()).loadFromString(Files.readString(file));
+        compare("chart-values", Surface.fields("Values", new Gson().toJsonTree(values)));
+    }
+
+    @Test
     void commandsHaveTheirOptions() throws IOException {
         SortedSet<String> shell = commands("kvsh-options");
         assertTrue(shell.contains("lease grant"));
@@ -131,7 +133,7 @@ class ReleasedSurfaceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "-h", "completion bash", "completion zsh",
-        "completion fish", "completion powershell"})
+        "completion fish", "completion powershell", "check --help", "plugins --help"})
     void commandsWithoutOptionsSucceed(String command) throws IOException {
         Program kvd = Program.run("kvd", Map.of(), "", List.of(command.split(" ")));
         assertEquals(0, kvd.exitCode(), kvd.output());

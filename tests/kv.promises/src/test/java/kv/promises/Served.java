@@ -44,8 +44,10 @@ import kv.integration.wire.Rpc;
 record Served(long revision, List<Row> kvs, List<Row> old, long hashkv, Set<Long> leases,
         Map<String, List<String>> users, Map<String, List<Grant>> roles) {
 
+    /// By how many revisions [#old] is older.
+    static final int OLDER = 100;
+
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
-    private static final int OLDER = 100;
 
     /// A key in etcd's JSON format, with bytes in Base64.
     record Row(String key, long create_revision, long mod_revision, long version, String value,
@@ -75,9 +77,14 @@ record Served(long revision, List<Row> kvs, List<Row> old, long hashkv, Set<Long
         roles = Objects.requireNonNullElse(roles, Map.of());
     }
 
-    /// Fails unless the server has all data of a recorded directory, and accepts a write.
+    /// The data of a recorded directory or backup.
+    static Served recorded(String name) throws IOException {
+        return new Gson().fromJson(Released.json(name), Served.class);
+    }
+
+    /// Fails unless the server has all recorded data, and accepts a write.
     static void assertWhole(String name, RunningServer server) throws IOException {
-        Served expected = new Gson().fromJson(Released.responses(name), Served.class);
+        Served expected = recorded(name);
         try (Rpc client = new Rpc(server.clientUrl())) {
             assertEquals(expected, of(client));
             client.unary("etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(ALL).build(),

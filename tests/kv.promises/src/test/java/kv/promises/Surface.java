@@ -1,6 +1,9 @@
 package kv.promises;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;
@@ -98,6 +101,29 @@ final class Surface {
         }
         return operation.getAsJsonArray("parameters").asList().stream()
                 .map(parameter -> parameter.getAsJsonObject().get("name").getAsString());
+    }
+
+    /// Returns a line `path type` for a JSON value and for all values in it.
+    static SortedSet<String> fields(String path, JsonElement json) {
+        SortedSet<String> found = new TreeSet<>();
+        if (json instanceof JsonObject object) {
+            object.asMap().forEach((name, value) -> found.addAll(fields(path + "." + name, value)));
+        } else if (json instanceof JsonArray array) {
+            array.forEach(element -> found.addAll(fields(path + "[]", element)));
+        }
+        found.add(path + " " + type(json));
+        return found;
+    }
+
+    private static String type(JsonElement json) {
+        return switch (json) {
+            case JsonObject _ -> "object";
+            case JsonArray _ -> "array";
+            case JsonPrimitive value when value.isString() -> "string";
+            case JsonPrimitive value when value.isBoolean() -> "boolean";
+            case JsonPrimitive value -> value.toString().matches("-?\\d+") ? "integer" : "number";
+            default -> "null";
+        };
     }
 
     /// Returns the options of `kvsh` itself, and the names and aliases of its commands.
