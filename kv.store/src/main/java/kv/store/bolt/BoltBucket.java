@@ -13,6 +13,7 @@ import kv.api.spi.storage.StorageReads.RowVisitor;
 public final class BoltBucket {
 
     private static final int MAX_DEPTH = 64;
+    private static final byte[] FIRST = {};
 
     private final BoltFile file;
     private final long root;
@@ -54,7 +55,12 @@ public final class BoltBucket {
     ///        row
     /// @throws BoltDamage if the file is damaged or the visitor rejects a row
     public void forEach(RowVisitor visitor) {
-        walk(new BitSet(), (leaf, i, key) -> leaf.bucket(i) || visit(visitor, leaf, i, key));
+        forEachFrom(FIRST, visitor);
+    }
+
+    /// Like [#forEach], without the rows before a key.
+    void forEachFrom(byte[] from, RowVisitor visitor) {
+        walk(new BitSet(), from, (leaf, i, key) -> leaf.bucket(i) || visit(visitor, leaf, i, key));
     }
 
     private static boolean visit(RowVisitor visitor, Page leaf, int i, byte[] key) {
@@ -65,15 +71,14 @@ public final class BoltBucket {
         }
     }
 
-    /// Finds the value of a key. Reads all rows before it, so use it only for small buckets.
+    /// Finds the value of a key.
     public Optional<byte[]> get(byte[] key) {
         List<byte[]> found = new ArrayList<>();
-        walk(new BitSet(), (leaf, i, at) -> {
-            int order = Arrays.compareUnsigned(at, key);
-            if (order == 0 && !leaf.bucket(i)) {
+        walk(new BitSet(), key, (leaf, i, at) -> {
+            if (Arrays.equals(at, key) && !leaf.bucket(i)) {
                 found.add(leaf.value(i));
             }
-            return order < 0;
+            return false;
         });
         return found.stream().findFirst();
     }
@@ -81,7 +86,7 @@ public final class BoltBucket {
     /// Names of the nested buckets, ascending.
     public List<byte[]> names() {
         List<byte[]> names = new ArrayList<>();
-        walk(new BitSet(), (leaf, i, key) -> {
+        walk(new BitSet(), FIRST, (leaf, i, key) -> {
             if (leaf.bucket(i)) {
                 names.add(key);
             }
@@ -93,12 +98,11 @@ public final class BoltBucket {
     /// Finds a nested bucket by its name.
     public Optional<BoltBucket> bucket(byte[] name) {
         List<BoltBucket> found = new ArrayList<>();
-        walk(new BitSet(), (leaf, i, key) -> {
-            int order = Arrays.compareUnsigned(key, name);
-            if (order == 0 && leaf.bucket(i)) {
+        walk(new BitSet(), name, (leaf, i, key) -> {
+            if (Arrays.equals(key, name) && leaf.bucket(i)) {
                 found.add(of(file, leaf, i, key));
             }
-            return order < 0;
+            return false;
         });
         return found.stream().findFirst();
     }
@@ -108,7 +112,7 @@ public final class BoltBucket {
     /// @param depth nesting depth of this bucket
     void check(BitSet seen, int depth) {
         List<BoltBucket> within = new ArrayList<>();
-        walk(seen, (leaf, i, key) -> {
+        walk(seen, FIRST, (leaf, i, key) -> {
             if (!leaf.bucket(i)) {
                 leaf.value(i);
             } else if (inline != null || depth > MAX_DEPTH) {
@@ -121,8 +125,8 @@ public final class BoltBucket {
         within.forEach(bucket -> bucket.check(seen, depth + 1));
     }
 
-    private void walk(BitSet seen, TreeWalk.Visitor visitor) {
-        TreeWalk walk = new TreeWalk(file, seen, visitor);
+    private void walk(BitSet seen, byte[] from, TreeWalk.Visitor visitor) {
+        TreeWalk walk = new TreeWalk(file, seen, from, visitor);
         if (inline == null) {
             walk.walk(root);
         } else {

@@ -6,7 +6,7 @@ import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.schema.MetaRows;
 
-/// The rows of a database file. Every call reads its table from the start.
+/// The rows of a database file. Like [BoltFile], for one thread at a time.
 ///
 /// @param file an open file. If it is damaged, calls throw [kv.store.bolt.BoltDamage]
 public record BoltRows(BoltFile file) implements StorageReads {
@@ -18,10 +18,8 @@ public record BoltRows(BoltFile file) implements StorageReads {
 
     @Override
     public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-        bucket(table).ifPresent(bucket -> bucket.forEach((key, value) ->
-                Arrays.compareUnsigned(key, from) < 0
-                        || (to == null || Arrays.compareUnsigned(key, to) < 0)
-                                && visitor.row(key, value)));
+        bucket(table).ifPresent(bucket -> bucket.forEachFrom(from, (key, value) ->
+                (to == null || Arrays.compareUnsigned(key, to) < 0) && visitor.row(key, value)));
     }
 
     private Optional<BoltBucket> bucket(Table table) {

@@ -14,6 +14,7 @@ final class TreeWalk {
 
     private final BoltFile file;
     private final BitSet seen;
+    private final byte[] from;
     private final Visitor visitor;
     private byte[] last;
 
@@ -27,9 +28,11 @@ final class TreeWalk {
     }
 
     /// @param seen pages already visited, which must not occur again; updated by the traversal
-    TreeWalk(BoltFile file, BitSet seen, Visitor visitor) {
+    /// @param from the elements before this key are skipped, and so are their pages
+    TreeWalk(BoltFile file, BitSet seen, byte[] from, Visitor visitor) {
         this.file = file;
         this.seen = seen;
+        this.from = from;
         this.visitor = visitor;
     }
 
@@ -46,7 +49,7 @@ final class TreeWalk {
             }
             bounds.check(leaf, i, key);
             last = key;
-            if (!visitor.element(leaf, i, key)) {
+            if (Arrays.compareUnsigned(key, from) >= 0 && !visitor.element(leaf, i, key)) {
                 return false;
             }
         }
@@ -69,7 +72,8 @@ final class TreeWalk {
             if (next != null && Arrays.compareUnsigned(key, next) >= 0) {
                 throw page.damage(i, key, "a key that is not less than the next one");
             }
-            if (!walk(page.child(i), new Bounds(key, next), depth + 1)) {
+            boolean skipped = next != null && Arrays.compareUnsigned(next, from) <= 0;
+            if (!skipped && !walk(page.child(i), new Bounds(key, next), depth + 1)) {
                 return false;
             }
             key = next;

@@ -42,7 +42,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
                 .orElseGet(() -> new Keys(keys.read(RestoredKeys.threads(plan)), keys.newest())));
     }
 
-    /// Reads each table in one scan, on this thread, for rows in which a scan cannot seek.
+    /// Reads each table in one scan, on this thread, for rows that only one thread may read.
     public static Restored sequentially(StorageReads rows, MemoryPlan plan) {
         return from(rows, 0, plan, keys -> new Keys(keys.readInOneScan(), keys.newest()));
     }

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.file.DiskFiles;
+import kv.store.schema.BigEndian;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,28 @@ class BoltStreamTest {
             Tables tables = random(random);
             Path file = write(tables, pageSizes[round % pageSizes.length], random);
             readBack(tables, file, "round " + round);
+        }
+    }
+
+    @Test
+    void findsTheRowsFromAnyKeyOn() throws IOException {
+        SplittableRandom random = new SplittableRandom(12);
+        Tables tables = new Tables();
+        for (int i = 0; i < 6_000; i += 2) {
+            tables.rows.get(Table.KEY).put(BigEndian.of(i), BigEndian.of(-i));
+        }
+        try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, write(tables, 1024, random))) {
+            var rows = new BoltRows(file);
+            for (int i = 0; i <= 6_000; i++) {
+                byte[] key = BigEndian.of(i);
+                assertArrayEquals(tables.get(Table.KEY, key), rows.get(Table.KEY, key));
+                byte[][] first = {null};
+                rows.scan(Table.KEY, key, null, (found, _) -> {
+                    first[0] = found;
+                    return false;
+                });
+                assertArrayEquals(tables.rows.get(Table.KEY).ceilingKey(key), first[0]);
+            }
         }
     }
 
