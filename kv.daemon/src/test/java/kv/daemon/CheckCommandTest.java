@@ -16,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kv.member.storage.takeover.EtcdTakeover;
+import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.wal.WalDirectory;
@@ -100,6 +102,18 @@ class CheckCommandTest {
     void asksForTheDirectoryOfAMissingLog() throws IOException {
         Files.move(data.resolve("member/wal"), data.resolve("member/elsewhere"));
         assertHas(check(ExitCode.REFUSED), "contains no log", "Next: check --wal-dir");
+    }
+
+    @Test
+    void findsTheFilesOfEtcdAfterARollback() throws IOException {
+        try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, data)) {
+            EtcdTakeover.run(DiskFiles.INSTANCE, directory,
+                    WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()),
+                    Fixtures.engine("rocksdb"), () -> { });
+        }
+        Files.write(EtcdGuard.path(data),
+                Files.readAllBytes(EtcdGuard.path(DataDirectory.etcdOriginal(data))));
+        assertHas(check(ExitCode.REFUSED), "etcd was started", "has the same history");
     }
 
     @Test

@@ -25,11 +25,12 @@ record DirectorySnapshot(
     /// @return the storage version of the snapshot; empty before 3.6
     String save(Path dataDirectory, Path target) throws IOException {
         try (StoppedDirectory member = StoppedDirectory.open(dataDirectory, state.walDirectory())) {
-            if (member.ofEtcd()) {
-                throw SnapshotFailure.because(dataDirectory + " is a data directory of etcd. Next:"
-                        + " copy " + member.database() + " and restore it with --skip-hash-check.");
-            }
             if (member.directory().engine().isEmpty()) {
+                if (member.ofEtcd()) {
+                    throw SnapshotFailure.because(dataDirectory + " is a data directory of etcd."
+                            + " Next: copy " + member.database()
+                            + " and restore it with --skip-hash-check.");
+                }
                 return fromLog(member, "the file member/storage-engine is missing", target);
             }
             try (ReadOnlyEngine stored = member.engine(engine, providers)) {

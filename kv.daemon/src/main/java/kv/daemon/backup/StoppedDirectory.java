@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.storage.ReadOnlyEngine;
+import kv.member.storage.takeover.MixedDirectory;
 import kv.member.storage.takeover.ReturnInPlace;
 import kv.member.storage.takeover.StrayDatabase;
 import kv.store.file.DataDirectory;
@@ -59,16 +60,19 @@ public record StoppedDirectory(DataDirectory directory, WalDirectory log) implem
 
     /// Finds the plugin of the storage engine that has written the directory.
     ///
-    /// @throws StoreRefusal if the directory does not belong to kvd
+    /// @throws StoreRefusal if the directory or its log does not belong to kvd
     public StorageProvider provider(EngineOptions options, Providers providers) throws IOException {
+        Optional<StorageProvider> provider =
+                directory.engine().map(engine -> options.provider(engine, providers));
+        if (provider.isPresent()) {
+            new MixedDirectory(FILES, directory, log, provider.get(), options.options()).refuse();
+        }
         if (ofEtcd()) {
             throw new StoreRefusal(directory.root(), "is a data directory of etcd",
-                    directory.engine().isEmpty()
-                            ? "use etcdutl, or start kvd on it once, which takes it over."
-                            : "use etcdutl. kvd has run here too, and its data is still there.");
+                    "use etcdutl, or start kvd on it once, which takes it over.");
         }
-        return options.provider(directory.engine().orElseThrow(() -> new StoreRefusal(
-                directory.root(), "contains no data of kvd", "check --data-dir.")), providers);
+        return provider.orElseThrow(() ->
+                new StoreRefusal(directory.root(), "contains no data of kvd", "check --data-dir."));
     }
 
     /// Opens the storage engine for reading.

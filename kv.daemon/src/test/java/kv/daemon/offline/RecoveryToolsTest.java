@@ -236,7 +236,7 @@ class RecoveryToolsTest {
         Files.copy(kvd.resolve("etcd-original/member/snap/db"), kvd.resolve("member/snap/db"),
                 StandardCopyOption.REPLACE_EXISTING);
         Map<String, Integer> before = Fixtures.tree(kvd);
-        says("is a data directory of etcd", run(1, "defrag", "--data-dir", kvd));
+        says("etcd was started on this directory", run(1, "defrag", "--data-dir", kvd));
         assertEquals(before, Fixtures.tree(kvd));
 
         Files.write(kvd.resolve("member/snap/db"), new byte[0]);

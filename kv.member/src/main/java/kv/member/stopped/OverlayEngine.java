@@ -9,12 +9,16 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
+import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
+import kv.store.bolt.EngineLoader;
 import kv.store.rows.UnfinishedRevision;
 
 /// An engine that keeps its commits in memory, on top of another one that is only read. It hides an
@@ -29,9 +33,25 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
 
     /// @param base must not change; the caller closes it
     OverlayEngine(StorageEngine base) {
+        this(base, UnfinishedRevision.hiddenIn(base), base.lastCommit());
+    }
+
+    /// Has the rows that [EngineLoader] would load from a database file.
+    OverlayEngine(BoltFile file, EngineLoader.Contents contents) {
+        this(new EmptyEngine(), new BoltRows(file), new CommitPoint(1, contents.consistentIndex()));
+        for (Table table : contents.left()) {
+            baseRows.scan(table, new byte[0], null, (key, _) -> {
+                changes.get(table).put(key, null);
+                return true;
+            });
+        }
+        contents.added().forEach(row -> changes.get(row.table()).put(row.key(), row.value()));
+    }
+
+    private OverlayEngine(StorageEngine base, StorageReads baseRows, CommitPoint last) {
         this.base = base;
-        baseRows = UnfinishedRevision.hiddenIn(base);
-        last = base.lastCommit();
+        this.baseRows = baseRows;
+        this.last = last;
         for (Table table : Table.values()) {
             changes.put(table, new TreeMap<>(Arrays::compareUnsigned));
         }
@@ -97,9 +117,8 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
 
     @Override
     public StorageSnapshot snapshot() {
-        OverlayEngine copy = new OverlayEngine(base);
+        OverlayEngine copy = new OverlayEngine(base, baseRows, last);
         changes.forEach((table, rows) -> copy.changes.get(table).putAll(rows));
-        copy.last = last;
         return copy;
     }
 

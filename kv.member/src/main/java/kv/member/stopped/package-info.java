@@ -4,6 +4,7 @@
 /// Read [StoppedState][kv.member.stopped.StoppedState] first. `LogReplay` applies the entries with
 /// the code of a running member, and `OverlayEngine` keeps their changes in memory.
 /// [Replay][kv.member.stopped.Replay] applies them to a real engine instead, for a restore.
+/// [TrialReplay][kv.member.stopped.TrialReplay] tells whether entries lead to an engine's data.
 ///
 /// Not here: opening the engine (kv.member.storage), reading a damaged log (kv.store.wal), and the
 /// commands (kv.daemon).

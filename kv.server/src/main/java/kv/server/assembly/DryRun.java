@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.auth.token.TokenOptions;
 import kv.member.config.BackupConfig;
@@ -19,6 +20,7 @@ import kv.member.config.MemberConfig;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
 import kv.member.peer.RemoteCluster;
+import kv.member.storage.takeover.MixedDirectory;
 import kv.member.storage.takeover.TakeoverPreview;
 import kv.member.version.Program;
 import kv.server.flags.Flags;
@@ -120,11 +122,13 @@ public final class DryRun {
 
     private StorageProvider engine(PluginCatalog plugins) throws IOException {
         StorageProvider provider = ServerAssembler.engine(config, plugins).provider();
-        provider.open(Files.createDirectory(scratch.resolve("engine")),
-                ServerAssembler.memoryPlan(config).engineOptions(config.storage().options()))
-                .close();
+        provider.open(Files.createDirectory(scratch.resolve("engine")), engineOptions()).close();
         findings.ok("plugins", "storage engine " + provider.name());
         return provider;
+    }
+
+    private StorageOptions engineOptions() {
+        return ServerAssembler.memoryPlan(config).engineOptions(config.storage().options());
     }
 
     private void backup(PluginCatalog plugins, BackupConfig backup) throws IOException {
@@ -142,23 +146,33 @@ public final class DryRun {
     }
 
     private TakeoverPreview data(StorageProvider provider) throws IOException {
-        requireEtcd();
+        requireEtcd(provider);
         TakeoverPreview preview = TakeoverPreview.read(FILES, root, log, provider, running);
         findings.ok("data", "member " + Long.toHexString(preview.memberId()) + " of etcd, "
                 + (running ? "running" : "stopped") + ", without keys of the v2 API");
         return preview;
     }
 
-    private void requireEtcd() throws IOException {
+    private void requireEtcd(StorageProvider provider) throws IOException {
         boolean member = DataDirectoryKind.of(root) == DataDirectoryKind.MEMBER;
-        if (member && (EtcdGuard.is(FILES, EtcdGuard.path(root))
-                || FILES.exists(DataDirectory.engineRecord(root)))) {
+        boolean guarded = member && EtcdGuard.is(FILES, EtcdGuard.path(root));
+        if (guarded || member && FILES.exists(DataDirectory.engineRecord(root))) {
+            if (!guarded) {
+                refuseMixed(provider);
+            }
             throw new StoreRefusal(root, "is a data directory of kvd",
                     "check it with kvd verify; there is nothing to take over.");
         }
         if (!member || !FILES.exists(EtcdGuard.path(root))) {
             throw new StoreRefusal(root, "contains no data of etcd",
                     "give the --data-dir of etcd, and run this as its user.");
+        }
+    }
+
+    private void refuseMixed(StorageProvider provider) throws IOException {
+        try (DataDirectory directory = DataDirectory.openReadOnly(FILES, root)) {
+            directory.claimEngine(provider.name()); // only compares, since an engine is recorded
+            new MixedDirectory(FILES, directory, log, provider, engineOptions()).refuse();
         }
     }
 

@@ -97,15 +97,16 @@ public final class EtcdTakeover implements AutoCloseable {
         if (directory.engine().isEmpty()) {
             original.restoreDatabase();
             pending = EtcdGuard.databaseIn(files, directory.root());
-        } else if (!original.incomplete()) {
-            StrayDatabase.refuse(files, directory.root());
         }
         if (pending) {
             load(log);
-        } else if (directory.engine().isPresent() || !log.holdsLog()) {
+            return;
+        }
+        if (directory.engine().isPresent() || !log.holdsLog()) {
             // A record that was lost is written again only when the engine has been checked.
             directory.claimEngine(provider.name());
         }
+        new MixedDirectory(files, directory, log, provider, options).refuse();
     }
 
     private void load(WalDirectory log) throws IOException {

@@ -14,6 +14,7 @@ import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.SparseCopy;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
+import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
 
 /// Keeps the files of the etcd member in `<data-dir>/etcd-original`, which is a complete data
@@ -70,8 +71,14 @@ final class OriginalFiles {
     }
 
     /// Whether a takeover has kept the log, but not yet the database.
-    boolean incomplete() {
+    private boolean incomplete() {
         return files.exists(kept) && !files.exists(database(original));
+    }
+
+    /// Whether a takeover is incomplete, and no program has continued the log since.
+    boolean interrupted(WalDirectory log) {
+        return incomplete() && ReadableLog.read(log).last()
+                .equals(ReadableLog.read(WalDirectory.of(files, kept.resolve("wal"))).last());
     }
 
     /// Where etcd's database is now, if it is kept or about to be.

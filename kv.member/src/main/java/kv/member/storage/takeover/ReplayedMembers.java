@@ -126,7 +126,7 @@ final class ReplayedMembers {
 
     /// Whether the log has all entries after an index. It lacks some if it was restarted after a
     /// later snapshot.
-    private static boolean continuesAfter(WalContents found, long index) {
+    static boolean continuesAfter(WalContents found, long index) {
         return found.earlier().isEmpty() ? found.last().index() <= index
                 : found.earlier().getFirst().index() <= index + 1;
     }

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import kv.store.file.DataDirectory;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
@@ -37,7 +36,6 @@ public final class ReturnInPlace {
     private static final String NEW = "new";
     /// Has the path of the log, if that is outside of the data directory.
     private static final String LOG = "wal-dir";
-    private static final String POSITION = "[0-9a-f]{16}-[0-9a-f]{16}";
 
     /// Writes the member's data as a directory of etcd.
     @FunctionalInterface
@@ -112,8 +110,8 @@ public final class ReturnInPlace {
     public Optional<Path> finish() throws IOException {
         Optional<Path> renamed = Optional.empty();
         if (unfinished(files, directory.root())) {
-            StrayDatabase.refuse(files, directory.root());
             WalDirectory log = log();
+            refuseDataOfEtcd(log);
             deleteEngine();
             renamed = new OriginalFiles(files, directory.root()).retire();
             replaceLog(log);
@@ -122,6 +120,17 @@ public final class ReturnInPlace {
         deleteStaged();
         directory.deleteLock();
         return renamed;
+    }
+
+    /// The log may be etcd's too then, and step 4 would delete it.
+    private void refuseDataOfEtcd(WalDirectory log) throws IOException {
+        if (StrayDatabase.hasData(files, directory.root())) {
+            throw new StoreRefusal(EtcdGuard.path(directory.root()), "shows that etcd was started"
+                    + " on this directory before the return was finished, or that its files were"
+                    + " copied here", "move all files in " + directory.snapDirectory() + " and "
+                    + log.path() + " to another place, and keep them: they have the data of that"
+                    + " etcd. Then run this command again, which continues with the data of kvd.");
+        }
     }
 
     private WalDirectory log() throws IOException {
@@ -138,26 +147,12 @@ public final class ReturnInPlace {
 
     /// Deletes the record of the engine last, because it has the name of the files.
     private void deleteEngine() throws IOException {
-        Optional<String> engine = directory.engine();
-        if (engine.isPresent()) {
-            deleteAll(directory.memberDirectory(),
-                    Pattern.quote(engine.get()) + "(\\." + POSITION + ")?");
-            deleteAll(directory.snapDirectory(), POSITION + "\\.snap\\.db(\\.tmp)?");
-            files.delete(DataDirectory.savedIndex(directory.root()));
-            files.delete(DataDirectory.unfinishedIndex(directory.root()));
-            for (Path times : DataDirectory.revisionTimes(directory.root())) {
-                files.delete(times);
+        if (directory.engine().isPresent()) {
+            for (Path part : EngineParts.in(files, directory)) {
+                files.deleteTree(part);
             }
             files.syncDirectory(directory.memberDirectory());
             directory.forgetEngine();
-        }
-    }
-
-    private void deleteAll(Path parent, String pattern) throws IOException {
-        for (String name : files.list(parent)) {
-            if (name.matches(pattern)) {
-                files.deleteTree(parent.resolve(name));
-            }
         }
     }
 

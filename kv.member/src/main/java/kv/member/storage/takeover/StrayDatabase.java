@@ -11,25 +11,12 @@ import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
-import kv.store.file.StoreRefusal;
 
 /// A database of etcd in a directory that belongs to kvd. etcd and its tools create one where the
 /// guard is missing, even if they then fail. Stateless.
 public final class StrayDatabase {
 
     private StrayDatabase() {
-    }
-
-    /// Checks that a directory of kvd has no data of etcd. A database without rows is none.
-    ///
-    /// @throws StoreRefusal if it has
-    public static void refuse(FileAccess files, Path dataDirectory) throws IOException {
-        if (hasData(files, dataDirectory)) {
-            throw new StoreRefusal(EtcdGuard.path(dataDirectory),
-                    "shows that etcd was started on this directory after kvd",
-                    "move the file away to continue with the data of kvd. To continue with that of"
-                            + " etcd, start etcd, save a snapshot and restore it.");
-        }
     }
 
     /// Whether the place of the guard has a database with rows, or a file that cannot be read as

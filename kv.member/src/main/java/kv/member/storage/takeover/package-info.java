@@ -8,6 +8,8 @@
 /// that the operator can return to etcd. [ReturnInPlace] gives the directory back, and
 /// [ReturnToEtcd] marks one whose member has returned with another.
 ///
+/// [MixedDirectory] refuses a directory in which etcd has run after kvd.
+///
 /// [TakeoverPreview] makes the same checks for a dry run.
 ///
 /// kvd continues etcd's log in place, because both have the same format (kv.store.wal). Not here:
