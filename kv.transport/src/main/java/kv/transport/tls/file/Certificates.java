@@ -2,6 +2,7 @@ package kv.transport.tls.file;
 
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
@@ -14,6 +15,8 @@ import java.util.Set;
 
 /// Reads certificates and revocation lists.
 public final class Certificates {
+
+    private static final byte DER_SEQUENCE = 0x30;
 
     private Certificates() {
     }
@@ -48,25 +51,37 @@ public final class Certificates {
         return CertificateParser.parse(encoded);
     }
 
-    /// Reads the serial numbers of the revoked certificates from a revocation list (CRL), in PEM or
-    /// DER.
+    /// Reads the serial numbers of the revoked certificates from revocation lists (CRL), in PEM or
+    /// DER. Nothing is skipped, because a list that is missed admits its certificates.
     ///
-    /// @throws BadTlsFile if the file is not a revocation list
+    /// @throws BadTlsFile if the file has anything but complete lists
     public static Set<BigInteger> revoked(TlsFile file) throws BadTlsFile {
         Set<BigInteger> serials = new HashSet<>();
-        for (Pem part : Pem.read(file)) {
-            try {
-                var list = (X509CRL) CertificateParser.javaFactory()
-                        .generateCRL(new ByteArrayInputStream(part.bytes()));
-                if (list.getRevokedCertificates() != null) {
-                    list.getRevokedCertificates().forEach(
-                            entry -> serials.add(entry.getSerialNumber()));
-                }
-            } catch (CRLException e) {
-                throw new BadTlsFile(file, "not a certificate revocation list: " + e.getMessage());
+        try {
+            for (Pem part : Pem.readWhole(file)) {
+                addRevoked(part.bytes(), serials);
             }
+        } catch (CRLException e) {
+            throw new BadTlsFile(file, "not a certificate revocation list: " + e.getMessage());
         }
         return serials;
+    }
+
+    /// Reads one list in DER after the other. Only white space may follow the last.
+    private static void addRevoked(byte[] lists, Set<BigInteger> serials) throws CRLException {
+        int end = new String(lists, StandardCharsets.ISO_8859_1).stripTrailing().length();
+        var in = new ByteArrayInputStream(lists);
+        do {
+            // Java would search anything else for PEM, and skip what it does not know.
+            if (in.available() == 0 || lists[lists.length - in.available()] != DER_SEQUENCE) {
+                throw new CRLException("neither DER nor a complete PEM block");
+            }
+            var list = (X509CRL) CertificateParser.javaFactory().generateCRL(in);
+            if (list.getRevokedCertificates() != null) {
+                list.getRevokedCertificates()
+                        .forEach(entry -> serials.add(entry.getSerialNumber()));
+            }
+        } while (lists.length - in.available() < end);
     }
 
     /// Reads the authorities of the system.

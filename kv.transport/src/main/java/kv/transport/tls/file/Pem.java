@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -27,14 +28,40 @@ record Pem(String label, byte[] bytes) {
     private static final Pattern BLOCK = Pattern.compile("(?dm)^-----BEGIN (?<label>.*)-----"
             + "[ \\t]*\\r?\\n(?<headers>(?:[^:\\n]*+:.*\\n)*+)(?<base64>[A-Za-z0-9+/= \\t\\r\\n]*+)"
             + "^-----END \\k<label>-----[ \\t]*\\r?$");
+    private static final Pattern BOUNDARY = Pattern.compile("(?dm)^(?!#).*-----(BEGIN|END)");
+    private static final Pattern TEXT = Pattern.compile("(?dm)^(?!#).*\\S");
     private static final int BASE64_GROUP = 4;
 
     /// Reads all blocks of a file.
     ///
     /// @throws BadTlsFile if the file cannot be read
     static List<Pem> read(TlsFile file) throws BadTlsFile {
+        return parse(content(file));
+    }
+
+    /// Like [#read], for a file in which no block may be missed. Text may precede a block, and
+    /// lines that begin with `#` may be anywhere.
+    ///
+    /// @throws BadTlsFile also if a block is malformed, or the file ends before a further one
+    static List<Pem> readWhole(TlsFile file) throws BadTlsFile {
+        byte[] content = content(file);
+        List<Pem> blocks = parse(content);
+        String[] between = BLOCK.split(new String(content, StandardCharsets.ISO_8859_1), -1);
+        if (between.length == 1) {
+            return blocks; // no PEM
+        }
+        boolean undecoded = blocks.getFirst().label.isEmpty() || blocks.size() < between.length - 1;
+        if (undecoded || Arrays.stream(between).anyMatch(text -> BOUNDARY.matcher(text).find())
+                || TEXT.matcher(between[between.length - 1]).find()) {
+            throw new BadTlsFile(file, "has an incomplete or malformed PEM block, or text after the"
+                    + " last one");
+        }
+        return blocks;
+    }
+
+    private static byte[] content(TlsFile file) throws BadTlsFile {
         try {
-            return parse(Files.readAllBytes(file.path()));
+            return Files.readAllBytes(file.path());
         } catch (NoSuchFileException e) {
             throw new BadTlsFile(file, "no such file");
         } catch (IOException e) {

@@ -176,6 +176,47 @@ class TlsFilesTest {
         assertEquals(java.util.Set.of(serial), Certificates.revoked(bytes));
     }
 
+    /// A list that revokes one new certificate, as a text of one character for each byte.
+    private String revocationList(String name, boolean der) throws IOException {
+        authority.revoke(authority.issue(name, name));
+        Pem list = Pem.read(new TlsFile("crl", directory.resolve("crl.pem"))).getFirst();
+        return der ? new String(list.bytes(), StandardCharsets.ISO_8859_1)
+                : "Revokes " + name + "\n" + list.text();
+    }
+
+    private int countRevoked(String content) throws IOException {
+        return Certificates.revoked(new TlsFile("--client-crl-file", Files.writeString(
+                directory.resolve("lists"), content, StandardCharsets.ISO_8859_1))).size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusesRevocationListsThatAreCutAnywhereButBetweenThem(boolean der) throws IOException {
+        String first = revocationList("a", der);
+        String both = first + revocationList("b", der);
+        for (int length = 0; length <= both.length(); length++) {
+            String cut = both.substring(0, length);
+            String ended = der || cut.endsWith("\n") ? cut : cut + "\n";
+            if (ended.equals(first) || ended.equals(both)) {
+                assertEquals(ended.equals(both) ? 2 : 1, countRevoked(cut));
+            } else {
+                assertThrows(BadTlsFile.class, () -> countRevoked(cut), "cut at " + length);
+            }
+        }
+    }
+
+    @Test
+    void skipsNoRevocationListUnlessItIsAComment() throws IOException {
+        String first = revocationList("a", false);
+        String second = revocationList("b", false);
+        for (String spoiled : List.of(second.indent(1), second.substring(0, 100) + "\n",
+                second.replaceFirst("\nM", "\n"), second.replaceFirst("\nM", "\n?"),
+                second.replace("-----BEGIN", "BEGIN"))) {
+            assertThrows(BadTlsFile.class, () -> countRevoked(spoiled + first), spoiled);
+        }
+        assertEquals(1, countRevoked(first + "\n" + second.replaceAll("(?m)^", "# ")));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
