@@ -102,6 +102,11 @@ class ClusterReaderTest {
         }
 
         @Override
+        public boolean takesLogin(String url) {
+            return url.startsWith("https:");
+        }
+
+        @Override
         public boolean awaitConnected() {
             return true;
         }
@@ -131,6 +136,16 @@ class ClusterReaderTest {
                 .build());
         assertEquals(Optional.of("no way to https://b:2379"),
                 reader.read().members().getLast().silence());
+    }
+
+    @Test
+    void asksAMemberAtAUrlThatTakesTheLogin() {
+        cluster.answers.put("memberList", MemberListResponse.newBuilder()
+                .addMembers(ScriptedCluster.member(SECOND, "b").toBuilder()
+                        .addClientURLs("https://b:2379")).build());
+        MemberView member = reader.read().members().getLast();
+        assertEquals(Optional.of("no way to https://b:2379"), member.silence());
+        assertEquals(List.of("https://b:2379", "http://b:2379"), member.clientUrls());
     }
 
     @Test

@@ -3,6 +3,7 @@ package kv.client.cluster;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -143,7 +144,7 @@ public final class ClusterReader {
             return refused(new KvException(StatusCode.UNAVAILABLE, "it has not started yet"));
         }
         try {
-            return status(session.servicesOf(member.getClientURLs(0)));
+            return status(session.servicesOf(urls(member).getFirst()));
         } catch (KvException unreachable) {
             return refused(unreachable);
         }
@@ -155,9 +156,15 @@ public final class ClusterReader {
         return refused;
     }
 
-    private static MemberView view(Member member, AwaitedReply<StatusResponse> asked) {
+    /// A member may advertise URLs with and without TLS.
+    private List<String> urls(Member member) {
+        return member.getClientURLsList().stream()
+                .sorted(Comparator.comparing(url -> !session.takesLogin(url))).toList();
+    }
+
+    private MemberView view(Member member, AwaitedReply<StatusResponse> asked) {
         return new MemberView(member.getID(), member.getName(), member.getIsLearner(),
-                List.copyOf(member.getClientURLsList()), answered(asked), failure(asked));
+                urls(member), answered(asked), failure(asked));
     }
 
     private static MemberView alone(long id, StatusResponse status) {

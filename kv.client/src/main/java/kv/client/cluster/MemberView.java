@@ -10,7 +10,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 /// @param id the member's id
 /// @param name the member's name; empty until it has started once
 /// @param learner whether the member is a learner, which has no vote
-/// @param clientUrls the member's advertised client URLs
+/// @param clientUrls the member's advertised client URLs; those that take the user's login first
 /// @param status the member's status; empty if it did not respond
 /// @param silence the reason why the member did not respond; empty if it did
 public record MemberView(

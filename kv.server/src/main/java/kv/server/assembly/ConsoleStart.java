@@ -84,6 +84,11 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
         }
 
         @Override
+        public boolean takesLogin(String url) {
+            return members.takesLogin(url);
+        }
+
+        @Override
         public String page(String endpoint, String path) {
             return members.page(endpoint, path);
         }
@@ -149,17 +154,21 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
 
     /// The certificate of the member's own port is not checked, because the connection does not
     /// leave this process. Other members get the tokens of users too, so theirs are checked if
-    /// there is an authority.
+    /// there is an authority, and they need TLS if this member advertises it.
     private static ClientSession connect(ClientProvider client, ServerConfig config, URI url) {
         TlsSettings caller = config.security().client().caller();
         Optional<Path> certificate = caller.certificate().map(TlsFile::path);
         Optional<Path> key = caller.key().map(TlsFile::path);
         Optional<Path> authorities = caller.authorities().map(TlsFile::path);
-        ClientOptions options = ClientOptions.to(List.of(url.toString()));
-        ClientSession own = client.connect(
-                options.with(new ClientTls(certificate, key, Optional.empty(), true)));
-        return authorities.isEmpty() ? own : new Sessions(own, client.connect(
-                options.with(new ClientTls(certificate, key, authorities, false))));
+        ClientSession own = client.connect(ClientOptions.to(List.of(url.toString()))
+                .with(new ClientTls(certificate, key, Optional.empty(), true)));
+        URI chosen = TlsPorts.secure(url) ? url : config.cluster().advertiseClient().stream()
+                .filter(advertised -> "https".equals(advertised.getScheme()))
+                .findFirst().orElse(url);
+        var tls = new ClientTls(certificate, key, authorities, authorities.isEmpty());
+        return authorities.isEmpty() && chosen.equals(url) ? own
+                : new Sessions(own,
+                        client.connect(ClientOptions.to(List.of(chosen.toString())).with(tls)));
     }
 
     private static <P> Plugin<P> first(List<Plugin<P>> plugins, String kind) {

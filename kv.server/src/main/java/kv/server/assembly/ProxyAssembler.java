@@ -60,7 +60,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
                 Math.clamp(config.process().proxy().connectMs(), 0, Integer.MAX_VALUE),
                 () -> toMembers).over(plugins.byScheme()).throughSystemProxies());
         HttpProxy proxy = assembly.add(Part.MEMBER, HttpProxy.open(
-                config.process().proxy(), directory(), () -> discovery.peerUrls(config),
+                config, directory(), () -> discovery.peerUrls(config),
                 new RemoteCluster(network, MEMBERS_TIMEOUT_MS), forwarder, metrics.registry()));
         List<HttpHandler> handlers = new ArrayList<>(proxy.handlers());
         metrics.handler().ifPresent(handlers::add);

@@ -17,6 +17,12 @@ public interface ClientSession extends AutoCloseable {
     ///         scheme
     Services servicesOf(String endpoint);
 
+    /// Whether a token or a password may be sent to a URL from the list of members. It may not if
+    /// the session's endpoints have TLS and the URL has none; such a call then fails.
+    default boolean takesLogin(String url) {
+        return true;
+    }
+
     /// Requests a page such as `/metrics` from an endpoint over HTTP and returns it. Blocks.
     ///
     /// @throws KvException if it is unreachable or refuses the request

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
+import kv.net.Url;
 
 /// The client URLs of the cluster's members, in random order so that proxies spread their requests.
 /// A URL at which a request failed is not used for some time. Any thread.
@@ -18,18 +19,23 @@ final class Endpoints {
 
     private final Clock clock;
     private final long failureWaitNs;
+    private final boolean tls;
     private final Map<URI, Long> failedAtNs = new ConcurrentHashMap<>();
     private volatile List<URI> all = List.of();
 
     /// @param failureWaitMs time for which a URL is not used after a failed request
-    Endpoints(Clock clock, long failureWaitMs) {
+    /// @param tls whether clients can reach the proxy with TLS
+    Endpoints(Clock clock, long failureWaitMs, boolean tls) {
         this.clock = clock;
+        this.tls = tls;
         this.failureWaitNs = TimeUnit.MILLISECONDS.toNanos(failureWaitMs);
     }
 
-    /// Replaces all URLs. Each may be used again.
+    /// Replaces all URLs. Each may be used again. Passwords that arrive with TLS are passed on
+    /// without it only if no member has TLS, because the proxy is then meant to end it.
     void replace(List<URI> urls) {
-        List<URI> mixed = new ArrayList<>(urls);
+        List<URI> secure = urls.stream().filter(url -> Url.of(url).secure()).toList();
+        List<URI> mixed = new ArrayList<>(tls && !secure.isEmpty() ? secure : urls);
         Collections.shuffle(mixed);
         failedAtNs.clear();
         all = List.copyOf(mixed);

@@ -14,9 +14,11 @@ import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.ProcessConfig;
+import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.peer.RemoteCluster;
+import kv.net.Url;
 import kv.transport.forward.Forwarder;
 import kv.transport.http.PlainText;
 
@@ -47,15 +49,17 @@ public final class HttpProxy implements AutoCloseable {
     /// @param cluster requests the list of members from a member
     /// @param client passes requests on to members
     /// @param metrics counts requests
-    public static HttpProxy open(ProcessConfig.Proxy config, Path directory,
+    public static HttpProxy open(ServerConfig server, Path directory,
             Supplier<List<URI>> initial, RemoteCluster cluster, Forwarder client,
             MetricRegistry metrics) {
+        ProcessConfig.Proxy config = server.process().proxy();
         var file = new ClusterFile(directory);
         Optional<List<URI>> kept = file.read();
         List<URI> peerUrls = kept.orElseGet(initial);
         LOG.info(kept.isPresent() ? "proxy using peer URLS from cluster file"
                 : "proxy using peer URLS", "peer-urls", peerUrls);
-        var endpoints = new Endpoints(Clock.SYSTEM, config.failureWaitMs());
+        var endpoints = new Endpoints(Clock.SYSTEM, config.failureWaitMs(),
+                server.listen().client().stream().anyMatch(url -> Url.of(url).secure()));
         var search = new MemberSearch(cluster, file, endpoints, peerUrls, config.refreshMs());
         search.start(Clock.SYSTEM);
         return new HttpProxy(config, endpoints, search, client, metrics);

@@ -2,12 +2,15 @@ package kv.server.http.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.config.ProcessConfig;
+import kv.member.loop.Clock;
 import kv.member.peer.Network;
 import kv.member.peer.RemoteCluster;
+import kv.server.flags.Flags;
 import kv.transport.forward.Forwarder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,13 +20,28 @@ class HttpProxyTest {
     /// As in etcd, `--proxy-dial-timeout 0` turns the timeout off.
     @Test
     void startsWithoutTimeouts(@TempDir Path directory) throws Exception {
-        var config = new ProcessConfig.Proxy(
-                ProcessConfig.ProxyMode.ON, false, 5_000, 30_000, 0, 0);
-        try (HttpProxy proxy = HttpProxy.open(config, directory, List::of,
+        var run = (Flags.Request.Run) Flags.read(List.of("--proxy=on", "--proxy-dial-timeout=0",
+                "--proxy-read-timeout=0"), Map.of(), (_, _) -> false);
+        try (HttpProxy proxy = HttpProxy.open(run.config(), directory, List::of,
                 new RemoteCluster(Network.NONE, 1_000), new Forwarder(null),
                 MetricRegistry.none())) {
             assertEquals(2, proxy.handlers().size());
         }
+    }
+
+    @Test
+    void withTlsItAvoidsUrlsWithoutIfThereAreOthers() {
+        URI plain = URI.create("http://a:2379");
+        URI secure = URI.create("https://a:2379");
+        var withTls = new Endpoints(Clock.SYSTEM, 0, true);
+        withTls.replace(List.of(plain, secure));
+        assertEquals(List.of(secure), withTls.available());
+        withTls.replace(List.of(plain));
+        assertEquals(List.of(plain), withTls.available());
+
+        var without = new Endpoints(Clock.SYSTEM, 0, false);
+        without.replace(List.of(plain, secure));
+        assertEquals(2, without.available().size());
     }
 
     @Test

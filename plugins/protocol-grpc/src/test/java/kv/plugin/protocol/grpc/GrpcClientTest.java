@@ -48,6 +48,26 @@ class GrpcClientTest {
         assertFalse(postInClear("https://127.0.0.1:1", ClientCall.unlimited()).contains("TLS"));
     }
 
+    @Test
+    void makesNoGrpcCallWithALoginInClearUnlessTheUserHasNamedThatEndpoint() {
+        ClientCall plain = ClientCall.within(Duration.ofSeconds(10));
+        ClientCall signed = plain.with(Map.of("token", "secret"));
+        assertTrue(rangeInClear(signed, "https://127.0.0.1:1").contains("has no TLS"));
+        assertFalse(rangeInClear(plain, "https://127.0.0.1:1").contains("has no TLS"));
+        assertFalse(rangeInClear(signed, "http://127.0.0.2:1").contains("has no TLS"));
+        assertFalse(rangeInClear(signed, "https://127.0.0.1:1", "http://127.0.0.1:1")
+                .contains("has no TLS"));
+    }
+
+    private String rangeInClear(ClientCall call, String... chosen) {
+        try (var session = new GrpcClientProvider().connect(ClientOptions.to(List.of(chosen)))) {
+            var reply = new AwaitedReply<RangeResponse>();
+            session.servicesOf("http://127.0.0.1:1").find(KvService.class).orElseThrow()
+                    .range(call, RangeRequest.getDefaultInstance(), reply);
+            return assertThrows(KvException.class, reply::await).getMessage();
+        }
+    }
+
     private String postInClear(String chosen, ClientCall call) {
         try (ClientSession session = to(chosen)) {
             return assertThrows(KvException.class, () ->

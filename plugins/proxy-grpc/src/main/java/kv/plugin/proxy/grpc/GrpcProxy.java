@@ -124,8 +124,9 @@ final class GrpcProxy {
         thread.scheduleWithFixedDelay(members::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
         long syncMs = flags.duration("endpoints-auto-sync-interval").toMillis();
         if (syncMs > 0) {
+            ClientSession first = sessions.get(endpoints.getFirst());
             thread.scheduleWithFixedDelay(
-                    () -> synchronize(members), syncMs, syncMs, TimeUnit.MILLISECONDS);
+                    () -> synchronize(members, first), syncMs, syncMs, TimeUnit.MILLISECONDS);
         }
         return members;
     }
@@ -148,17 +149,14 @@ final class GrpcProxy {
     }
 
     /// Replaces the configured endpoints by the client URLs of the current members.
-    private void synchronize(Members members) {
+    ///
+    /// @param first the session of the first configured endpoint, which decides about TLS
+    private void synchronize(Members members, ClientSession first) {
         members.next().service(ClusterService.class).memberList(ClientCall.within(CALL_LIMIT),
                 MemberListRequest.getDefaultInstance(), new Reply<>() {
                     @Override
                     public void complete(MemberListResponse list) {
-                        List<String> urls = list.getMembersList().stream()
-                                .filter(member -> !member.getIsLearner())
-                                .flatMap(member -> member.getClientURLsList().stream()).toList();
-                        if (!urls.isEmpty()) {
-                            members.use(urls);
-                        }
+                        members.follow(list, first::takesLogin);
                     }
 
                     @Override

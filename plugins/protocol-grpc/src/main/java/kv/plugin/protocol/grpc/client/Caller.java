@@ -8,8 +8,10 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.method.Bidirectional;
@@ -29,18 +31,31 @@ final class Caller {
     private static final String CANCELLED = "context canceled";
 
     private final Channel channel;
+    private final Function<CallContext, Optional<KvException>> guard;
     private final Map<Method<?, ?, ?>, MethodDescriptor<?, ?>> descriptors =
             new ConcurrentHashMap<>();
 
     Caller(Channel channel) {
+        this(channel, _ -> Optional.empty());
+    }
+
+    /// @param guard returns the reason if a call must not be sent
+    Caller(Channel channel, Function<CallContext, Optional<KvException>> guard) {
         this.channel = channel;
+        this.guard = guard;
+    }
+
+    private Optional<KvException> refusal(CallContext context) {
+        return context.cancelled() ? Optional.of(new KvException(StatusCode.CANCELED, CANCELLED))
+                : guard.apply(context);
     }
 
     /// Makes a call with one request and one response.
     <Q extends MessageLite, R extends MessageLite> void call(
             Unary<?, Q, R> method, CallContext context, Q request, Reply<R> reply) {
-        if (context.cancelled()) {
-            reply.fail(new KvException(StatusCode.CANCELED, CANCELLED));
+        Optional<KvException> refused = refusal(context);
+        if (refused.isPresent()) {
+            reply.fail(refused.get());
             return;
         }
         ClientCall<Q, R> call = start(
@@ -54,8 +69,9 @@ final class Caller {
     <Q extends MessageLite, R extends MessageLite> void stream(
             ServerStreaming<?, Q, R> method, CallContext context, Q request,
             ReplyStream<R> reply) {
-        if (context.cancelled()) {
-            reply.fail(new KvException(StatusCode.CANCELED, CANCELLED));
+        Optional<KvException> refused = refusal(context);
+        if (refused.isPresent()) {
+            reply.fail(refused.get());
             return;
         }
         var answers = new StreamedAnswers<>(reply);
@@ -79,6 +95,9 @@ final class Caller {
     /// Makes a call with a stream of requests and a stream of responses.
     <Q extends MessageLite, R extends MessageLite> RequestSink<Q> open(
             Bidirectional<?, Q, R> method, CallContext context, ReplyStream<R> reply) {
+        guard.apply(context).ifPresent(refused -> {
+            throw refused;
+        });
         var answers = new StreamedAnswers<>(reply);
         ClientCall<Q, R> call = start(method, MethodType.BIDI_STREAMING, context, answers);
         answers.begin(call);

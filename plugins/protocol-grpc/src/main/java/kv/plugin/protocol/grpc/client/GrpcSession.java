@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.AuthService;
+import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.ClusterService;
 import kv.api.service.ElectionService;
@@ -26,6 +28,7 @@ import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
+import kv.net.Url;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.Transports;
 
@@ -66,12 +69,32 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public Services services() {
-        return over(any());
+        return over(new Caller(any()));
     }
 
     @Override
     public Services servicesOf(String endpoint) {
-        return over(channel(new Route(endpoint, parse(endpoint).url().secure())));
+        Channel channel = channel(new Route(endpoint, parse(endpoint).url().secure()));
+        return over(options.endpoints().contains(endpoint) ? new Caller(channel)
+                : new Caller(channel, call -> refusal(endpoint, call)));
+    }
+
+    @Override
+    public boolean takesLogin(String url) {
+        try {
+            Url target = parse(url).url();
+            return !secure || target.secure() || target.isUnix();
+        } catch (KvException unusable) {
+            return false;
+        }
+    }
+
+    /// Why a call must not go to a URL from the list of members, which the user has not chosen.
+    private Optional<KvException> refusal(String url, CallContext call) {
+        return call.metadata("token").or(() -> call.metadata("authorization"))
+                .filter(_ -> !takesLogin(url))
+                .map(_ -> new KvException(StatusCode.UNAVAILABLE, url + " has no TLS, so the login"
+                        + " is not sent there: advertise an https URL"));
     }
 
     private List<Endpoint> parse(List<String> endpoints) {
@@ -86,8 +109,7 @@ public final class GrpcSession implements ClientSession {
         }
     }
 
-    private static Services over(Channel channel) {
-        var caller = new Caller(channel);
+    private static Services over(Caller caller) {
         return Services.none()
                 .with(KvService.class, new RemoteKv(caller))
                 .with(WatchService.class, new RemoteWatch(caller))
@@ -162,12 +184,9 @@ public final class GrpcSession implements ClientSession {
     @Override
     public String post(String endpoint, String path, String json, ClientCall call) {
         Endpoint target = parse(endpoint);
-        // The URL may come from the list of members, which the user has not chosen.
-        if (secure && !target.url().secure() && !target.url().isUnix()
-                && call.metadata("token").or(() -> call.metadata("authorization")).isPresent()) {
-            throw new KvException(StatusCode.UNAVAILABLE, endpoint + " has no TLS, so the login is"
-                    + " not sent there: advertise an https URL");
-        }
+        refusal(endpoint, call).ifPresent(refused -> {
+            throw refused;
+        });
         return pages().post(target, path, json, call);
     }
 

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.ClientCall;
@@ -70,6 +72,17 @@ public final class Members {
                 .orElseGet(() -> new Member(endpoint, connect.apply(endpoint)))).toList();
         if (!Set.copyOf(all).equals(Set.copyOf(known))) {
             log.info("using the endpoints", "endpoints", endpoints);
+        }
+    }
+
+    /// Uses the client URLs of the voters in a list, unless none of them can be used.
+    ///
+    /// @param takesLogin whether the tokens and passwords of clients may be sent to a URL
+    public void follow(MemberListResponse list, Predicate<String> takesLogin) {
+        List<String> urls = list.getMembersList().stream().filter(member -> !member.getIsLearner())
+                .flatMap(member -> member.getClientURLsList().stream()).filter(takesLogin).toList();
+        if (!urls.isEmpty()) {
+            use(urls);
         }
     }
 

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.CallContext;
 import kv.api.service.MaintenanceService;
@@ -57,6 +59,15 @@ class MembersTest {
         assertEquals(List.of(), logged);
         members.check();
         assertEquals(List.of("stopped using the endpoint a"), logged);
+    }
+
+    @Test
+    void followsOnlyUrlsThatTakeALogin() {
+        MemberListResponse list = MemberListResponse.newBuilder().addMembers(
+                Member.newBuilder().addClientURLs("http://b").addClientURLs("https://b")).build();
+        members.follow(list, _ -> false);
+        members.follow(list, url -> url.startsWith("https:"));
+        assertEquals(List.of("using the endpoints [a]", "using the endpoints [https://b]"), logged);
     }
 
     @Test
