@@ -144,7 +144,7 @@ class RolledBackTest {
     @Test
     void theAdviceLeadsToTheDataOfKvd() throws IOException {
         rollBack(RESTORED, 10, 30);
-        move(refusedStart(), "without later writes, move (.*?) out of");
+        move(refusedStart(), "without later writes, move (.*?) to another");
         Path file = temp.resolve("kvd.db");
         run(0, "snapshot", "save", file, "--allow-damage", "--data-dir", data);
         run(0, "snapshot", "restore", file, "--data-dir", temp.resolve("new"));

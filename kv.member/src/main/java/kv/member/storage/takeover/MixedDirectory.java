@@ -106,7 +106,8 @@ public record MixedDirectory(FileAccess files, DataDirectory directory, WalDirec
 
     private String kvdsData() {
         return "For the data in kvd's storage engine, without later writes, move " + log.path()
-                + " and " + database() + " out of the data directory, run `kvd snapshot save FILE"
-                + " --allow-damage --data-dir " + directory.root() + "`, and restore that file.";
+                + (files.exists(database()) ? " and " + database() : "")
+                + " to another place, run `kvd snapshot save FILE --allow-damage --data-dir "
+                + directory.root() + "`, and restore that file.";
     }
 }
