@@ -8,7 +8,7 @@ members: 3
 clusterState: new
 clusterDomain: cluster.local
 
-# The memory of each member. Of 512Mi, keys may take 132 MB; of 2Gi, 520 MB. See "Sizing" in
+# The memory of each member. Of 512Mi, keys may take 132 MB; of 2Gi, 522 MB. See "Sizing" in
 # docs/memory.md.
 memory: 2Gi
 # A request only: a limit would delay heartbeats.

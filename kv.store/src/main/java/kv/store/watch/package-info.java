@@ -19,8 +19,8 @@
 /// - a catch-up, with previous pairs: 8 MB or one revision ([kv.store.watch.event.HistoryScan]);
 /// - the previous pairs of a new batch: 8 MB; the rest is read from storage
 ///   ([kv.store.watch.event.PrevValues]);
-/// - one revision with its previous pairs: an eighth of the heap ([WatchLimits]);
-/// - responses queued for slow clients: 4 MB per stream, and an eighth of the heap in total
+/// - one revision with its previous pairs: the share `events` of the heap ([WatchLimits]);
+/// - responses queued for slow clients: 4 MB per stream, and the share `events` in total
 ///   ([WatchStream]).
 ///
 /// Not here: parsing of requests, permissions (kv.member.service), and sockets.

@@ -61,6 +61,7 @@ class BackupPageIT {
             server.destroyForcibly().onExit().join();
             page.run(CLUSTER);
             page.run(CLUSTER);
+            page.run(CLUSTER);
             start(CLUSTER);
             assertKeys();
             assertTrue(member.status().getHeader().getRevision() > 1_000_000_000);

@@ -1,6 +1,7 @@
 package kv.integration.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -38,6 +39,8 @@ class RecoveryPageIT {
     private Etcdctl etcdctl;
     private Path directory;
     private Process server;
+    /// The list of the first cluster, with the id that its token gives.
+    private String members;
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
@@ -55,6 +58,7 @@ class RecoveryPageIT {
             member.start("--initial-cluster", ClusterMember.initialCluster(List.of(member)));
             member.awaitLeader();
             put("first");
+            members = ask("member", "list");
             member.stop();
             member.start();
             member.awaitLeader();
@@ -115,10 +119,13 @@ class RecoveryPageIT {
         assertEquals(0, backup.onExit().join().exitValue());
         stop();
         page.run("Disk full");
-        for (int i = 0; i < 3; i++) {
+        Path original = Files.createDirectory(directory.resolve("etcd-original"));
+        for (int i = 0; i < 4; i++) {
             page.run(RESTORE);
         }
         start(RESTORE);
+        assertTrue(Files.notExists(original));
+        assertNotEquals(members, ask("--user", "root:secret", "member", "list"));
         ask("--user", "root:secret", "auth", "disable");
         put("fifth");
         stop();
