@@ -23,7 +23,6 @@ import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
-import kv.transport.http.PlainText;
 import kv.transport.peer.SnapshotSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,8 +92,9 @@ class PeerLinksTest {
         AtomicInteger posts = new AtomicInteger();
         try (var one = TestMember.open(1); TestPort two = new TestPort().with("/raft", exchange -> {
             if (!exchange.method().equals("POST")) {
-                PlainText.notFound(exchange);
-            } else if (posts.incrementAndGet() == 1) {
+                return; // a refused stream would make the member inactive, at any moment
+            }
+            if (posts.incrementAndGet() == 1) {
                 exchange.respond(204, Map.of(), new byte[0]);
             } else {
                 exchange.stream(200, Map.of()).breakOff();
