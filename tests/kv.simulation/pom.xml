@@ -33,6 +33,7 @@
       --add-exports kv.store/kv.store.restore=kv.simulation
       --add-exports kv.member/kv.member=kv.simulation
       --add-exports kv.member/kv.member.archive=kv.simulation
+      --add-exports kv.member/kv.member.call=kv.simulation
       --add-exports kv.member/kv.member.backup=kv.simulation
       --add-exports kv.member/kv.member.stopped=kv.simulation
       --add-exports kv.member/kv.member.apply=kv.simulation
@@ -139,6 +140,8 @@
             <arg>kv.member/kv.member=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.archive=kv.simulation</arg>
+            <arg>--add-exports</arg>
+            <arg>kv.member/kv.member.call=kv.simulation</arg>
             <arg>--add-exports</arg>
             <arg>kv.member/kv.member.backup=kv.simulation</arg>
             <arg>--add-exports</arg>

@@ -22,6 +22,7 @@ module kv.member {
     exports kv.member.archive to kv.daemon;
     exports kv.member.audit to kv.server;
     exports kv.member.auth.token to kv.server;
+    exports kv.member.call to kv.server;
     exports kv.member.cluster to kv.server, kv.daemon;
     exports kv.member.cluster.bootstrap to kv.server;
     exports kv.member.cluster.dns to kv.server, kv.daemon;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kv.api.service.MaintenanceService;
 import kv.member.audit.Audit;
+import kv.member.call.Origin;
 import kv.member.local.LocalCall;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
@@ -38,15 +39,15 @@ public final class BackgroundTasks {
                         .map(Object::toString).toList());
         checks = new MemberChecks(member);
         sampler = new ObservedMember(member, context.reads()).sampler();
-        services.tracking().localCalls()
+        services.localCalls()
                 .add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
-        loops.add(services.gate());
+        loops.add(services.gate().availability());
         loops.add(context.pool().stalls().loop());
         loops.add(services.versions());
         loops.add(new VersionMetric(member.world().metrics(),
                 () -> context.cluster().membership().version()).loop());
         loops.addAll(checks.monitor(
-                services.unchecked().find(MaintenanceService.class).orElseThrow(),
+                services.guarded(Origin.PROCESS).find(MaintenanceService.class).orElseThrow(),
                 context.reads(), context.proposer()).loops());
         loops.add(new IndexSaver(new IndexSaver.Parts(index, member.state().store(),
                 () -> member.loops().engine().sizes().totalBytes(),
@@ -54,10 +55,10 @@ public final class BackgroundTasks {
                 member.world().limits().unsavedBytes()));
         var integrity = new MemberIntegrity(member, context.pool());
         loops.addAll(integrity.loops());
-        services.tracking().localCalls()
+        services.localCalls()
                 .add(LocalCall.forUsers("integrity", (_, _) -> integrity.report()));
         if (member.config().compaction().enabled()) {
-            loops.add(compactor(member, context, services.tracking().audit(), thread));
+            loops.add(compactor(member, context, services.gate().audit(), thread));
         }
         if (member.config().timing().initialTickAdvance()
                 && !member.loops().raft().campaignsAtStart()) {

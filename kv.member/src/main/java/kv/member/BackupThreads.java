@@ -34,7 +34,7 @@ final class BackupThreads implements AutoCloseable {
                 Thread.ofPlatform().name("kvd-backup-target").daemon().factory());
         calls.allowCoreThreadTimeOut(true);
         writer = member.backUpTo(target, calls, thread);
-        member.services().tracking().localCalls()
+        member.services().localCalls()
                 .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
     }
 

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.UnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmMember;
@@ -19,6 +18,7 @@ import kv.api.service.Services;
 import kv.api.spi.backup.BackupTarget;
 import kv.member.apply.Alarms;
 import kv.member.audit.Audit;
+import kv.member.call.Origin;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
@@ -178,28 +178,23 @@ public final class KvServer implements RunningMember {
     }
 
     @Override
-    public Services services() {
-        return member.services().gated();
-    }
-
-    @Override
-    public Services measuredServices(UnaryOperator<Services> measure) {
-        return member.services().measured(measure);
+    public Services services(Origin origin) {
+        return member.services().guarded(origin);
     }
 
     @Override
     public LocalCalls localCalls() {
-        return member.services().tracking().localCalls();
+        return member.services().localCalls();
     }
 
     /// The audit, which has no sinks until the caller adds them.
     public Audit audit() {
-        return member.services().tracking().audit();
+        return member.services().gate().audit();
     }
 
     /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
     public void forgetClients() {
-        member.services().tracking().traffic().clear();
+        member.services().gate().traffic().clear();
     }
 
     @Override

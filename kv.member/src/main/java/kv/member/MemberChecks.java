@@ -11,6 +11,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
+import kv.member.call.OwnCall;
 import kv.member.command.PendingProposal;
 import kv.member.command.Proposer;
 import kv.member.log.Log;
@@ -68,7 +69,7 @@ final class MemberChecks {
     private static CompletableFuture<MemberHash> own(
             MaintenanceService maintenance, long revision) {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
-        maintenance.hashKv(ClientCall.unlimited(),
+        maintenance.hashKv(new OwnCall(),
                 HashKVRequest.newBuilder().setRevision(revision).build(), new Reply<>() {
                     @Override
                     public void complete(HashKVResponse hash) {

@@ -3,6 +3,7 @@ package kv.member;
 import java.util.Map;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.call.Trace;
 import kv.member.loop.Clock;
 import kv.member.peer.Network;
 import kv.raft.model.RandomSource;
@@ -21,21 +22,22 @@ import kv.store.memory.MemberMemory;
 /// @param limits internal size limits
 /// @param memory the plan of the member's memory, and its use
 /// @param authenticators the authentication plugins by name, in the order in which they are asked
+/// @param traces decides which calls are traced
 public record MemberEnvironment(
         FileAccess files, Clock clock, RandomSource random, MetricRegistry metrics,
         Network network, ConsensusInterceptor interceptor, InternalLimits limits,
-        MemberMemory memory, Map<String, Authenticator> authenticators) {
+        MemberMemory memory, Map<String, Authenticator> authenticators, Trace.Starter traces) {
 
-    /// The environment of a server: no interceptor, no plugins and the default limits.
+    /// An environment with the default limits, and without interceptor, plugins and traces.
     public MemberEnvironment(FileAccess files, Clock clock, RandomSource random,
             MetricRegistry metrics, Network network, MemberMemory memory) {
         this(files, clock, random, metrics, network, ConsensusInterceptor.NONE,
-                InternalLimits.of(memory.plan()), memory, Map.of());
+                InternalLimits.of(memory.plan()), memory, Map.of(), Trace.Starter.NONE);
     }
 
-    /// Returns this environment with authentication plugins.
-    public MemberEnvironment with(Map<String, Authenticator> plugins) {
-        return new MemberEnvironment(
-                files, clock, random, metrics, network, interceptor, limits, memory, plugins);
+    /// Returns this environment with authentication plugins and traces.
+    public MemberEnvironment with(Map<String, Authenticator> plugins, Trace.Starter starter) {
+        return new MemberEnvironment(files, clock, random, metrics, network, interceptor, limits,
+                memory, plugins, starter);
     }
 }

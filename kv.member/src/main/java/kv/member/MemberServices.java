@@ -1,19 +1,18 @@
 package kv.member;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import java.security.SecureRandom;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.api.method.Dispatcher;
 import kv.api.pb.etcdserverpb.AlarmType;
-import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.AuthService;
-import kv.api.service.CallGate;
 import kv.api.service.ClusterService;
 import kv.api.service.ElectionService;
 import kv.api.service.HealthService;
@@ -25,39 +24,48 @@ import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.member.apply.OldestMemberCheck;
 import kv.member.audit.Audit;
-import kv.member.auth.AccessGate;
+import kv.member.auth.LocalLogin;
 import kv.member.auth.Logins;
 import kv.member.auth.Passwords;
 import kv.member.auth.ReplicatedAuth;
 import kv.member.auth.TokenCallers;
 import kv.member.auth.plugin.PluginCallers;
 import kv.member.auth.plugin.PluginChecks;
+import kv.member.call.Access;
+import kv.member.call.Availability;
+import kv.member.call.Callers;
+import kv.member.call.ClientVersions;
+import kv.member.call.Gate;
+import kv.member.call.Origin;
+import kv.member.call.RequestTimes;
+import kv.member.call.SlowLog;
+import kv.member.call.WatchTimes;
 import kv.member.cluster.LearnerLimit;
-import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.reconfiguration.Promotion;
 import kv.member.cluster.reconfiguration.PromotionCounts;
 import kv.member.cluster.reconfiguration.Reconfiguration;
 import kv.member.cluster.reconfiguration.ReconfigurationRules;
 import kv.member.cluster.reconfiguration.SchemeRule;
-import kv.member.command.Callers;
-import kv.member.command.PendingProposal;
 import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
 import kv.member.config.LimitConfig;
+import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.growth.DataRoom;
-import kv.member.lease.LeaderGate;
+import kv.member.lease.LeaderProposals;
 import kv.member.lease.LeaseLoop;
+import kv.member.limit.ClientLimits;
+import kv.member.limit.LimitCalls;
+import kv.member.local.LocalCall;
+import kv.member.local.LocalCalls;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.peer.MemberSurvey;
 import kv.member.peer.RemoteCluster;
 import kv.member.peer.RuleAgreement;
 import kv.member.peer.VersionMonitor;
-import kv.member.service.CountedGate;
 import kv.member.service.Leadership;
 import kv.member.service.MemberCluster;
-import kv.member.service.MemberGate;
 import kv.member.service.MemberHealth;
 import kv.member.service.MemberWatch;
 import kv.member.service.Quota;
@@ -77,8 +85,10 @@ import kv.member.service.maintenance.StateHashes;
 import kv.member.service.maintenance.StatusReport;
 import kv.member.snapshot.SnapshotStreams;
 import kv.member.storage.takeover.KeptVersion;
+import kv.member.traffic.Traffic;
 import kv.member.version.Deviation;
 import kv.store.auth.AuthState;
+import kv.store.file.DataDirectory;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.PeerVersion;
@@ -86,39 +96,21 @@ import kv.transport.peer.PeerVersion;
 /// Creates the services of a member and connects them to its loops.
 public final class MemberServices {
 
-    /// Proposes the changes of leases, such as the revocation of an expired one, for the lease
-    /// loop.
-    private record LeaseGate(Proposer proposer, Supplier<MemberPrograms> members, Audit audit)
-            implements LeaderGate {
-
-        @Override
-        public void propose(long term, Executor loop, InternalRaftRequest.Builder command,
-                PendingProposal.Waiter waiter) {
-            proposer.proposeAsLeader(term, loop, command, command.hasLeaseRevoke()
-                    ? audit.expiry(command.getLeaseRevoke(), waiter) : waiter);
-        }
-
-        @Override
-        public MemberPrograms programs() {
-            return members.get();
-        }
-    }
-
     private static final PeerVersion OWN_VERSION =
             PeerVersion.parse(Version.ETCD).orElseThrow();
 
     private final OpenedMember member;
     private final ServiceContext context;
-    private final MemberGate gate;
+    private final Gate gate;
     private final DataRoom room;
     private final VersionMonitor versions;
     private final LeaseLoop leases;
     private final LeaseRouting leaseRouting;
     private final SnapshotStreams snapshots;
     private final Leadership leadership;
-    private final MemberTracking tracking;
+    private final LocalCalls localCalls;
     private final Promotion promotion;
-    private final Services unchecked;
+    private final Map<Origin, Services> guarded = new EnumMap<>(Origin.class);
 
     /// @param pool runs reads that may block
     /// @param leaseThread wakes the thread that runs the lease loop
@@ -133,11 +125,7 @@ public final class MemberServices {
         gate = newGate();
         Quota quota = newQuota();
         versions = newVersions(survey, kept);
-        Audit audit = new Audit(member.config().member().name(),
-                member.config().process().audit().writes(),
-                member.config().process().audit().maxBytes(), member.world().clock(),
-                member.world().metrics());
-        leases = newLeases(leaseThread, audit);
+        leases = newLeases(leaseThread, gate.audit());
         LeaseTimes times = new LeaseTimes(context, leases);
         leaseRouting = new LeaseRouting(context, times, member.loops().raft(),
                 member.world().network(), member.world().clock(), member.requestTimeoutNs());
@@ -153,7 +141,7 @@ public final class MemberServices {
                 new SecureRandom(), member.config().auth().bcryptCost());
         Logins logins = new Logins(context, passwords, member.state().tokens());
         MemberWatch watch = watch();
-        tracking = new MemberTracking(member, context, logins, watch, audit);
+        localCalls = newLocalCalls(logins, watch);
         Services basic = Services.none()
                 .with(KvService.class, kv(quota))
                 .with(WatchService.class, watch)
@@ -163,15 +151,12 @@ public final class MemberServices {
                 .with(AuthService.class,
                         new ReplicatedAuth(context, passwords, logins, versions.survey()))
                 .with(HealthService.class, new MemberHealth());
-        unchecked = basic.with(CallGate.class, new AccessGate(gate, context))
-                .with(LockService.class, new MemberLock(within("Lock", basic)))
-                .with(ElectionService.class, new MemberElection(within("Election", basic)));
-    }
-
-    /// The outer call has passed the member's gate, so only the caller's rights remain to check.
-    private Services within(String service, Services basic) {
-        return Dispatcher.behindGate(basic.with(CallGate.class,
-                tracking.gateWithin(service, new AccessGate(CallGate.OPEN, context))));
+        Services all = basic
+                .with(LockService.class, new MemberLock(gate.guard(basic, Origin.LOCK)))
+                .with(ElectionService.class,
+                        new MemberElection(gate.guard(basic, Origin.ELECTION)));
+        guarded.put(Origin.CLIENT, gate.guard(all, Origin.CLIENT));
+        guarded.put(Origin.PROCESS, gate.guard(all, Origin.PROCESS));
     }
 
     private ServiceContext newContext(ReadPool pool, MemberSurvey survey, MemberGrowth growth) {
@@ -205,11 +190,53 @@ public final class MemberServices {
                 ? own : new PluginCallers(plugins, own, state.tokens(), users, clock);
     }
 
-    private MemberGate newGate() {
-        return new MemberGate(
-                () -> context.cluster().membership().isLearner(member.id()),
-                () -> member.loops().raft().view().hasLeader(),
-                TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs()));
+    private Gate newGate() {
+        MemberEnvironment world = member.world();
+        ServerConfig config = member.config();
+        Clock clock = world.clock();
+        long slowNs = config.process().slowRequestNs();
+        return new Gate(clock, new Access(context.callers(), context.view(), context.reads()),
+                new ClientVersions(world.metrics()),
+                new Availability(() -> context.cluster().membership().isLearner(member.id()),
+                        () -> member.loops().raft().view().hasLeader(),
+                        TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs())),
+                new ClientLimits(clock, () -> context.view().get().users()),
+                new Audit(config.member().name(), config.process().audit().writes(),
+                        config.process().audit().maxBytes(), clock, world.metrics()),
+                new RequestTimes(world.metrics()), new SlowLog(clock, slowNs),
+                new WatchTimes(world.metrics()),
+                new Traffic(clock, world.memory().plan().threads(), slowNs),
+                context.pool().smallCalls(), world.traces());
+    }
+
+    private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {
+        var calls = new LocalCalls(member.id(),
+                new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::changed,
+                task -> Thread.ofVirtual().name("kvd-local-call").start(task));
+        calls.add(LocalCall.forUsers("members", (_, _) -> members()));
+        calls.add(LocalCall.forRoot("clients", (_, _) -> gate.traffic().clients(watch.count())));
+        calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slow()));
+        new LimitCalls(member.world().files(),
+                DataDirectory.clientLimits(member.config().member().dataDirectory()), gate.limits())
+                .calls().forEach(calls::add);
+        return calls;
+    }
+
+    /// etcd's list of members needs a token, which nobody gets without a quorum.
+    private JsonObject members() {
+        var members = new JsonArray();
+        context.cluster().possibleMembers().forEach(row -> {
+            var urls = new JsonArray();
+            row.clientUrls().forEach(urls::add);
+            var json = new JsonObject();
+            json.addProperty("id", Long.toHexString(row.id()));
+            json.addProperty("name", row.name());
+            json.add("client_urls", urls);
+            members.add(json);
+        });
+        var json = new JsonObject();
+        json.add("members", members);
+        return json;
     }
 
     private Quota newQuota() {
@@ -245,7 +272,7 @@ public final class MemberServices {
 
     private LeaseLoop newLeases(Wakeup thread, Audit audit) {
         LeaseLoop loop = new LeaseLoop(member.state().store().lessor(), member::leadingTerm,
-                new LeaseGate(context.proposer(), versions.survey()::kinds, audit),
+                new LeaderProposals(context.proposer(), versions.survey()::kinds, audit),
                 LeaseLoop.Timing.from(member.world().clock(),
                         TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs())),
                 MemberMetrics.grantedSeconds(member.world().metrics())::observe, thread);
@@ -303,29 +330,15 @@ public final class MemberServices {
                 new Defragmentation(context, loops.apply(), store, loops.engine()));
     }
 
-    /// All services with their gate beside them, not in front of them: for the member's own tasks
-    /// and for simulations. They must not be passed on to plugins.
-    public Services unchecked() {
-        return unchecked;
+    /// All services, behind the gate.
+    ///
+    /// @param origin [Origin#CLIENT] or [Origin#PROCESS]
+    public Services guarded(Origin origin) {
+        return guarded.get(origin);
     }
 
-    /// See [RunningMember#services()].
-    Services gated() {
-        return Dispatcher.behindGate(unchecked.with(
-                CallGate.class, tracking.gate(unchecked.find(CallGate.class).orElseThrow())));
-    }
-
-    /// See [RunningMember#measuredServices].
-    Services measured(UnaryOperator<Services> measure) {
-        CallGate counted = new CountedGate(
-                unchecked.find(CallGate.class).orElseThrow(), member.world().metrics());
-        return Dispatcher.behindGate(
-                measure.apply(unchecked).with(CallGate.class, tracking.gate(counted)));
-    }
-
-    /// What follows the calls of clients, and kvd's own calls.
-    MemberTracking tracking() {
-        return tracking;
+    LocalCalls localCalls() {
+        return localCalls;
     }
 
     /// The objects that all services use.
@@ -338,8 +351,7 @@ public final class MemberServices {
         return room;
     }
 
-    /// The gate that refuses calls which this member cannot serve. It is also a periodic task.
-    MemberGate gate() {
+    Gate gate() {
         return gate;
     }
 

@@ -1,15 +1,15 @@
 package kv.member;
 
-import kv.member.upkeep.HeldHashes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import kv.api.service.Services;
+import kv.member.call.Origin;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
 import kv.member.local.LocalCalls;
+import kv.member.upkeep.HeldHashes;
 import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 
@@ -27,12 +27,7 @@ public interface RunningMember extends AutoCloseable {
 
     /// The services, behind the gate: each call has the rights of its caller. Calls before
     /// [#ready()] get a response, possibly an error.
-    Services services();
-
-    /// Like [#services()], but their calls are counted as requests of clients.
-    ///
-    /// @param measure wraps the services between the gate and their work
-    Services measuredServices(UnaryOperator<Services> measure);
+    Services services(Origin origin);
 
     /// kvd's own calls, for the client port. Others may be added.
     LocalCalls localCalls();

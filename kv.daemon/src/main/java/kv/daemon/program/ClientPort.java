@@ -39,7 +39,7 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
         Listener listener = bind(port, assembler);
         ClientMemory memory = MemberMemory.ofProcess().clients();
         plugins.catalog().facilities().offer(registry);
-        plugins.catalog().facilities().offer(() -> services, () -> services, memory);
+        plugins.catalog().facilities().offer(services, services, memory);
         listener.serve(assembler.withPlugins(port.limits(), () ->
                 new HttpProtocol(HttpConfig.standard(AccessControl.none()), pages, registry)));
         host.add(listener::stopAccepting); // again, because the host closes the last part first

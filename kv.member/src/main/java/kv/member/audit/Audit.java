@@ -1,6 +1,7 @@
 package kv.member.audit;
 
 import com.google.protobuf.MessageLite;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,9 +12,8 @@ import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.service.CallContext;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.audit.AuditSink;
+import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.command.LeaseKeys;
-import kv.member.command.PendingProposal;
 import kv.member.loop.Clock;
 
 /// Turns the calls of one member into records, and passes them to its sinks. It never blocks and
@@ -97,36 +97,27 @@ public final class Audit {
         publish(plain(caller, call, detail, refusal), refusal);
     }
 
+    /// Records one of kvd's own calls that changes something.
+    ///
+    /// @param refusal null if the change was made
+    public void changed(HttpExchange call, String user, KvException refusal) {
+        changed(new Caller(user, call.peer(), call.header("x-forwarded-for").orElse("")),
+                call.path().substring(1), new String(call.body(), StandardCharsets.UTF_8), refusal);
+    }
+
     /// Records a compaction that the member has made by itself.
     public void compacted(long revision) {
         changed(Caller.MEMBER, "KV/AutoCompact", "revision=" + revision, null);
     }
 
-    /// Wraps the callback for the revocation of an expired lease, so that it is recorded.
-    public PendingProposal.Waiter expiry(
-            LeaseRevokeRequest request, PendingProposal.Waiter waiter) {
-        return queues.isEmpty() ? waiter : new PendingProposal.Waiter() {
-            private LeaseKeys keys = LeaseKeys.NONE;
-
-            @Override
-            public void revoking(LeaseKeys attached) {
-                keys = attached;
-            }
-
-            @Override
-            public void applied(Object result) {
-                if (writes || keys.count() > 0) {
-                    publish(record(Caller.MEMBER, "Lease/Expire",
-                            new Effect(request, (MessageLite) result, keys), OK), false);
-                }
-                waiter.applied(result);
-            }
-
-            @Override
-            public void refused(KvException refusal) {
-                waiter.refused(refusal);
-            }
-        };
+    /// Records the revocation of an expired lease.
+    ///
+    /// @param keys those that it has deleted
+    public void expired(LeaseRevokeRequest request, MessageLite response, LeaseKeys keys) {
+        if (!queues.isEmpty() && (writes || keys.count() > 0)) {
+            publish(record(Caller.MEMBER, "Lease/Expire", new Effect(request, response, keys), OK),
+                    false);
+        }
     }
 
     private AuditRecord record(Caller caller, String call, Effect effect, String result) {

@@ -19,7 +19,6 @@ import kv.api.pb.etcdserverpb.ResponseOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.audit.AuditRecord;
-import kv.member.command.LeaseKeys;
 import kv.member.log.KeyText;
 
 /// What one call has done, or has tried to do. Immutable after its construction.

@@ -15,6 +15,7 @@ import kv.member.auth.plugin.PluginCallers;
 import kv.member.auth.plugin.PluginLogin;
 import kv.member.auth.token.Login;
 import kv.member.auth.token.Tokens;
+import kv.member.call.Call;
 import kv.member.command.PendingProposal;
 import kv.member.log.Log;
 import kv.member.service.ServiceContext;
@@ -53,7 +54,7 @@ public final class Logins {
     }
 
     void logIn(CallContext call, AuthenticateRequest request, Reply<AuthenticateResponse> reply) {
-        CallContext unnamed = new AnonymousCall(call);
+        CallContext unnamed = Call.of(call).anonymize();
         Credentials credentials = Credentials.of(request);
         Optional<PluginLogin> login = plugins.flatMap(callers -> callers.login(request));
         context.reads().linearizable(call, () -> login.ifPresentOrElse(

@@ -7,7 +7,8 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.member.auth.token.Tokens;
-import kv.member.command.Callers;
+import kv.member.call.Call;
+import kv.member.call.Callers;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
 import kv.store.mvcc.ReadView;
@@ -40,7 +41,7 @@ public final class TokenCallers implements Callers {
         if (!users.enabled()) {
             return Identity.NONE;
         }
-        Identity known = Callers.known(call, users);
+        Identity known = Call.of(call).callerAmong(users);
         if (known != null) {
             return known;
         }

@@ -1,10 +1,11 @@
-/// Authentication: who makes a call, and which calls require a user or the role `root`.
+/// Authentication: users, roles, logins, and who makes a call.
 ///
-/// [TokenCallers] identifies the caller. [AccessGate] checks every call before its service runs, by
-/// the table in [CallRules]. [ReplicatedAuth] is the service that manages users and roles; [Logins]
-/// handles its logins. [Passwords] hashes and verifies passwords outside the event loops, and
-/// caches correct ones. Tokens and passwords that plugins check are in kv.member.auth.plugin.
+/// [TokenCallers] identifies the caller for the gate, and [LocalLogin] for kvd's own calls.
+/// [ReplicatedAuth] is the service that manages users and roles; [Logins] handles its logins.
+/// [Passwords] hashes and verifies passwords outside the event loops, and caches correct ones.
+/// Tokens and passwords that plugins check are in kv.member.auth.plugin.
 ///
-/// Not here: access to keys. Every member checks commands when it applies them (kv.member.apply);
-/// the services check reads and watches (kv.member.service). Both use kv.store.auth.
+/// Not here: which calls need a user or the role `root` (kv.member.call), and access to keys. Every
+/// member checks commands when it applies them (kv.member.apply); the services check reads and
+/// watches (kv.member.service). Both use kv.store.auth.
 package kv.member.auth;

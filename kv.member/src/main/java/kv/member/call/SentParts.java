@@ -8,9 +8,9 @@ import kv.api.service.ReplyStream;
 
 /// Passes on the parts of a large response, and reports their end.
 ///
-/// @param ended receives whether the response has failed
+/// @param ended receives the error; null if the response is complete
 /// @param <R> the response message
-record SentParts<R extends MessageLite>(ReplyStream<R> parts, Consumer<Boolean> ended)
+record SentParts<R extends MessageLite>(ReplyStream<R> parts, Consumer<KvException> ended)
         implements ReplyStream<R> {
 
     @Override
@@ -41,12 +41,12 @@ record SentParts<R extends MessageLite>(ReplyStream<R> parts, Consumer<Boolean> 
     @Override
     public void complete() {
         parts.complete();
-        ended.accept(false);
+        ended.accept(null);
     }
 
     @Override
     public void fail(KvException refusal) {
         parts.fail(refusal);
-        ended.accept(true);
+        ended.accept(refusal);
     }
 }

@@ -1,5 +1,22 @@
-/// The one place where a call of any entrance meets counting, audit and limits: [TrackingGate]. It
-/// identifies the caller once, and follows the call as a [TrackedCall] until its response.
+/// What happens to a call between its protocol and its service, whatever its entrance.
 ///
-/// Not here: who may make a call (`kv.member.auth`).
+/// Read [Gate] first: one method lists the steps of a call, and one its observers. A [Call] is the
+/// one object that follows it from its arrival to its end, with its caller and its clock.
+///
+/// | Step | |
+/// |---|---|
+/// | [Access] | waits for the login, identifies the caller and checks the [CallRules] |
+/// | [ClientVersions] | counts calls by the version of their client |
+/// | [Availability] | refuses what a learner or a member without a leader cannot serve |
+/// | `limit` | refuses users and addresses that have used up their limits |
+///
+/// | Observer | |
+/// |---|---|
+/// | `audit` | records who has changed what |
+/// | [RequestTimes], [WatchTimes], [SlowLog] | etcd's histograms, and its log of slow calls |
+/// | `traffic` | counts what each client asks for |
+/// | [Trace] | distributed tracing |
+///
+/// kvd's own calls under `/kvd/` are in `local`. Not here: tokens and passwords
+/// (`kv.member.auth`), and access to keys, which services and apply check.
 package kv.member.call;

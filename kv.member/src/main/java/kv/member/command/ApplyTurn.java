@@ -1,5 +1,8 @@
 package kv.member.command;
 
+import kv.member.traffic.Stage;
+import kv.member.traffic.StageTimes;
+
 /// The times of one turn of kvd-apply, which its proposals share. Written before they leave that
 /// thread.
 public final class ApplyTurn {

@@ -8,6 +8,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.loop.OutcomeTimes;
 
 /// Counts reads, puts, deletes and transactions on this member. Any thread.
 public final class KeyCounts {

@@ -5,6 +5,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.KvException;
 import kv.api.service.CallContext;
+import kv.member.audit.LeaseKeys;
+import kv.member.call.Call;
+import kv.member.traffic.Stage;
 import kv.store.range.ReadBudget;
 
 /// A command and the callback for its result. Exactly one party completes it: kvd-apply, the
@@ -27,7 +30,7 @@ public final class PendingProposal implements Runnable {
     /// The response, or a [KvException].
     private Object result;
     /// Null unless a client waits.
-    private CallContext call;
+    private Call call;
     /// Null unless the command was applied.
     private ApplyTurn turn;
 
@@ -54,10 +57,8 @@ public final class PendingProposal implements Runnable {
     /// Names the call that waits for the proposal, and adds the proposal's time to it. Called
     /// before the proposal is passed on.
     public void madeBy(CallContext client) {
-        call = client;
-        if (client instanceof FollowedCall followed) {
-            followed.stages().enter(Stage.CONSENSUS, startNs);
-        }
+        call = Call.of(client);
+        call.stages().enter(Stage.CONSENSUS, startNs);
     }
 
     /// The address of the client; null for a command of the member itself.
@@ -140,8 +141,8 @@ public final class PendingProposal implements Runnable {
     /// Sets the error of an applied command whose response is too large. For the audit it has
     /// succeeded.
     public void succeedUnsent(MessageLite response, KvException reason) {
-        if (call instanceof FollowedCall followed) {
-            followed.done(response);
+        if (call != null) {
+            call.done(response);
         }
         result = reason;
     }
@@ -153,8 +154,8 @@ public final class PendingProposal implements Runnable {
 
     @Override
     public void run() {
-        if (turn != null && call instanceof FollowedCall followed) {
-            turn.addTo(followed.stages());
+        if (turn != null && call != null) {
+            turn.addTo(call.stages());
         }
         if (result instanceof KvException refusal) {
             waiter.refused(refusal);

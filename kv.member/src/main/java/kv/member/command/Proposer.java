@@ -10,6 +10,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
+import kv.member.call.Callers;
 import kv.member.loop.Clock;
 
 /// Passes commands to consensus. Any thread.

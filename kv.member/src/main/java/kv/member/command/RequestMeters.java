@@ -3,6 +3,8 @@ package kv.member.command;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.CallContext;
+import kv.member.call.Call;
 import kv.member.log.RequestText;
 import kv.member.loop.Clock;
 
@@ -27,8 +29,9 @@ public record RequestMeters(Clock clock, KeyCounts counts, SlowRequests slow) {
     /// Records a range whose response was sent, or has begun to be sent in parts.
     ///
     /// @param keys number of keys in the response
-    public void range(RangeRequest request, long keys, long startNs) {
+    public void range(CallContext call, RangeRequest request, long keys) {
         counts.range();
+        long startNs = Call.of(call).stages().startNs();
         long tookNs = clock.nowNs() - startNs;
         if (slow.tells(startNs, tookNs)) {
             slow.tell(tookNs, "read-only range ", RequestText.of(request),

@@ -12,10 +12,7 @@ import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
-import kv.member.call.Admission;
-import kv.member.call.TrackedCall;
 import kv.member.limit.Allowance.Spared;
-import kv.member.local.LocalLogin;
 import kv.member.loop.Clock;
 import kv.member.loop.TokenBucket;
 import kv.member.traffic.Source;
@@ -24,7 +21,7 @@ import kv.store.auth.AuthState;
 
 /// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
 /// Any thread; callers without a limit touch no shared state.
-public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
+public final class ClientLimits {
 
     /// The key that `endpoint health` reads.
     private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
@@ -36,6 +33,22 @@ public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
     private volatile Map<String, Allowance> users = Map.of();
     private volatile Map<String, Allowance> addresses = Map.of();
+
+    /// A call, as far as limits depend on it.
+    public interface Use {
+
+        /// The caller's name; empty without a valid login, and while authentication is off.
+        String user();
+
+        /// The caller's host, without the port.
+        String address();
+
+        /// The full name of the method, such as `etcdserverpb.KV/Put`.
+        String method();
+
+        /// The request of a unary call; null for a stream.
+        MessageLite request();
+    }
 
     /// @param accounts returns the latest users
     public ClientLimits(Clock clock, Supplier<AuthState> accounts) {
@@ -59,18 +72,19 @@ public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
                 Collectors.toUnmodifiableMap(one -> one.limit().subject().name(), one -> one));
     }
 
-    @Override
-    public void admit(TrackedCall call) {
+    /// Checks a unary call, or the opening of a stream.
+    ///
+    /// @throws kv.api.KvException to refuse it
+    public void admit(Use call) {
         count(call, call.request(), true);
     }
 
-    @Override
-    public void received(TrackedCall call, MessageLite request) {
-        // A refusal would end the stream, with all the watchers that it already has.
+    /// Counts a request of a stream. A refusal would end the stream, with all its watchers.
+    public void received(Use call, MessageLite request) {
         count(call, request, false);
     }
 
-    private void count(TrackedCall call, MessageLite request, boolean mayRefuse) {
+    private void count(Use call, MessageLite request, boolean mayRefuse) {
         Allowance user = ofUser(call);
         Allowance address = ofAddress(call.address());
         if (user == null && address == null || exempt(call)) {
@@ -91,8 +105,8 @@ public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
         use(user, address, 1, request == null ? 0 : request.getSerializedSize());
     }
 
-    @Override
-    public void sent(TrackedCall call, long bytes) {
+    /// Counts a response.
+    public void sent(Use call, long bytes) {
         Allowance user = ofUser(call);
         Allowance address = ofAddress(call.address());
         if ((user != null || address != null) && !exempt(call) && spared(call.request()) == null) {
@@ -100,7 +114,11 @@ public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
         }
     }
 
-    @Override
+    /// Decides whether a password of a local call is checked, which takes long.
+    ///
+    /// @param peer host and port of the sender
+    /// @return to be run if the password is right
+    /// @throws kv.api.KvException if the sender has had too many wrong ones
     public Runnable admitPassword(String peer) {
         Allowance address = ofAddress(Source.host(peer));
         if (address != null) {
@@ -125,7 +143,7 @@ public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
         }
     }
 
-    private Allowance ofUser(TrackedCall call) {
+    private Allowance ofUser(Use call) {
         return users.isEmpty() ? null : users.get(call.user());
     }
 
@@ -160,7 +178,7 @@ public final class ClientLimits implements Admission, LocalLogin.PasswordLimit {
     }
 
     /// A limit must not end leases, or make a member look dead.
-    private boolean exempt(TrackedCall call) {
+    private boolean exempt(Use call) {
         return switch (call.request()) {
             case StatusRequest _, MemberListRequest _ -> true;
             case RangeRequest range ->

@@ -10,8 +10,9 @@ import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
-import kv.member.command.Stage;
+import kv.member.call.Call;
 import kv.member.loop.StallCheck;
+import kv.member.traffic.Stage;
 import kv.store.range.ReadBudget;
 
 /// Sends a response in pieces. Reads them on kvd-read while the stream is ready, and continues when
@@ -97,7 +98,7 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
             send(budget);
         }
         if (!ended) {
-            Stage.SENDING.enter(call);
+            Call.of(call).stages().enter(Stage.SENDING);
             producing.set(false);
             resume();
         }

@@ -8,7 +8,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
-import kv.member.command.FollowedCall;
+import kv.member.call.Call;
 import kv.member.command.PendingProposal;
 import kv.store.mvcc.WriteTxn;
 import kv.store.range.Pins;
@@ -45,9 +45,7 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
     @Override
     public void applied(Object result) {
         if (result instanceof WriteTxn.LargeDeletion deletion) {
-            if (call instanceof FollowedCall followed) {
-                followed.done(deletion.response());
-            }
+            Call.of(call).done(deletion.response());
             ReadLane lane = ReadLane.of(RangeSize.of(deletion.response().getDeleted()));
             context.pool().run(call, lane, () -> send(deletion), refusal -> {
                 deletion.before().close();

@@ -3,12 +3,14 @@ package kv.member.service;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageException;
+import kv.member.call.Call;
 import kv.member.loop.Clock;
 import kv.member.loop.SmallCalls;
 import kv.member.loop.StallCheck;
@@ -39,8 +41,8 @@ public final class ReadPool {
         this.threads = threads;
     }
 
-    /// Runs a short read; see [#run(ReadLane, Runnable, Reads.Refusal)].
-    public void run(Runnable task, Reads.Refusal refusal) {
+    /// Runs a short read; see [#run(ReadLane, Runnable, Consumer)].
+    public void run(Runnable task, Consumer<KvException> refusal) {
         run(ReadLane.SHORT, task, refusal);
     }
 
@@ -52,22 +54,23 @@ public final class ReadPool {
     ///
     /// A [StorageException] is only thrown again: it stops the member, because the engine can no
     /// longer be read.
-    public void run(ReadLane lane, Runnable task, Reads.Refusal refusal) {
+    public void run(ReadLane lane, Runnable task, Consumer<KvException> refusal) {
         run(ReadLane.Task.OWN, lane, task, refusal);
     }
 
-    /// Runs a read for a client, in its turn; see [#run(ReadLane, Runnable, Reads.Refusal)].
-    public void run(CallContext call, ReadLane lane, Runnable task, Reads.Refusal refusal) {
+    /// Runs a read for a client, in its turn; see [#run(ReadLane, Runnable, Consumer)].
+    public void run(
+            CallContext call, ReadLane lane, Runnable task, Consumer<KvException> refusal) {
         run(call.peer(), lane, task, refusal);
     }
 
-    private void run(String client, ReadLane lane, Runnable task, Reads.Refusal refusal) {
+    private void run(String client, ReadLane lane, Runnable task, Consumer<KvException> refusal) {
         BooleanSupplier yields = () -> (lane == ReadLane.LARGE || lane == ReadLane.HUGE)
                 && smallCalls.besides(client);
         try {
             threads.execute(new ReadLane.Task(lane, client, yields, () -> guard(task, refusal)));
         } catch (RejectedExecutionException full) {
-            refusal.refuse(new KvException(ErrorCode.TOO_MANY_REQUESTS));
+            refusal.accept(new KvException(ErrorCode.TOO_MANY_REQUESTS));
         }
     }
 
@@ -91,19 +94,18 @@ public final class ReadPool {
         return stalls;
     }
 
-    private static void guard(Runnable task, Reads.Refusal refusal) {
+    private static void guard(Runnable task, Consumer<KvException> refusal) {
         try {
             task.run();
         } catch (KvException refused) {
-            refusal.refuse(refused);
+            refusal.accept(refused);
         } catch (StorageException broken) {
             throw broken;
         } catch (IllegalStateException closed) {
             // The engine was closed because a snapshot has replaced it.
-            refusal.refuse(new KvException(StatusCode.UNAVAILABLE, closed.getMessage()));
+            refusal.accept(new KvException(StatusCode.UNAVAILABLE, closed.getMessage()));
         } catch (RuntimeException fault) {
-            refusal.refuse(new KvException(
-                    StatusCode.UNKNOWN, "internal error: " + fault.getMessage()));
+            refusal.accept(Call.refusal(fault));
             throw fault;
         }
     }

@@ -1,18 +1,20 @@
 package kv.member.service;
 
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.member.apply.ApplyLoop;
-import kv.member.command.FollowedCall;
-import kv.member.command.Stage;
+import kv.member.call.Access;
+import kv.member.call.Call;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.ReadRequest;
 import kv.member.loop.Clock;
+import kv.member.traffic.Stage;
 
 /// Makes reads linearizable: a read runs when the published view contains everything that was
 /// acknowledged before the read arrived (Raft thesis, section 6.4). Any thread.
-public final class Reads {
+public final class Reads implements Access.Linearizer {
 
     private final RaftLoop raft;
     private final ApplyLoop apply;
@@ -28,12 +30,11 @@ public final class Reads {
     }
 
     /// Runs `read` on the call's event loop when the view is recent enough.
-    public void linearizable(CallContext call, Runnable read, Refusal refusal) {
+    @Override
+    public void linearizable(CallContext call, Runnable read, Consumer<KvException> refuse) {
         long nowNs = clock.nowNs();
-        if (call instanceof FollowedCall followed) {
-            followed.stages().enter(Stage.CONSENSUS, nowNs);
-        }
-        Waiting waiting = new Waiting(call, nowNs + timeoutNs, read, refusal);
+        Call.of(call).stages().enter(Stage.CONSENSUS, nowNs);
+        Waiting waiting = new Waiting(call, nowNs + timeoutNs, read, refuse);
         if (raft.state().alone(nowNs)) {
             // The raft loop would say the same, but its thread may be in a sync of the log.
             apply.confirmed(raft.commitIndex(), waiting);
@@ -42,16 +43,8 @@ public final class Reads {
         }
     }
 
-    /// Receives the error of a read that cannot be served.
-    @FunctionalInterface
-    public interface Refusal {
-
-        /// Called when the read has failed or timed out.
-        void refuse(KvException reason);
-    }
-
-    private record Waiting(CallContext call, long deadlineNs, Runnable read, Refusal refusal)
-            implements ReadRequest {
+    private record Waiting(CallContext call, long deadlineNs, Runnable read,
+            Consumer<KvException> refusal) implements ReadRequest {
 
         @Override
         public Executor loop() {
@@ -60,13 +53,13 @@ public final class Reads {
 
         @Override
         public void run() {
-            Stage.READ.enter(call);
+            Call.of(call).stages().enter(Stage.READ);
             read.run();
         }
 
         @Override
         public void refuse(KvException reason) {
-            refusal.refuse(reason);
+            refusal.accept(reason);
         }
     }
 }

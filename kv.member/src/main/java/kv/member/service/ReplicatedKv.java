@@ -21,7 +21,7 @@ import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.member.apply.GrowthCost;
-import kv.member.command.FollowedCall;
+import kv.member.call.Call;
 import kv.member.command.PendingProposal;
 import kv.member.command.RequestMeters;
 import kv.store.mvcc.ReadView;
@@ -65,18 +65,15 @@ public final class ReplicatedKv implements KvService {
     @Override
     public void range(CallContext call, RangeRequest request, Reply<RangeResponse> reply) {
         RequestChecks.check(request);
-        long startNs = limits.meters().start();
         if (request.getSerializable()) {
-            serve(call, request, reply, startNs);
+            serve(call, request, reply);
         } else {
-            context.reads().linearizable(
-                    call, () -> serve(call, request, reply, startNs), reply::fail);
+            context.reads().linearizable(call, () -> serve(call, request, reply), reply::fail);
         }
     }
 
     /// Serves a range request on the event loop if that cannot block, otherwise on a read thread.
-    private void serve(CallContext call, RangeRequest request, Reply<RangeResponse> reply,
-            long startNs) {
+    private void serve(CallContext call, RangeRequest request, Reply<RangeResponse> reply) {
         Optional<RangeResult> result;
         long readNs = limits.meters().start();
         try {
@@ -88,24 +85,24 @@ public final class ReplicatedKv implements KvService {
         }
         if (result.isPresent() && context.pool().memory().admits(result.get().rowBytes())) {
             limits.meters().rangeRead(true, readNs);
-            answer(request, result.get(), reply, startNs);
+            answer(call, request, result.get(), reply);
         } else {
             ReadLane lane = ReadLane.of(context.view().get().size(request));
             context.pool().memory().read(call, lane,
-                    budget -> serveLarge(call, request, reply, startNs, budget), reply::fail);
+                    budget -> serveLarge(call, request, reply, budget), reply::fail);
         }
     }
 
     private void serveLarge(CallContext call, RangeRequest request, Reply<RangeResponse> reply,
-            long startNs, ReadBudget budget) {
+            ReadBudget budget) {
         switch (read(call, request, budget)) {
-            case RangeResult whole -> answer(request, whole, reply, startNs);
+            case RangeResult whole -> answer(call, request, whole, reply);
             case RangeParts parts -> {
                 ResponseHeader header = context.headers().at(parts.revision());
                 PieceSending.unary(call, context.pool(), new Pieces.OfRange(parts, header),
                         () -> reply.inParts(parts.sizeBytes(header), parts.count()),
                         () -> sendWhole(parts, header, reply));
-                limits.meters().range(request, parts.rowCount(), startNs);
+                limits.meters().range(call, request, parts.rowCount());
             }
         }
     }
@@ -140,16 +137,21 @@ public final class ReplicatedKv implements KvService {
                 call, access -> access.read(request.getKey(), request.getRangeEnd()));
     }
 
-    private void answer(RangeRequest request, RangeResult result, Reply<RangeResponse> reply,
-            long startNs) {
+    private void answer(CallContext call, RangeRequest request, RangeResult result,
+            Reply<RangeResponse> reply) {
         reply.completeEncoded(result.encode(context.headers().at(result.revision())));
-        limits.meters().range(request, result.kvs().size(), startNs);
+        limits.meters().range(call, request, result.kvs().size());
     }
 
     @Override
     public void rangeStream(
             CallContext call, RangeRequest request, ReplyStream<RangeStreamResponse> reply) {
-        RequestChecks.checkStream(request);
+        try {
+            RequestChecks.checkStream(request);
+        } catch (KvException refusal) {
+            reply.fail(refusal); // the gate does not see what the service of a stream throws
+            return;
+        }
         limits.meters().counts().range();
         Runnable begin = () -> new PieceSending<>(
                 call, reply, context.pool(), new Pieces.OfStream(
@@ -234,9 +236,7 @@ public final class ReplicatedKv implements KvService {
                         WriteTxn.Compaction accepted = (WriteTxn.Compaction) result;
                         if (request.getPhysical()) {
                             // The history is gone now, even if the member stops before it responds.
-                            if (call instanceof FollowedCall followed) {
-                                followed.done(accepted.response());
-                            }
+                            Call.of(call).done(accepted.response());
                             accepted.finished().thenRunAsync(
                                     () -> reply.complete(accepted.response()), call.loop());
                         } else {

@@ -9,7 +9,8 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
-import kv.member.command.Stage;
+import kv.member.call.Call;
+import kv.member.traffic.Stage;
 import kv.store.range.ReadBudget;
 
 /// Lets calls wait for the memory of their responses. A call that waits holds no thread, no state
@@ -33,16 +34,16 @@ public final class ResponseMemory {
     private static final class Waiting {
         private final CallContext call;
         private final ReadBudget budget;
-        private final Reads.Refusal refusal;
+        private final Consumer<KvException> refusal;
 
-        Waiting(CallContext call, ReadBudget budget, Reads.Refusal refusal) {
+        Waiting(CallContext call, ReadBudget budget, Consumer<KvException> refusal) {
             this.call = call;
             this.budget = budget;
             this.refusal = refusal;
         }
 
         void cancel() {
-            refusal.refuse(new KvException(ErrorCode.CANCELED));
+            refusal.accept(new KvException(ErrorCode.CANCELED));
         }
     }
 
@@ -75,24 +76,24 @@ public final class ResponseMemory {
     /// Runs a read that counts its rows and sends its response. If the memory is not free, the read
     /// is repeated when it is, so it must change nothing before it has counted.
     ///
-    /// @param refusal see [ReadPool#run(ReadLane, Runnable, Reads.Refusal)]
-    public void read(
-            CallContext call, ReadLane lane, Consumer<ReadBudget> read, Reads.Refusal refusal) {
+    /// @param refusal see [ReadPool#run(ReadLane, Runnable, Consumer)]
+    public void read(CallContext call, ReadLane lane, Consumer<ReadBudget> read,
+            Consumer<KvException> refusal) {
         attempt(waiting(call, refusal), lane, read);
     }
 
-    private Waiting waiting(CallContext call, Reads.Refusal refusal) {
+    private Waiting waiting(CallContext call, Consumer<KvException> refusal) {
         ReadBudget budget = ReadBudget.of(responses, call.peer(), call.responseCost());
         return new Waiting(call, budget, refused -> {
             budget.close();
-            refusal.refuse(refused);
+            refusal.accept(refused);
         });
     }
 
     private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
-        Stage.WAITING.enter(call.call);
+        Call.of(call.call).stages().enter(Stage.WAITING);
         pool.run(call.call, lane, () -> {
-            Stage.READ.enter(call.call);
+            Call.of(call.call).stages().enter(Stage.READ);
             try {
                 read.accept(call.budget);
                 if (call.budget.mustClose()) {
@@ -110,13 +111,13 @@ public final class ResponseMemory {
     /// @param step must close the budget when it has sent the response, unless it throws
     /// @param refusal receives a [KvException] of the step
     public void reserve(CallContext call, long sizeBytes, Consumer<ReadBudget> step,
-            Reads.Refusal refusal) {
+            Consumer<KvException> refusal) {
         Waiting caller = waiting(call, refusal);
         Runnable run = () -> {
             try {
                 step.accept(caller.budget);
             } catch (KvException refused) {
-                caller.refusal.refuse(refused);
+                caller.refusal.accept(refused);
             }
         };
         try {
@@ -129,7 +130,7 @@ public final class ResponseMemory {
     }
 
     private void await(Waiting call, Executor loop, Runnable next) {
-        Stage.WAITING.enter(call.call);
+        Call.of(call.call).stages().enter(Stage.WAITING);
         List<Waiting> cancelled = add(call);
         call.budget.await(loop, () -> {
             remove(call);

@@ -8,8 +8,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
-import kv.member.command.Stage;
-import kv.member.command.StageTimes;
 import kv.member.log.KeyText;
 import kv.member.log.RequestText;
 import kv.member.loop.Clock;
@@ -68,7 +66,7 @@ final class SlowGroups {
             dropped += groups.pollFirstEntry().getValue().count;
         }
         group.count++;
-        group.longestNs = Math.max(group.longestNs, stages.sinceNs() - stages.startNs());
+        group.longestNs = Math.max(group.longestNs, stages.totalNs());
         group.latestMs = clock.unixMs();
         for (Stage stage : Stage.values()) {
             group.stageNs[stage.ordinal()] += stages.spentNs(stage);

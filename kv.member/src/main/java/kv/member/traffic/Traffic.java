@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kv.api.method.ElectionMethods;
 import kv.api.method.LockMethods;
-import kv.member.command.StageTimes;
 import kv.member.loop.Clock;
 
 /// The requests of the last 10 to 20 seconds, and the slow ones. Any thread.
@@ -89,7 +88,7 @@ public final class Traffic {
         /// Counts a unary call that has just ended.
         public void countCall(Source source, String method, long receivedBytes, long sentBytes,
                 boolean failed, StageTimes stages) {
-            long tookNs = IDLING.contains(method) ? 0 : stages.sinceNs() - stages.startNs();
+            long tookNs = IDLING.contains(method) ? 0 : stages.totalNs();
             synchronized (this) {
                 at(stages.sinceNs()).add(source, 1, receivedBytes, sentBytes, tookNs, failed);
             }

@@ -2,8 +2,8 @@ package kv.member.upkeep;
 
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.command.OutcomeTimes;
 import kv.member.loop.Clock;
+import kv.member.loop.OutcomeTimes;
 import kv.store.engine.CompactionTimes;
 
 /// Counts the keys that compactions delete, and measures for how long each step of a compaction

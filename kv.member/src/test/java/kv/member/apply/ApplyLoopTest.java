@@ -3,7 +3,7 @@ package kv.member.apply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import java.lang.reflect.Proxy;
+import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,20 +15,20 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.ClientCall;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.auth.token.SimpleTokens;
+import kv.member.call.Call;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.command.CommandPayload;
-import kv.member.command.FollowedCall;
 import kv.member.command.KeyCounts;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.RequestMeters;
 import kv.member.command.SlowRequests;
-import kv.member.command.StageTimes;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.plugin.storage.heap.HeapEngine;
@@ -100,11 +100,13 @@ class ApplyLoopTest {
         CommandPayload deletion = CommandPayload.of(command.build());
         List<Object> heard = new ArrayList<>();
         var proposal = new PendingProposal(7, deletion, 0, 1, Runnable::run, new Poor(heard));
-        proposal.madeBy((FollowedCall) Proxy.newProxyInstance(FollowedCall.class.getClassLoader(),
-                new Class<?>[] {FollowedCall.class}, (_, method, arguments) ->
-                        method.getName().equals("stages") ? new StageTimes(Clock.SYSTEM)
-                                : heard.add(((TxnResponse) arguments[0]).getResponses(0)
-                                        .getResponseDeleteRange().getDeleted())));
+        proposal.madeBy(new Call(ClientCall.unlimited()) {
+            @Override
+            public void done(MessageLite response) {
+                heard.add(((TxnResponse) response).getResponses(0).getResponseDeleteRange()
+                        .getDeleted());
+            }
+        });
         registry.add(proposal);
         apply.apply(List.of(put(1), new Entry(1, 2, EntryKind.NORMAL, deletion)));
         applyAllThatIsPossible();

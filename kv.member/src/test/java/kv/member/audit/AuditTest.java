@@ -31,7 +31,6 @@ import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.command.LeaseKeys;
 import kv.member.log.RotatingFile;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;

@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.ClientCall;
+import kv.member.call.Callers;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import kv.member.command.Callers;
+import kv.member.call.Callers;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalCheck;

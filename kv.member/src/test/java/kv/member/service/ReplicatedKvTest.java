@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import java.lang.reflect.Proxy;
+import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,18 +19,16 @@ import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.service.AwaitedReply;
-import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
-import kv.member.command.Callers;
-import kv.member.command.FollowedCall;
+import kv.member.call.Call;
+import kv.member.call.Callers;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalCheck;
 import kv.member.command.ProposalRegistry;
 import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
-import kv.member.command.StageTimes;
 import kv.member.loop.Clock;
 import kv.store.mvcc.WriteTxn;
 import org.junit.jupiter.api.Test;
@@ -85,15 +83,12 @@ class ReplicatedKvTest {
     @Test
     void tellsTheAuditOfAPhysicalCompactionBeforeItHasFinished() {
         List<String> heard = new ArrayList<>();
-        CallContext client = ClientCall.unlimited();
-        var stages = new StageTimes(Clock.SYSTEM);
-        var call = (FollowedCall) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {FollowedCall.class}, (_, method, arguments) -> {
-                    heard.add(method.getName());
-                    return method.getDeclaringClass() == CallContext.class
-                            ? method.invoke(client, arguments)
-                            : method.getName().equals("stages") ? stages : null;
-                });
+        var call = new Call(ClientCall.unlimited()) {
+            @Override
+            public void done(MessageLite response) {
+                heard.add("done");
+            }
+        };
         new ReplicatedKv(context, null).compact(call,
                 CompactionRequest.newBuilder().setPhysical(true).build(), new AwaitedReply<>());
         assertFalse(heard.contains("done"));

@@ -15,7 +15,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.service.ClientCall;
 import kv.api.spi.memory.MemoryBudget;
-import kv.member.command.Callers;
+import kv.member.call.Callers;
 import kv.member.command.PendingProposal;
 import kv.member.command.ProposalBudget;
 import kv.member.command.ProposalCheck;

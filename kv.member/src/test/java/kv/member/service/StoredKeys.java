@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
-import kv.member.command.Callers;
+import kv.member.call.Callers;
 import kv.member.command.Proposer;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;

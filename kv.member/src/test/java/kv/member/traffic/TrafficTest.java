@@ -13,8 +13,6 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kv.member.command.Stage;
-import kv.member.command.StageTimes;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import kv.api.service.Services;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.http.Port;
 import kv.api.spi.metrics.MetricRegistry;
@@ -21,6 +20,8 @@ import kv.api.spi.storage.StorageProvider;
 import kv.member.KvServer;
 import kv.member.MemberEnvironment;
 import kv.member.RunningMember;
+import kv.member.call.Origin;
+import kv.member.call.Trace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.StoredVoters;
 import kv.member.cluster.bootstrap.ClusterStart;
@@ -50,8 +51,6 @@ import kv.server.port.WarmUp;
 import kv.server.telemetry.MemoryReport;
 import kv.server.telemetry.ServerMetrics;
 import kv.server.telemetry.SpanExport;
-import kv.server.telemetry.TimedServices;
-import kv.server.telemetry.TracedServices;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
@@ -146,7 +145,7 @@ final class ServerAssembler {
         // The warm-up has a private socket, whichever transports are in use.
         new WarmUp(new UnixTransport(), ports.assembler().loops(), Clock.SYSTEM,
                 System.getenv()).run(plugins.protocols().stream().map(Plugin::provider).toList(),
-                        member.services(), limits());
+                        member.services(Origin.PROCESS), limits());
         member.forgetClients();
     }
 
@@ -169,6 +168,7 @@ final class ServerAssembler {
         final Optional<BackupTarget> backup = config.storage().backup().map(given -> assembly.add(
                 Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
         backup.ifPresent(BackupProbe::start);
+        Trace.Starter traces = traces();
         ClusterBootstrap founding = checkCluster();
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
@@ -192,14 +192,14 @@ final class ServerAssembler {
         var chance = new SplittableRandom();
         KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
                 new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
-                        ports.network(), ports.memory()).with(authenticators)));
+                        ports.network(), ports.memory()).with(authenticators, traces)));
         backup.ifPresent(target -> server.backUpTo(target, Clock.SYSTEM));
         server.requireCompatiblePeers(founding);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }
         member = server;
-        plugins.facilities().offer(() -> server.measuredServices(this::measure), server::services,
+        plugins.facilities().offer(server.services(Origin.CLIENT), server.services(Origin.PROCESS),
                 ports.memory().clients());
         new AuditStart(config, plugins, assembly).start(server);
         ServerMetrics.bind(registry(), config, member);
@@ -347,14 +347,10 @@ final class ServerAssembler {
                 config.timing().requestTimeoutMs());
     }
 
-    private Services measure(Services services) {
-        Services timed = TimedServices.over(services, registry(),
-                Clock.SYSTEM, config.process().slowRequestNs());
-        return config.process().tracing().map(tracing -> TracedServices.over(timed,
-                assembly.add(Part.METRICS, SpanExport.start(
-                        tracing, plugins.client()))
-                        .tracer(new SecureRandom()::nextLong)))
-                .orElse(timed);
+    private Trace.Starter traces() {
+        return config.process().tracing().<Trace.Starter>map(tracing ->
+                assembly.add(Part.METRICS, SpanExport.start(tracing, plugins.client()))
+                        .tracer(new SecureRandom()::nextLong)).orElse(Trace.Starter.NONE);
     }
 
     private void makeClientProtocols() {

@@ -20,6 +20,7 @@ import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.text.Secrets;
+import kv.member.call.OwnCall;
 import kv.server.port.DescriptorLimit;
 import kv.transport.http.PlainText;
 

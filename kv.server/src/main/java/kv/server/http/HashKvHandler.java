@@ -13,6 +13,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.member.call.OwnCall;
 import kv.transport.http.PlainText;
 import kv.transport.peer.PeerIdentity;
 

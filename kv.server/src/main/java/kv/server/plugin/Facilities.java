@@ -1,8 +1,5 @@
 package kv.server.plugin;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Supplier;
 import kv.api.service.Services;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
@@ -11,9 +8,8 @@ import kv.api.spi.metrics.MetricRegistry;
 public final class Facilities {
 
     private volatile MetricRegistry metrics = MetricRegistry.none();
-    private final Map<Boolean, Services> created = new HashMap<>();
-    private Supplier<Services> measured;
-    private Supplier<Services> plain;
+    private Services forClients;
+    private Services forProcess;
     private ClientMemory memory;
 
     Facilities() {
@@ -24,17 +20,14 @@ public final class Facilities {
         metrics = registry;
     }
 
-    /// Offers the services of a member, or those with which a program serves its clients. They are
-    /// created when they are first needed.
+    /// Offers the services of a member, or those with which a program serves its clients.
     ///
-    /// @param measured for calls that are requests of clients
-    /// @param plain for other calls
-    public synchronized void offer(
-            Supplier<Services> measured, Supplier<Services> plain, ClientMemory memory) {
-        this.measured = measured;
-        this.plain = plain;
+    /// @param forClients for calls that are requests of clients
+    /// @param forProcess for other calls
+    public synchronized void offer(Services forClients, Services forProcess, ClientMemory memory) {
+        this.forClients = forClients;
+        this.forProcess = forProcess;
         this.memory = memory;
-        created.clear();
     }
 
     MetricRegistry metrics() {
@@ -43,7 +36,7 @@ public final class Facilities {
 
     synchronized Services services(boolean ofClients) {
         requireMember();
-        return created.computeIfAbsent(ofClients, _ -> (ofClients ? measured : plain).get());
+        return ofClients ? forClients : forProcess;
     }
 
     synchronized ClientMemory memory() {

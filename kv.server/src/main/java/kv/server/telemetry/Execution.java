@@ -33,7 +33,7 @@ record Execution(String name, Map<String, Object> attributes) {
     /// Describes a request; empty for types that etcd does not trace.
     ///
     /// @param streamed whether the response is a stream
-    static Optional<Execution> of(Object request, boolean streamed) {
+    static Optional<Execution> of(MessageLite request, boolean streamed) {
         return Optional.ofNullable(switch (request) {
             case RangeRequest range -> range(range, streamed);
             case PutRequest put -> with("put", "key", text(put.getKey()));
@@ -49,8 +49,7 @@ record Execution(String name, Map<String, Object> attributes) {
             case LeaseKeepAliveRequest renewal -> with("lease_renew", "id", renewal.getID());
             case WatchRequest watch when watch.hasCreateRequest() ->
                     watch(watch.getCreateRequest());
-            case MessageLite _ -> null;
-            default -> throw new IllegalArgumentException(String.valueOf(request));
+            default -> null;
         });
     }
 

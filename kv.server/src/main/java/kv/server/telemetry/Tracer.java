@@ -4,15 +4,26 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import kv.api.method.Method;
+import kv.api.method.Methods;
+import kv.api.service.CallContext;
+import kv.api.service.HealthService;
+import kv.member.call.Trace;
 
 /// Decides which requests are traced: those whose caller traces them, and a share of those whose
 /// caller sends no trace. Any thread.
-public final class Tracer {
+public final class Tracer implements Trace.Starter {
 
     private static final double MILLION = 1e6;
     private static final long NS_PER_SECOND = 1_000_000_000;
+    /// Health checks and the v2 API are not traced.
+    private static final Set<String> METHODS = Methods.ALL.stream()
+            .filter(method -> method.service() != HealthService.class).map(Method::fullName)
+            .collect(Collectors.toUnmodifiableSet());
 
     private final long sampledBelow;
     private final InstantSource clock;
@@ -29,11 +40,18 @@ public final class Tracer {
         this.finished = finished;
     }
 
+    @Override
+    public Trace start(CallContext call, String method, boolean streamed) {
+        return !METHODS.contains(method) ? Trace.NONE
+                : call(method, call.metadata(TraceParent.KEY))
+                        .<Trace>map(span -> new CallSpans(span, streamed)).orElse(Trace.NONE);
+    }
+
     /// Begins the span of a call; empty if it is not traced.
     ///
     /// @param method such as `etcdserverpb.KV/Range`
     /// @param caller the metadata entry `traceparent`
-    Optional<Span> call(String method, Optional<String> caller) {
+    private Optional<Span> call(String method, Optional<String> caller) {
         Optional<TraceParent> parent = caller.flatMap(TraceParent::parse);
         if (parent.isPresent()) {
             return parent.filter(TraceParent::sampled).map(known ->

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.Services;
 import kv.member.RunningMember;
+import kv.member.call.Origin;
 import kv.member.lease.LeaderLeases;
 import kv.member.local.LocalCalls;
 import kv.member.version.Program;
@@ -60,13 +60,8 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
-    public Services services() {
+    public Services services(Origin origin) {
         return Services.none();
-    }
-
-    @Override
-    public Services measuredServices(UnaryOperator<Services> measure) {
-        return measure.apply(services());
     }
 
     @Override

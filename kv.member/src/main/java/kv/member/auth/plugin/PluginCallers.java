@@ -13,7 +13,8 @@ import kv.api.spi.authentication.Credential;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.authentication.Verdict;
 import kv.member.auth.token.Tokens;
-import kv.member.command.Callers;
+import kv.member.call.Call;
+import kv.member.call.Callers;
 import kv.member.loop.Clock;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
@@ -61,7 +62,7 @@ public final class PluginCallers implements Callers {
     @Override
     public Identity of(CallContext call) {
         AuthState now = users.get();
-        Identity known = Callers.known(call, now);
+        Identity known = Call.of(call).callerAmong(now);
         if (known != null) {
             return known;
         }

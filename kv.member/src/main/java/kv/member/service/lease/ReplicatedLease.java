@@ -18,8 +18,8 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.member.apply.GrowthCost;
-import kv.member.command.FollowedCall;
-import kv.member.command.LeaseKeys;
+import kv.member.audit.LeaseKeys;
+import kv.member.call.Call;
 import kv.member.command.PendingProposal;
 import kv.member.service.CommandReply;
 import kv.member.service.Quota;
@@ -71,9 +71,7 @@ public final class ReplicatedLease implements LeaseService {
             implements PendingProposal.Waiter {
         @Override
         public void revoking(LeaseKeys keys) {
-            if (call instanceof FollowedCall followed) {
-                followed.revoking(keys);
-            }
+            Call.of(call).revoking(keys);
         }
 
         @Override

@@ -26,7 +26,7 @@ import kv.api.spi.authentication.Credential;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.authentication.Verdict;
 import kv.member.auth.token.SimpleTokens;
-import kv.member.command.Callers;
+import kv.member.call.Callers;
 import kv.member.loop.Clock;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;

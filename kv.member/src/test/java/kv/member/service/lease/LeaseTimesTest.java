@@ -9,7 +9,7 @@ import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClientCall;
-import kv.member.command.Callers;
+import kv.member.call.Callers;
 import kv.member.consensus.RaftView;
 import kv.member.lease.LeaseLoop;
 import kv.member.loop.Clock;

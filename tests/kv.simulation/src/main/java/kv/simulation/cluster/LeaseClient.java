@@ -127,17 +127,21 @@ final class LeaseClient {
         long id = anyId();
         long askedNs = now();
         long promised = checker.promised(id);
-        RequestSink<LeaseKeepAliveRequest> requests = leases(cluster.services(machine))
-                .leaseKeepAlive(new SimulatedCall(machine.running().loop()),
-                        new Renewals(answer -> {
-                    if (answer.getTTL() > 0) {
-                        checker.promises(id, askedNs, answer.getTTL());
-                    } else {
-                        checker.ends(id, 0, promised);
-                    }
-                }));
-        requests.next(LeaseKeepAliveRequest.newBuilder().setID(id).build());
-        requests.halfClosed();
+        var renewals = new Renewals(answer -> {
+            if (answer.getTTL() > 0) {
+                checker.promises(id, askedNs, answer.getTTL());
+            } else {
+                checker.ends(id, 0, promised);
+            }
+        });
+        try {
+            RequestSink<LeaseKeepAliveRequest> requests = leases(cluster.services(machine))
+                    .leaseKeepAlive(new SimulatedCall(machine.running().loop()), renewals);
+            requests.next(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+            requests.halfClosed();
+        } catch (KvException atLearner) {
+            renewals.fail(atLearner);
+        }
     }
 
     /// Returns the id of a lease: mostly a recent one, sometimes any, sometimes one that does not

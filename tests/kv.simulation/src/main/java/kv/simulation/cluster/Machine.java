@@ -17,6 +17,7 @@ import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
 import kv.member.backup.BackupWriter;
+import kv.member.call.Trace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
@@ -229,8 +230,8 @@ final class Machine implements NetworkHost, Clock {
         Member member = Member.open(config, bootstrap, engines, new MemberEnvironment(disk, this,
                 elections::nextInt, MetricRegistry.none(), shared.network().of(number, clock::at),
                 new PlantedInterceptor(observer, shared.plant()), shared.limits(),
-                new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)), Map.of()),
-                wakeups, this::read);
+                new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)), Map.of(),
+                Trace.Starter.NONE), wakeups, this::read);
         observer.opened(member);
         EventLoop loop = new EventLoop();
         List<SimulatedThread> created = new ArrayList<>(threads(member, loop));

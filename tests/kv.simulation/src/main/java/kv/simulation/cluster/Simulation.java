@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.MaintenanceService;
 import kv.member.Member;
+import kv.member.call.OwnCall;
 import kv.member.consensus.RaftEvent;
 import kv.simulation.backup.BackupChecker;
 import kv.simulation.backup.FailingTarget;
@@ -212,11 +213,12 @@ public final class Simulation {
                         == cluster.checkers().committedLog().lastIndex();
     }
 
+    /// As the members ask each other, because a learner gives clients no hash.
     private void askForHashes() {
         for (Machine machine : members()) {
-            new Caller(cluster).call(machine, (services, call, reply) ->
+            new Caller(cluster).call(machine, (services, _, reply) ->
                     services.find(MaintenanceService.class).orElseThrow()
-                            .hashKv(call, HashKVRequest.getDefaultInstance(), reply),
+                            .hashKv(new OwnCall(), HashKVRequest.getDefaultInstance(), reply),
                     Caller.Outcome.of((HashKVResponse answer) -> hashes.add(answer.getHash()),
                             () -> { }));
         }

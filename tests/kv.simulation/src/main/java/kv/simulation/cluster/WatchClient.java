@@ -75,8 +75,13 @@ final class WatchClient {
         }
         life = machine.life();
         stream = new Stream();
-        stream.sink = cluster.services(machine).find(WatchService.class).orElseThrow()
-                .watch(stream.call(machine), stream);
+        try {
+            stream.sink = cluster.services(machine).find(WatchService.class).orElseThrow()
+                    .watch(stream.call(machine), stream);
+        } catch (KvException atLearner) {
+            stream.fail(atLearner);
+            return;
+        }
         stream.sink.next(WatchRequest.newBuilder().setCreateRequest(
                 WatchCreateRequest.newBuilder()
                         .setKey(only.isEmpty() ? ZERO : only)

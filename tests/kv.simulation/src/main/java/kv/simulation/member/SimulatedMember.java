@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import kv.api.service.Services;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
@@ -16,6 +17,8 @@ import kv.member.InternalLimits;
 import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
+import kv.member.call.Origin;
+import kv.member.call.Trace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Loop;
@@ -110,7 +113,7 @@ final class SimulatedMember {
                 new InternalLimits(segmentBytes, usual.tailBytes(), usual.backlogBytes(),
                         usual.valueCacheBytes(), usual.batchBytes(), unsavedBytes,
                         usual.consensus()),
-                memory, Map.of());
+                memory, Map.of(), Trace.Starter.NONE);
     }
 
     /// Sets the size of the log's segments for the next start.
@@ -184,6 +187,11 @@ final class SimulatedMember {
     /// The member itself.
     Member member() {
         return member;
+    }
+
+    /// The services, as a client reaches them.
+    Services services() {
+        return member.services().guarded(Origin.CLIENT);
     }
 
     /// Runs a callback of a client's call on the event loop.

@@ -31,7 +31,7 @@ class AlarmTest {
     }
 
     private MaintenanceService maintenance() {
-        return world.member().services().unchecked().find(MaintenanceService.class).orElseThrow();
+        return world.services().find(MaintenanceService.class).orElseThrow();
     }
 
     private List<AlarmMember> ask(AlarmAction action, int kind) {

@@ -28,7 +28,7 @@ class EngineSyncTest {
             SimulatedMember world = new SimulatedMember(seed);
             world.start();
             world.awaitReady();
-            world.member().services().unchecked().find(LeaseService.class).orElseThrow().leaseGrant(
+            world.services().find(LeaseService.class).orElseThrow().leaseGrant(
                     ClientCall.unlimited(), LeaseGrantRequest.newBuilder().setTTL(1_000).build(),
                     new AwaitedReply<>());
             run(world);

@@ -264,7 +264,7 @@ class IndexSaverTest {
     }
 
     private KvService service() {
-        return world.member().services().unchecked().find(KvService.class).orElseThrow();
+        return world.services().find(KvService.class).orElseThrow();
     }
 
     private void put(int count) {

@@ -85,10 +85,10 @@ class MemberSimulationTest {
     }
 
     private static LeaseService leases(SimulatedMember world) {
-        return world.member().services().unchecked().find(LeaseService.class).orElseThrow();
+        return world.services().find(LeaseService.class).orElseThrow();
     }
 
     private static KvService service(SimulatedMember world) {
-        return world.member().services().unchecked().find(KvService.class).orElseThrow();
+        return world.services().find(KvService.class).orElseThrow();
     }
 }

@@ -32,7 +32,7 @@ final class MemberUsers {
 
     /// Called when the member has started.
     void connect() {
-        dispatcher = new Dispatcher(world.member().services().unchecked());
+        dispatcher = new Dispatcher(world.services());
     }
 
     /// Adds root, ann with access to keys under `k/`, and bob without permissions.

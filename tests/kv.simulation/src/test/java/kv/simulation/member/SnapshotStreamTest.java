@@ -108,7 +108,7 @@ class SnapshotStreamTest {
 
     private void put(String key, int size) {
         AwaitedReply<PutResponse> reply = new AwaitedReply<>();
-        world.member().services().unchecked().find(KvService.class).orElseThrow().put(
+        world.services().find(KvService.class).orElseThrow().put(
                 ClientCall.unlimited(),
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
                         .setValue(ByteString.copyFrom(new byte[size])).build(), reply);
@@ -118,7 +118,7 @@ class SnapshotStreamTest {
 
     private Receiver ask() {
         Receiver receiver = new Receiver();
-        world.member().services().unchecked().find(MaintenanceService.class).orElseThrow().snapshot(
+        world.services().find(MaintenanceService.class).orElseThrow().snapshot(
                 receiver.call, SnapshotRequest.getDefaultInstance(), receiver);
         return receiver;
     }

@@ -64,7 +64,7 @@ class StatusTest {
     void aMemberWithoutALeaderIsServing() {
         assertFalse(world.member().loops().raft().view().hasLeader());
         AwaitedReply<HealthCheckResponse> reply = new AwaitedReply<>();
-        world.member().services().unchecked().find(HealthService.class).orElseThrow().check(
+        world.services().find(HealthService.class).orElseThrow().check(
                 ClientCall.unlimited(), HealthCheckRequest.getDefaultInstance(), reply);
         assertEquals(ServingStatus.SERVING, reply.await().getStatus());
     }

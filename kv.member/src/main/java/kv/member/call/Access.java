@@ -1,0 +1,93 @@
+package kv.member.call;
+
+import com.google.protobuf.MessageLite;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.member.log.Log;
+import kv.store.auth.AuthState;
+import kv.store.mvcc.ReadView;
+
+/// Finds out who makes a call, and refuses those without the user or role that it requires. Any
+/// thread.
+///
+/// @param view returns the latest published state
+/// @param reads lets a call wait for this member to catch up
+public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads) {
+
+    private static final Log LOG = Log.of(Access.class);
+
+    /// Waits until this member has applied all that was acknowledged before.
+    @FunctionalInterface
+    public interface Linearizer {
+
+        /// Runs one of the two actions, on the call's event loop.
+        void linearizable(CallContext call, Runnable read, Consumer<KvException> refuse);
+    }
+
+    /// Runs `serve` when this member can judge the call's token, which is usually at once.
+    ///
+    /// A client may log in at one member and send its next call to another that has not applied the
+    /// login yet. Such a call waits like a linearizable read. After that, the member either has the
+    /// token or the token is invalid. A call also waits while a plugin checks its token.
+    ///
+    /// @param request null if there is none yet
+    /// @param serve if it runs at once, its exceptions go to the caller, otherwise to `refuse`
+    public void awaitLogin(
+            CallContext call, MessageLite request, Runnable serve, Consumer<KvException> refuse) {
+        if (callers.knowsLogin(call)) {
+            serve.run();
+            return;
+        }
+        Runnable late = () -> serveLate(call, serve, refuse);
+        callers.askPlugin(call, request == null ? 0 : request.getSerializedSize()).ifPresentOrElse(
+                check -> check.whenCompleteAsync((_, failure) -> {
+                    if (failure instanceof KvException refusal) {
+                        refuse.accept(refusal);
+                    } else {
+                        late.run();
+                    }
+                }, call.loop()),
+                () -> reads.linearizable(call, late, refuse));
+    }
+
+    private static void serveLate(
+            CallContext call, Runnable serve, Consumer<KvException> refuse) {
+        if (call.cancelled()) {
+            return;
+        }
+        try {
+            serve.run();
+        } catch (KvException refusal) {
+            refuse.accept(refusal);
+        } catch (RuntimeException fault) {
+            LOG.failure("a call has failed", fault);
+            refuse.accept(Call.refusal(fault));
+        }
+    }
+
+    void identify(Call call) {
+        AuthState users = view.get().users();
+        if (users.enabled()) {
+            try {
+                call.identified(callers.of(call), users);
+            } catch (KvException invalid) {
+                // left to the checks, because some calls succeed with an invalid token
+            }
+        }
+    }
+
+    /// @throws KvException if the caller lacks a right that [CallRules] demands
+    void check(Call call) {
+        ReadView now = view.get();
+        if (now.users().enabled()) {
+            CallRules.check(call.method(), call.request(), () -> now.access(callers.of(call)));
+        }
+    }
+
+    /// See [Callers#endWithToken].
+    Runnable endWithToken(Call call, Consumer<KvException> revoked, Runnable ended) {
+        return callers.endWithToken(call, revoked, ended);
+    }
+}

@@ -1,0 +1,108 @@
+package kv.member.call;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.method.MaintenanceMethods;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.service.CallContext;
+import kv.member.loop.Loop;
+
+/// Refuses calls that this member cannot serve:
+///
+/// - A learner serves only `Status`, serializable ranges and snapshots.
+/// - A client can require that the member has a leader (metadata `hasleader`). Without a leader,
+///   its calls are refused. Its open streams are ended after three election timeouts without a
+///   leader, so that it can switch to another member.
+///
+/// Any thread calls the checks; one thread runs the loop.
+public final class Availability implements Loop {
+
+    private static final String REQUIRE_LEADER = "hasleader";
+    private static final int MAX_LEADERLESS_CHECKS = 3;
+
+    private final BooleanSupplier learner;
+    private final BooleanSupplier hasLeader;
+    private final long electionNs;
+    private final Map<CallContext, Consumer<KvException>> streams = new ConcurrentHashMap<>();
+    private long nextCheckNs;
+    private int leaderless;
+
+    /// @param learner returns whether this member is a learner
+    /// @param hasLeader returns whether this member knows a leader
+    /// @param electionNs the election timeout in nanoseconds
+    public Availability(BooleanSupplier learner, BooleanSupplier hasLeader, long electionNs) {
+        this.learner = learner;
+        this.hasLeader = hasLeader;
+        this.electionNs = electionNs;
+    }
+
+    /// @throws KvException if this member cannot serve the call
+    void check(Call call) {
+        if (learner.getAsBoolean() && !servedByLearner(call)) {
+            throw new KvException(ErrorCode.NOT_SUPPORTED_FOR_LEARNER);
+        }
+        if (requiresLeader(call) && !hasLeader.getAsBoolean()) {
+            throw new KvException(ErrorCode.NO_LEADER);
+        }
+    }
+
+    private static boolean servedByLearner(Call call) {
+        return switch (call.request()) {
+            case StatusRequest _ -> true;
+            case RangeRequest range -> range.getSerializable();
+            case null, default -> call.method().equals(MaintenanceMethods.SNAPSHOT.fullName());
+        };
+    }
+
+    /// Ends a stream that requires a leader when there has been none for too long.
+    ///
+    /// @return must be run when the stream has ended
+    Runnable endWithLeader(CallContext call, Consumer<KvException> revoked) {
+        if (!requiresLeader(call)) {
+            return () -> { };
+        }
+        streams.put(call, revoked);
+        return () -> streams.remove(call);
+    }
+
+    private static boolean requiresLeader(CallContext call) {
+        return call.metadata(REQUIRE_LEADER).filter("true"::equals).isPresent();
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-gate";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        if (nextCheckNs == 0) {
+            nextCheckNs = nowNs + electionNs;
+        }
+        if (nextCheckNs - nowNs > 0) {
+            return 0;
+        }
+        nextCheckNs = nowNs + electionNs;
+        leaderless = hasLeader.getAsBoolean() ? 0 : leaderless + 1;
+        if (leaderless >= MAX_LEADERLESS_CHECKS) {
+            streams.forEach(this::end);
+        }
+        return 0;
+    }
+
+    private void end(CallContext call, Consumer<KvException> revoked) {
+        if (streams.remove(call, revoked)) {
+            call.loop().execute(() -> revoked.accept(new KvException(ErrorCode.NO_LEADER)));
+        }
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return nextCheckNs;
+    }
+}

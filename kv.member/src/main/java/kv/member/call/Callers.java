@@ -1,0 +1,67 @@
+package kv.member.call;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.api.spi.authentication.Identity;
+
+/// Identifies the user of a call. Any thread.
+public interface Callers {
+
+    /// Identifies no caller, for a cluster without authentication.
+    Callers UNKNOWN = new Callers() {
+        @Override
+        public Identity of(CallContext call) {
+            return Identity.NONE;
+        }
+
+        @Override
+        public boolean knowsLogin(CallContext call) {
+            return true;
+        }
+
+        @Override
+        public Identity itself() {
+            return Identity.NONE;
+        }
+    };
+
+    /// The user who makes a call, at the current authentication revision.
+    ///
+    /// @throws kv.api.KvException if the call's credentials are invalid
+    Identity of(CallContext call);
+
+    /// Whether this member can judge a call's token: it has applied the login that created it, or a
+    /// plugin has checked it. If not, [#of] rejects the token, although it may be valid.
+    boolean knowsLogin(CallContext call);
+
+    /// Has a plugin check the token of a call whose login is not known.
+    ///
+    /// @param requestBytes the size of the request that waits for the check
+    /// @return completes when [#of] can judge the token, or fails with a [KvException]; empty if no
+    ///     plugin is responsible
+    default Optional<CompletableFuture<?>> askPlugin(CallContext call, int requestBytes) {
+        return Optional.empty();
+    }
+
+    /// Ends a stream when its token ends, if a plugin is responsible for that token.
+    ///
+    /// @param revoked called on the call's event loop
+    /// @param ended what must be run when the stream has ended
+    /// @return what must be run instead
+    default Runnable endWithToken(CallContext call, Consumer<KvException> revoked, Runnable ended) {
+        return ended;
+    }
+
+    /// The identity under which the member proposes its own commands.
+    Identity itself();
+
+    /// The token in a call's metadata.
+    static Optional<String> token(CallContext call) {
+        String scheme = "Bearer ";
+        return call.metadata("token").or(() -> call.metadata("authorization"))
+                .map(text -> text.startsWith(scheme) ? text.substring(scheme.length()) : text);
+    }
+}

@@ -1,0 +1,65 @@
+package kv.member.call;
+
+import com.google.protobuf.MessageLite;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.service.AdmittedStream;
+import kv.api.service.CallContext;
+import kv.api.service.CallGate;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+
+/// The [Gate] as the routes of `kv.api` use it, for the calls of one origin. Any thread.
+record Entrance(Gate gate, Origin origin) implements CallGate {
+
+    @Override
+    public <R extends MessageLite> void serve(CallContext context, String method,
+            MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
+        new UnaryCall<>(this, context, method, request, reply, service).begin();
+    }
+
+    @Override
+    public <R extends MessageLite> AdmittedStream<R> open(CallContext context, String method,
+            ReplyStream<R> reply, Consumer<KvException> revoked) {
+        return new StreamingCall<>(this, context, method, reply).open(revoked);
+    }
+
+    @Override
+    public void begin(CallContext context, Runnable serve, Consumer<KvException> refuse) {
+        gate.access().awaitLogin(context, null, serve, refuse);
+    }
+
+    @Override
+    public void begin(CallContext context, MessageLite request, Runnable serve,
+            Consumer<KvException> refuse) {
+        gate.access().awaitLogin(context, request, serve, refuse);
+    }
+
+    @Override
+    public void admit(CallContext context, MessageLite request) {
+        ask(context, "", request);
+    }
+
+    @Override
+    public Runnable admitStream(
+            CallContext context, String method, Consumer<KvException> revoked) {
+        return gate.supervise(ask(context, method, null), revoked);
+    }
+
+    /// Checks a call that a plugin only asks about. Nothing is served, so nothing is counted.
+    private Call ask(CallContext context, String method, MessageLite request) {
+        var call = new Call(context, origin, method, request, gate.clock(), Trace.NONE);
+        if (call.external()) {
+            gate.availability().check(call);
+        }
+        gate.access().check(call);
+        return call;
+    }
+
+    /// Begins the trace of a call that arrives now.
+    Trace trace(CallContext context, String method, boolean streamed) {
+        return origin == Origin.CLIENT
+                ? gate.traces().start(context, method, streamed) : Trace.NONE;
+    }
+}

@@ -1,0 +1,87 @@
+package kv.member.call;
+
+import com.google.protobuf.MessageLite;
+import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.method.Dispatcher;
+import kv.api.service.CallGate;
+import kv.api.service.Services;
+import kv.member.audit.Audit;
+import kv.member.limit.ClientLimits;
+import kv.member.loop.Clock;
+import kv.member.loop.SmallCalls;
+import kv.member.traffic.Traffic;
+
+/// The one way to the services of a member. [#admit] lists the steps of a call, and [#ended] its
+/// observers. Any thread.
+public record Gate(Clock clock, Access access, ClientVersions versions, Availability availability,
+        ClientLimits limits, Audit audit, RequestTimes requestTimes, SlowLog slowLog,
+        WatchTimes watchTimes, Traffic traffic, SmallCalls smallCalls, Trace.Starter traces) {
+
+    /// Puts services behind this gate, for the calls of one origin.
+    public Services guard(Services services, Origin origin) {
+        return Dispatcher.behindGate(services.with(CallGate.class, new Entrance(this, origin)));
+    }
+
+    /// The steps of a call, after its [wait for the login][Access#awaitLogin] and before its
+    /// service. Their order is that of the refusals, which is etcd's.
+    ///
+    /// @throws KvException if the call is refused
+    void admit(Call call) {
+        access.identify(call);
+        if (call.origin() == Origin.CLIENT) {
+            versions.count(call);
+        }
+        if (call.external()) {
+            availability.check(call);
+        }
+        access.check(call);
+        if (call.external()) {
+            limits.admit(call);
+        }
+    }
+
+    /// The observers of a call that has ended.
+    ///
+    /// @param refusal null if the call has succeeded; then the audit already has its record
+    void ended(Call call, KvException refusal) {
+        if (refusal != null) {
+            record(call, null, refusal);
+        }
+        if (call instanceof UnaryCall<?> unary && requestTimes.covers(unary)) {
+            requestTimes.observe(unary);
+            slowLog.observe(unary);
+        }
+        if (call.external()) {
+            call.countTraffic(refusal != null);
+        }
+        call.trace().end(refusal);
+    }
+
+    /// Passes a call to the audit, at most once.
+    ///
+    /// @param response null if the call was refused, or is a stream
+    /// @param refusal null if the call has succeeded
+    void record(Call call, MessageLite response, KvException refusal) {
+        MessageLite request = call.takeUnrecorded();
+        if (request == null || !audit.covers(request)) {
+            return;
+        }
+        Audit.Caller caller = Audit.Caller.of(call, call.user());
+        String name = call.origin().shortName(call.method());
+        if (refusal == null) {
+            audit.served(caller, name, request, response, call.leaseKeys());
+        } else {
+            audit.refused(caller, name, request, refusal);
+        }
+    }
+
+    /// Ends a stream when the leader that it requires is gone, or when its token ends.
+    ///
+    /// @param revoked ends the stream, on its event loop
+    /// @return must be run when the stream has ended
+    Runnable supervise(Call call, Consumer<KvException> revoked) {
+        return access.endWithToken(call, revoked,
+                call.external() ? availability.endWithLeader(call, revoked) : () -> { });
+    }
+}

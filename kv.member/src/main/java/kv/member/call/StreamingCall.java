@@ -1,0 +1,141 @@
+package kv.member.call;
+
+import com.google.protobuf.MessageLite;
+import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.method.WatchMethods;
+import kv.api.service.AdmittedStream;
+import kv.api.service.CallContext;
+import kv.api.service.EncodedMessage;
+import kv.api.service.ReplyStream;
+import kv.member.traffic.Source;
+import kv.member.traffic.Traffic;
+
+/// A call with a stream of responses. Each of its requests counts as one, and its responses count
+/// for the prefix of the latest request with a key.
+///
+/// @param <R> the response message
+final class StreamingCall<R extends MessageLite> extends Call implements ReplyStream<R> {
+
+    /// Responses are counted in portions of this size, because one event may go to many streams.
+    private static final int PORTION_BYTES = 4 << 10;
+    /// This is how most clients end a stream, so only the trace calls it a failure.
+    private static final KvException CANCELED =
+            new KvException(StatusCode.CANCELED, "context canceled");
+
+    private final Gate gate;
+    private final ReplyStream<R> reply;
+    /// That of the event loop on which the call has arrived.
+    private final Traffic.Shard shard;
+    /// Whether the time to send each response is measured.
+    private final boolean timed;
+    /// Null until the call is admitted.
+    private volatile Source source;
+    /// Confined to the thread that sends.
+    private long uncountedBytes;
+
+    StreamingCall(Entrance entrance, CallContext context, String method, ReplyStream<R> reply) {
+        super(context, entrance.origin(), method, null, entrance.gate().clock(),
+                entrance.trace(context, method, true));
+        this.gate = entrance.gate();
+        this.reply = reply;
+        shard = external() ? gate.traffic().shard() : null;
+        timed = origin() == Origin.CLIENT && method.equals(WatchMethods.WATCH.fullName());
+    }
+
+    /// @throws KvException if the call is refused
+    AdmittedStream<R> open(Consumer<KvException> revoked) {
+        try {
+            gate.admit(this);
+        } catch (KvException refusal) {
+            gate.ended(this, refusal);
+            throw refusal;
+        }
+        source = Source.of(user(), peer(), null);
+        Runnable release = gate.supervise(this, revoked);
+        return new AdmittedStream<>(this, this, this::received, () -> {
+            release.run();
+            trace().end(CANCELED);
+        });
+    }
+
+    private void received(MessageLite request) {
+        gate.record(this, null, null);
+        if (external()) {
+            source = source.next(request);
+            gate.limits().received(this, request);
+            shard.countMessages(source, 1, request.getSerializedSize(), 0, false);
+        }
+        trace().request(request);
+    }
+
+    @Override
+    public void next(R message) {
+        long startNs = beginSending(message.getSerializedSize());
+        reply.next(message);
+        sent(message, startNs);
+    }
+
+    @Override
+    public void nextEncoded(EncodedMessage<R> message) {
+        long startNs = beginSending(message.sizeBytes());
+        reply.nextEncoded(message);
+        sent(message, startNs);
+    }
+
+    private long beginSending(int sizeBytes) {
+        if (external()) {
+            gate.limits().sent(this, sizeBytes);
+            uncountedBytes += sizeBytes;
+            if (uncountedBytes >= PORTION_BYTES) {
+                countTraffic(false);
+            }
+        }
+        return timed ? gate.clock().nowNs() : 0;
+    }
+
+    private void sent(Object message, long startNs) {
+        if (timed) {
+            gate.watchTimes().observe(message, gate.clock().nowNs() - startNs);
+        }
+        trace().response();
+    }
+
+    @Override
+    void countTraffic(boolean failed) {
+        if (source == null) { // the refused opening counts as a request
+            shard.countMessages(Source.of(user(), peer(), null), 1, 0, 0, failed);
+        } else {
+            shard.countMessages(source, 0, 0, uncountedBytes, failed);
+            uncountedBytes = 0;
+        }
+    }
+
+    @Override
+    public void complete() {
+        gate.ended(this, null);
+        reply.complete();
+    }
+
+    @Override
+    public void fail(KvException refusal) {
+        gate.ended(this, refusal);
+        reply.fail(refusal);
+    }
+
+    @Override
+    public boolean ready() {
+        return reply.ready();
+    }
+
+    @Override
+    public void onReady(Runnable action) {
+        reply.onReady(action);
+    }
+
+    @Override
+    public int roomBytes() {
+        return reply.roomBytes();
+    }
+}

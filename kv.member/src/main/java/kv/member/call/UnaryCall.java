@@ -1,0 +1,160 @@
+package kv.member.call;
+
+import com.google.protobuf.MessageLite;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.api.service.EncodedMessage;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.member.traffic.Source;
+import kv.member.traffic.Stage;
+import kv.member.traffic.Traffic;
+
+/// A call with one response.
+///
+/// @param <R> the response message
+final class UnaryCall<R extends MessageLite> extends Call implements Reply<R> {
+
+    /// A smaller response is sent too quickly to be worth a look at the clock.
+    private static final int TIMED_BYTES = 16 << 10;
+
+    private final Gate gate;
+    private final Reply<R> reply;
+    private final BiConsumer<CallContext, Reply<R>> service;
+    /// That of the event loop on which the call has arrived.
+    private final Traffic.Shard shard;
+    /// Whether [#begin] is running, so that the call has not waited for anything.
+    private boolean arriving;
+    private boolean admitted;
+    private boolean responded;
+    private boolean ended;
+    private long responseBytes;
+    private long responseKeys;
+    private long tookNs;
+
+    UnaryCall(Entrance entrance, CallContext context, String method, MessageLite request,
+            Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
+        super(context, entrance.origin(), method, request, entrance.gate().clock(),
+                entrance.trace(context, method, false));
+        this.gate = entrance.gate();
+        this.reply = reply;
+        this.service = service;
+        shard = external() ? gate.traffic().shard() : null;
+    }
+
+    void begin() {
+        arriving = true;
+        gate.access().awaitLogin(this, request(), this::serve, this::fail);
+        arriving = false;
+    }
+
+    private void serve() {
+        try {
+            gate.admit(this);
+            admitted = true;
+            stages().enter(Stage.READ, arriving ? stages().startNs() : gate.clock().nowNs());
+            trace().request(request());
+            service.accept(this, this);
+        } catch (RuntimeException thrown) {
+            end(refusal(thrown));
+            throw thrown;
+        }
+    }
+
+    @Override
+    public void done(MessageLite response) {
+        gate.record(this, response, null);
+    }
+
+    /// The audit comes first, so that a client who has the response finds the record.
+    @Override
+    public void complete(R message) {
+        done(message);
+        respond(message.getSerializedSize(), SlowLog.count(message));
+        reply.complete(message);
+        end(null);
+    }
+
+    @Override
+    public void completeEncoded(EncodedMessage<R> message) {
+        respond(message.sizeBytes(), message.keyCount());
+        reply.completeEncoded(message);
+        end(null);
+    }
+
+    @Override
+    public Optional<ReplyStream<R>> inParts(long sizeBytes, long keyCount) {
+        return reply.inParts(sizeBytes, keyCount).map(parts -> {
+            respond(sizeBytes, keyCount);
+            return new SentParts<>(parts, this::end);
+        });
+    }
+
+    @Override
+    public void fail(KvException refusal) {
+        end(refusal);
+        reply.fail(refusal);
+    }
+
+    private void respond(long sizeBytes, long keyCount) {
+        stages().enter(Stage.SENDING);
+        responded = true;
+        responseBytes = sizeBytes;
+        responseKeys = keyCount;
+        tookNs = stages().totalNs();
+        if (external()) {
+            gate.limits().sent(this, sizeBytes);
+        }
+    }
+
+    private void end(KvException refusal) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        if (refusal != null || responseBytes >= TIMED_BYTES) {
+            stages().enter(Stage.SENDING);
+        }
+        if (!responded) {
+            tookNs = stages().totalNs();
+        }
+        gate.ended(this, refusal);
+    }
+
+    @Override
+    void countTraffic(boolean failed) {
+        int requestBytes = request().getSerializedSize();
+        if (!failed && responseBytes < TIMED_BYTES && requestBytes < TIMED_BYTES) {
+            gate.smallCalls().note(peer(), stages().sinceNs());
+        }
+        shard.countCall(Source.of(user(), peer(), request()), method(), requestBytes,
+                responseBytes, failed, stages());
+    }
+
+    /// Whether the call has reached its service.
+    boolean admitted() {
+        return admitted;
+    }
+
+    /// Whether the service had a response, even if the client has not received all of it.
+    boolean responded() {
+        return responded;
+    }
+
+    long responseBytes() {
+        return responseBytes;
+    }
+
+    /// The number of keys that the response reports.
+    long responseKeys() {
+        return responseKeys;
+    }
+
+    /// The time from the arrival to the response or the error. As in etcd, it does not include the
+    /// time that the client takes to receive the response.
+    long tookNs() {
+        return tookNs;
+    }
+}

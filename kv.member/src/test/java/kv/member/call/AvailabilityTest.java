@@ -1,0 +1,113 @@
+package kv.member.call;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.service.ClientCall;
+import kv.member.loop.Clock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+class AvailabilityTest {
+
+    private static final String WATCH = "etcdserverpb.Watch/Watch";
+    private static final String SNAPSHOT = "etcdserverpb.Maintenance/Snapshot";
+    private static final ClientCall ANY = ClientCall.unlimited();
+    private static final ClientCall LED = ANY.with(Map.of("hasleader", "true"));
+
+    private final List<Optional<ErrorCode>> ended = new ArrayList<>();
+    private boolean learner;
+    private boolean hasLeader = true;
+    private final Availability gate = new Availability(() -> learner, () -> hasLeader, 10);
+
+    private static void refused(ErrorCode code, Executable call) {
+        assertEquals(Optional.of(code), assertThrows(KvException.class, call).code());
+    }
+
+    private Runnable open(ClientCall call, String method) {
+        gate.check(new Call(call, Origin.CLIENT, method, null, Clock.SYSTEM, Trace.NONE));
+        return gate.endWithLeader(call, refusal -> ended.add(refusal.code()));
+    }
+
+    private void admit(ClientCall call, MessageLite request) {
+        gate.check(new Call(call, Origin.CLIENT, "", request, Clock.SYSTEM, Trace.NONE));
+    }
+
+    private void elections(int count, long fromNs) {
+        for (int i = 0; i < count; i++) {
+            gate.doWork(fromNs + 10L * i);
+        }
+    }
+
+    @Test
+    void aLearnerServesItsStatusSerializableReadsAndSnapshots() {
+        learner = true;
+
+        assertDoesNotThrow(() -> admit(ANY, StatusRequest.getDefaultInstance()));
+        assertDoesNotThrow(() -> admit(ANY,
+                RangeRequest.newBuilder().setSerializable(true).build()));
+        assertDoesNotThrow(() -> open(ANY, SNAPSHOT));
+        refused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER,
+                () -> admit(ANY, RangeRequest.getDefaultInstance()));
+        refused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER,
+                () -> admit(ANY, PutRequest.getDefaultInstance()));
+        refused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> open(ANY, WATCH));
+    }
+
+    @Test
+    void withoutALeaderServesOnlyCallsThatDoNotRequireOne() {
+        hasLeader = false;
+
+        assertDoesNotThrow(() -> admit(ANY, PutRequest.getDefaultInstance()));
+        assertDoesNotThrow(() -> open(ANY, WATCH));
+        refused(ErrorCode.NO_LEADER, () -> admit(LED, PutRequest.getDefaultInstance()));
+        refused(ErrorCode.NO_LEADER, () -> open(LED, WATCH));
+    }
+
+    @Test
+    void streamsThatNeedALeaderEndAfterThreeElectionTimeoutsWithoutOne() {
+        open(ANY, WATCH);
+        open(LED, WATCH);
+        elections(2, 1);
+
+        hasLeader = false;
+        elections(2, 21);
+        assertEquals(List.of(), ended);
+
+        elections(2, 41);
+        assertEquals(List.of(Optional.of(ErrorCode.NO_LEADER)), ended);
+    }
+
+    @Test
+    void aLeaderInBetweenRestartsTheCount() {
+        open(LED, WATCH);
+        hasLeader = false;
+        elections(3, 1);
+        hasLeader = true;
+        elections(1, 31);
+        hasLeader = false;
+        elections(2, 41);
+
+        assertEquals(List.of(), ended);
+    }
+
+    @Test
+    void anEndedStreamIsReleased() {
+        open(LED, WATCH).run();
+        hasLeader = false;
+        elections(9, 1);
+
+        assertEquals(List.of(), ended);
+    }
+}

@@ -1,0 +1,352 @@
+package kv.member.call;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.AuthService;
+import kv.api.service.AwaitedReply;
+import kv.api.service.CallContext;
+import kv.api.service.ClientCall;
+import kv.api.service.KvService;
+import kv.api.service.MaintenanceService;
+import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
+import kv.api.service.Services;
+import kv.api.service.WatchService;
+import kv.api.spi.authentication.Identity;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.audit.Audit;
+import kv.member.limit.ClientLimits;
+import kv.member.loop.Clock;
+import kv.member.loop.SmallCalls;
+import kv.member.traffic.Traffic;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+class GateTest {
+
+    private static final String REQUESTS = "etcd_server_request_duration_seconds";
+    private static final String SENDING = "etcd_debugging_server_watch_send_loop_";
+    private static final long SECOND_NS = 1_000_000_000L;
+    private static final ClientCall ANY = ClientCall.unlimited();
+    private static final PutRequest PUT =
+            PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+
+    private final Map<String, Double> seconds = new TreeMap<>();
+    private final List<String> audited = new ArrayList<>();
+    private final List<String> traced = new ArrayList<>();
+    /// The calls that wait for this member to apply their login.
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
+            MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
+    private long nowNs;
+    private KvException refusal;
+    private boolean thrown;
+    private boolean learner;
+    private boolean loginKnown = true;
+
+    private final Clock clock = new Clock() {
+        @Override
+        public long nowNs() {
+            return nowNs;
+        }
+
+        @Override
+        public long unixMs() {
+            return 0;
+        }
+    };
+
+    private final Gate gate = newGate();
+
+    private Gate newGate() {
+        var metrics = new Seconds();
+        var audit = new Audit("m", true, 1 << 20, clock, metrics);
+        audit.add("test", records -> records.forEach(
+                one -> audited.add(one.call() + ": " + one.result())), Runnable::run);
+        return new Gate(clock,
+                new Access(new LateCallers(), store::view, (_, read, _) -> waiting.add(read)),
+                new ClientVersions(metrics), new Availability(() -> learner, () -> true, 1),
+                new ClientLimits(clock, () -> store.view().users()), audit,
+                new RequestTimes(metrics), new SlowLog(clock, Long.MAX_VALUE),
+                new WatchTimes(metrics), new Traffic(clock, 1, Long.MAX_VALUE),
+                new SmallCalls(clock), (_, _, _) -> new NotedTrace());
+    }
+
+    /// A service whose calls take two seconds each.
+    private <S> S slow(Class<S> type) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+                (_, _, arguments) -> {
+                    nowNs += 2 * SECOND_NS;
+                    if (thrown) {
+                        throw refusal;
+                    }
+                    @SuppressWarnings("unchecked") // no reply of these tests reads its message
+                    var reply = (Reply<MessageLite>) arguments[2];
+                    if (refusal == null) {
+                        reply.complete(PutResponse.getDefaultInstance());
+                    } else {
+                        reply.fail(refusal);
+                    }
+                    return null;
+                }));
+    }
+
+    private <S> S guarded(Class<S> type, S service, Origin origin) {
+        return gate.guard(Services.none().with(type, service), origin).find(type).orElseThrow();
+    }
+
+    private <S> S timed(Class<S> type) {
+        return guarded(type, slow(type), Origin.CLIENT);
+    }
+
+    private void put(Origin origin, CallContext call) {
+        guarded(KvService.class, slow(KvService.class), origin)
+                .put(call, PUT, new AwaitedReply<>());
+    }
+
+    private void assertRefused(ErrorCode code, Executable call) {
+        assertEquals(Optional.of(code), assertThrows(KvException.class, call).code());
+    }
+
+    @Test
+    void measuresEachKindOfRequest() {
+        KvService kv = timed(KvService.class);
+        kv.put(ANY, PUT, new AwaitedReply<>());
+        kv.txn(ANY, TxnRequest.getDefaultInstance(), new AwaitedReply<>());
+        timed(MaintenanceService.class)
+                .alarm(ANY, AlarmRequest.getDefaultInstance(), new AwaitedReply<>());
+        timed(AuthService.class)
+                .userAdd(ANY, AuthUserAddRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertEquals(Map.of(
+                REQUESTS + "{type=Put, success=true}", 2.0,
+                REQUESTS + "{type=ReadonlyTxn, success=true}", 2.0,
+                REQUESTS + "{type=Alarm, success=true}", 2.0,
+                REQUESTS + "{type=AuthUserAdd, success=true}", 2.0), seconds);
+    }
+
+    @Test
+    void countsErrorsSeparately() {
+        refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        put(Origin.CLIENT, ANY);
+        thrown = true;
+        assertThrows(KvException.class, () -> put(Origin.CLIENT, ANY));
+        assertThrows(KvException.class, () -> timed(AuthService.class)
+                .userAdd(ANY, AuthUserAddRequest.getDefaultInstance(), new AwaitedReply<>()));
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 4.0,
+                REQUESTS + "{type=AuthUserAdd, success=false}", 2.0), seconds);
+    }
+
+    @Test
+    void ignoresRequestsThatNeedNoLog() {
+        timed(MaintenanceService.class)
+                .status(ANY, StatusRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertEquals(Map.of(), seconds);
+    }
+
+    @Test
+    void measuresTheTimeToSendWatchResponses() {
+        guarded(WatchService.class, (_, reply) -> {
+            reply.next(WatchResponse.newBuilder().setCreated(true).build());
+            reply.next(WatchResponse.getDefaultInstance());
+            reply.next(WatchResponse.getDefaultInstance());
+            return null;
+        }, Origin.CLIENT).watch(ANY, new SlowStream());
+        assertEquals(Map.of(SENDING + "control_stream_duration_seconds{}", 1.0,
+                SENDING + "progress_duration_seconds{}", 2.0), seconds);
+    }
+
+    @Test
+    void theTimeOfACallBeginsWithItsArrival() {
+        loginKnown = false;
+        put(Origin.CLIENT, ANY);
+        nowNs += 3 * SECOND_NS;
+        waiting.remove().run();
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 5.0), seconds);
+    }
+
+    @Test
+    void observersHearOnceOfACallThatThrowsAfterItHasWaited() {
+        loginKnown = false;
+        thrown = true;
+        refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        var reply = new AwaitedReply<PutResponse>();
+        timed(KvService.class).put(ANY, PUT, reply);
+        waiting.remove().run();
+
+        assertRefused(ErrorCode.TOO_MANY_REQUESTS, reply::await);
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 2.0), seconds);
+        assertEquals(List.of("KV/Put: " + refusal.getMessage()), audited);
+        assertEquals(List.of("request", "end: " + refusal.getMessage()), traced);
+    }
+
+    @Test
+    void aCallThatTheGateRefusesIsAuditedAndTracedButNotTimed() {
+        learner = true;
+        assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(Origin.CLIENT, ANY));
+
+        String text = ErrorCode.NOT_SUPPORTED_FOR_LEARNER.text();
+        assertEquals(List.of("KV/Put: " + text), audited);
+        assertEquals(List.of("end: " + text), traced);
+        assertEquals(Map.of(), seconds);
+    }
+
+    @Test
+    void anApiVersionMustBeText() {
+        put(Origin.CLIENT, ANY.with(Map.of("client-api-version", "3.7")));
+        learner = true; // its refusal comes second
+        assertRefused(ErrorCode.INVALID_CLIENT_API_VERSION,
+                () -> put(Origin.CLIENT, ANY.with(Map.of("client-api-version", "3.\u00ff"))));
+    }
+
+    @Test
+    void callsOfTheProcessAreCheckedAndAuditedButNeitherTimedNorTraced() {
+        put(Origin.PROCESS, ANY);
+        assertEquals(List.of("KV/Put: ok"), audited);
+        assertEquals(Map.of(), seconds);
+        assertEquals(List.of(), traced);
+        learner = true;
+        assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(Origin.PROCESS, ANY));
+    }
+
+    @Test
+    void callsWithinALockHaveItsNameAndDoNotDependOnTheStateOfTheMember() {
+        learner = true;
+        put(Origin.LOCK, ANY);
+        assertEquals(List.of("Lock/Put: ok"), audited);
+        assertEquals(Map.of(), seconds);
+    }
+
+    @Test
+    void theTraceOfAStreamEndsWhenItsClientCancels() {
+        ClientCall call = ClientCall.unlimited();
+        guarded(WatchService.class, (_, reply) -> {
+            reply.next(WatchResponse.getDefaultInstance());
+            return null;
+        }, Origin.CLIENT).watch(call, new SlowStream());
+        call.cancel();
+        assertEquals(List.of("response", "end: context canceled"), traced);
+    }
+
+    private final class LateCallers implements Callers {
+
+        @Override
+        public Identity of(CallContext call) {
+            return Identity.NONE;
+        }
+
+        @Override
+        public boolean knowsLogin(CallContext call) {
+            return loginKnown;
+        }
+
+        @Override
+        public Identity itself() {
+            return Identity.NONE;
+        }
+    }
+
+    private final class NotedTrace implements Trace {
+
+        @Override
+        public void request(MessageLite request) {
+            traced.add("request");
+        }
+
+        @Override
+        public void response() {
+            traced.add("response");
+        }
+
+        @Override
+        public void end(KvException reason) {
+            traced.add("end: " + (reason == null ? "ok" : reason.getMessage()));
+        }
+    }
+
+    /// A reply stream that needs a second to write each response.
+    private final class SlowStream implements ReplyStream<WatchResponse> {
+
+        @Override
+        public boolean ready() {
+            return true;
+        }
+
+        @Override
+        public void onReady(Runnable action) {
+            // the stream is always ready
+        }
+
+        @Override
+        public void next(WatchResponse message) {
+            nowNs += SECOND_NS;
+        }
+
+        @Override
+        public void complete() {
+            // nothing to end
+        }
+
+        @Override
+        public void fail(KvException reason) {
+            // nothing to end
+        }
+    }
+
+    /// A metric registry that sums up the observed values.
+    private final class Seconds implements MetricRegistry {
+
+        @Override
+        public Counter counter(String name, String help, Map<String, String> labels) {
+            return MetricRegistry.none().counter(name, help, labels);
+        }
+
+        @Override
+        public Gauge gauge(String name, String help, Map<String, String> labels) {
+            return MetricRegistry.none().gauge(name, help, labels);
+        }
+
+        @Override
+        public void gauge(
+                String name, String help, Map<String, String> labels, DoubleSupplier value) {
+            // gauges are ignored
+        }
+
+        @Override
+        public void counter(
+                String name, String help, Map<String, String> labels, DoubleSupplier value) {
+            // gauges are ignored
+        }
+
+        @Override
+        public Histogram histogram(
+                String name, String help, Map<String, String> labels, double... buckets) {
+            return value -> seconds.merge(name + labels, value, Double::sum);
+        }
+    }
+}
