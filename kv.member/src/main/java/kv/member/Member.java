@@ -2,108 +2,96 @@ package kv.member;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import kv.api.service.MaintenanceService;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
-import kv.member.apply.Alarms;
-import kv.member.auth.token.TokenOptions;
+import kv.member.archive.ApplyInputs;
+import kv.member.archive.Origin;
 import kv.member.backup.BackupWriter;
-import kv.member.cluster.Cluster;
+import kv.member.backup.MemberSource;
+import kv.member.call.CallOrigin;
 import kv.member.cluster.ClusterBootstrap;
-import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.Membership;
-import kv.member.command.KeyCounts;
-import kv.member.command.ProposalBudget;
-import kv.member.command.ProposalRegistry;
-import kv.member.command.RequestMeters;
-import kv.member.command.SlowRequests;
-import kv.member.config.ClusterState;
+import kv.member.config.BackupConfig;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
-import kv.member.consensus.RecoveredLog;
+import kv.member.local.LocalCall;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
-import kv.member.service.Headers;
+import kv.member.peer.TickAdvance;
+import kv.member.service.Publication;
+import kv.member.service.ReadLane;
 import kv.member.service.ReadPool;
+import kv.member.service.ServiceContext;
 import kv.member.storage.Engines;
 import kv.member.storage.IndexFile;
-import kv.member.upkeep.CompactionCosts;
+import kv.member.storage.IndexSaver;
+import kv.member.timeline.RevisionSampler;
+import kv.member.timeline.TimelineFile;
+import kv.member.upkeep.AutoCompactor;
+import kv.member.upkeep.CompactionProposals;
+import kv.member.upkeep.CompactionSchedule;
+import kv.member.upkeep.CorruptionChecks;
+import kv.member.upkeep.FileVerification;
+import kv.member.upkeep.Integrity;
+import kv.member.upkeep.PeerHashes;
+import kv.member.version.VersionMetric;
 import kv.store.memory.Share;
-import kv.store.mvcc.MvccOptions;
-import kv.store.mvcc.MvccStore;
 import kv.store.wal.WalDirectory;
-import kv.transport.peer.PeerIdentity;
 
-/// A member without threads: its state from disk, its loops and its services. [KvServer] runs the
-/// loops on threads; a simulation runs them one turn at a time.
+/// A member without threads: its state from disk, its loops, its services and its periodic tasks.
+/// [ThreadedMember] runs them on threads; a simulation runs them one turn at a time.
 public final class Member {
 
     private static final Log LOG = Log.of(Member.class);
 
+    private final ServerConfig config;
+    private final MemberEnvironment world;
     private final IndexFile indexFile;
-    private final MemberLoops.State state;
+    private final MemberState state;
     private final MemberLoops loops;
-    private final OpenedMember opened;
     private final MemberServices services;
-    private final BackgroundTasks tasks;
+    private final ServiceContext context;
+    private final CorruptionChecks corruption;
+    private final Integrity integrity;
+    private final RevisionSampler sampler;
+    private final List<Loop> tasks;
     private volatile boolean writing;
 
-    private Member(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
-            MemberEnvironment world, MemberLoops.Wakeups wakeups, ReadPool pool) {
+    /// Opens the state like [#open], but leaves an existing log and the engine unchanged until
+    /// [#beginWriting], so that the caller can still refuse the start.
+    Member(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
+        this.config = config;
+        this.world = world;
+        var pool = new ReadPool(reads, world.memory().budget(Share.RESPONSES), world.clock());
         indexFile = new IndexFile(world.files(), config.member().dataDirectory(), engines);
-        state = open(config, bootstrap, engines, world);
-        loops = new MemberLoops(state, config, new PeerIdentity(state.recoveredLog().clusterId(),
-                state.recoveredLog().memberId(), Version.ETCD, urls(config)), world, wakeups,
-                pool.smallCalls());
+        state = MemberState.open(
+                config, bootstrap, engines, indexFile, world, () -> loops().raft().view());
+        loops = new MemberLoops(state, config, world, wakeups, pool.smallCalls());
         connect(bootstrap);
-        opened = new OpenedMember(config, world, state, loops);
-        services = new MemberServices(opened, pool, wakeups.apply());
-        tasks = new BackgroundTasks(opened, services, indexFile, wakeups.engine());
+        services = new MemberServices(config, world, state, loops, pool, wakeups.apply());
+        context = services.context();
+        var peers = new PeerHashes(world.network(), state.cluster()::membership, state.id(),
+                Long.toHexString(state.clusterId()), config.timing().requestTimeoutMs());
+        corruption = new CorruptionChecks(state.id(), state.store(), peers);
+        integrity = newIntegrity(peers);
+        sampler = RevisionSampler.of(context.view(), loops.raft().state().contact(),
+                context.reads(),
+                new TimelineFile(world.files(), config.member().dataDirectory(), state.clusterId()),
+                world.clock());
+        tasks = newTasks(wakeups.engine());
+        services.localCalls().add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
+        services.localCalls().add(LocalCall.forUsers("integrity", (_, _) -> integrity.report()));
         MemberMetrics.bind(world.metrics(), state, loops);
         MemberMetrics.bind(world.metrics(), state.store().lessor(), services.leases());
-    }
-
-    private MemberLoops.State open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
-            MemberEnvironment world) {
-        WalDirectory directory = new WalDirectory(world.files(),
-                config.member().walDirectory(), world.limits().segmentBytes());
-        boolean forced = config.cluster().state() == ClusterState.FORCED && directory.holdsLog();
-        RecoveredLog found = RecoveredLog.open(
-                directory, engines.current(), bootstrap, world.limits().tailBytes());
-        try {
-            Headers headers =
-                    new Headers(found.clusterId(), found.memberId(), () -> loops.raft().view());
-            MvccStore store = MvccStore.open(engines.current(),
-                    indexFile.read(found, world.memory().plan()), options(config, world), headers);
-            if (forced) { // it writes to the log, so invalid options must be refused before
-                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0);
-            }
-            return state(config, world, forced ? found.forced(bootstrap) : found, engines, store,
-                    headers);
-        } catch (RuntimeException | Error refused) {
-            found.wal().close();
-            throw refused;
-        }
-    }
-
-    private static MemberLoops.State state(ServerConfig config, MemberEnvironment world,
-            RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
-        ProposalBudget budget = new ProposalBudget(world.memory().bytes(Share.PROPOSALS));
-        world.memory().measure(Share.PROPOSALS, budget::usedBytes);
-        return new MemberLoops.State(recoveredLog, engines, store,
-                new Cluster(store.view().tables(),
-                        new LearnerLimit(config.limits().maxLearners())),
-                new Alarms(store.view().tables()),
-                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
-                        recoveredLog.wal().lastIndex()), headers,
-                new ProposalRegistry(budget),
-                new RequestMeters(world.clock(), new KeyCounts(world.metrics()), new SlowRequests(
-                        world.metrics(), config.limits().slowApplyNs())));
     }
 
     /// Opens a member's state. Runs nothing yet.
@@ -115,33 +103,9 @@ public final class Member {
     /// @throws kv.store.file.StoreRefusal if the log is damaged or does not match the engine
     public static Member open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
-        Member member = check(config, bootstrap, engines, world, wakeups, reads);
+        Member member = new Member(config, bootstrap, engines, world, wakeups, reads);
         member.beginWriting();
         return member;
-    }
-
-    /// Opens a member's state like `open`, but leaves an existing log and the engine unchanged
-    /// until [#beginWriting], so that the caller can still refuse the start.
-    static Member check(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
-            MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
-        return new Member(config, bootstrap, engines, world, wakeups,
-                new ReadPool(reads, world.memory().budget(Share.RESPONSES), world.clock()));
-    }
-
-    /// Makes the engine writable and repairs the log. Called before the loops run.
-    void beginWriting() {
-        try {
-            state.engines().beginWriting();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot open the storage engine", e);
-        }
-        state.recoveredLog().wal().repair();
-        state.recoveredLog().found().torn().ifPresent(torn -> LOG.warn(
-                "removed an incomplete write from the end of the log",
-                "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
-                "last-index", torn.lastIndex()));
-        indexFile.beginWriting();
-        writing = true;
     }
 
     /// Opens a member that cannot receive snapshots from other members.
@@ -149,6 +113,43 @@ public final class Member {
             StorageEngine storage, MemberEnvironment world, MemberLoops.Wakeups wakeups,
             Executor reads) {
         return open(config, bootstrap, Engines.only(storage), world, wakeups, reads);
+    }
+
+    private Integrity newIntegrity(PeerHashes peers) {
+        var files = new FileVerification.Parts(() -> state.store().committer().engine(),
+                WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
+                (step, again) -> context.pool().run(ReadLane.HASH, step, _ -> again.run()));
+        return new Integrity(config.corruption(), state.store(), peers,
+                () -> loops.leadingTerm() != 0, files, world.metrics());
+    }
+
+    /// @param thread wakes the thread of the engine, which runs the tasks
+    private List<Loop> newTasks(Wakeup thread) {
+        List<Loop> all = new ArrayList<>();
+        all.add(services.gate().availability());
+        all.add(context.pool().stalls().loop());
+        all.add(services.versions());
+        all.add(new VersionMetric(world.metrics(), () -> state.cluster().membership().version())
+                .loop());
+        all.addAll(corruption.loops(config.corruption(), () -> loops.raft().view().leads(),
+                services.guarded(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow(),
+                context.reads(), context.proposer()));
+        all.add(new IndexSaver(new IndexSaver.Parts(indexFile, state.store(),
+                () -> loops.engine().sizes().totalBytes(), context.pool().threads(ReadLane.INDEX),
+                thread), world.limits().unsavedBytes()));
+        all.addAll(integrity.loops());
+        if (config.compaction().enabled()) {
+            all.add(new AutoCompactor(CompactionSchedule.of(config.compaction()),
+                    new AutoCompactor.Member(() -> loops.leadingTerm() != 0,
+                            () -> state.store().view().revision(), new CompactionProposals(
+                                    context.proposer(), loops::leadingTerm, services.audit())),
+                    world.clock(), thread));
+        }
+        if (config.timing().initialTickAdvance() && !loops.raft().campaignsAtStart()) {
+            all.add(new TickAdvance(
+                    loops.peers().links(), config.timing().electionTicks(), loops.raft()::tell));
+        }
+        return List.copyOf(all);
     }
 
     /// Connects to the members in the stored state, or, if there are none yet, to those in the
@@ -169,14 +170,58 @@ public final class Member {
         state.cluster().listen(links.andThen(others));
     }
 
+    /// See [CorruptionChecks#compareAtStart].
+    void compareWithPeers() {
+        corruption.compareAtStart(loops.wal()::durableIndex);
+    }
+
+    /// Makes the engine writable and repairs the log. Called before the loops run.
+    void beginWriting() {
+        try {
+            state.engines().beginWriting();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot open the storage engine", e);
+        }
+        state.recoveredLog().wal().repair();
+        state.recoveredLog().found().torn().ifPresent(torn -> LOG.warn(
+                "removed an incomplete write from the end of the log",
+                "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
+                "last-index", torn.lastIndex()));
+        indexFile.beginWriting();
+        writing = true;
+    }
+
     /// Creates the loop of the continuous backup, which the caller runs. Called before the other
     /// loops run, and only if the configuration has a backup.
     ///
     /// @param blocking runs the calls of the target
     /// @param thread wakes the thread of the loop
     public BackupWriter backUpTo(BackupTarget target, Executor blocking, Wakeup thread) {
-        return new MemberBackup(opened, services.context().reads())
-                .writer(target, blocking, thread);
+        var settings =
+                BackupWriter.Settings.of(config, world.memory(), world.limits().segmentBytes());
+        var source = new MemberSource(state.store(), loops.wal(), loops.apply(), context.reads(),
+                integrity, loops::leadingTerm, () -> origin(settings.config()));
+        var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));
+        var writer = new BackupWriter(source, target, settings, new BackupWriter.Environment(
+                world.clock(), random, world.metrics(), blocking, thread));
+        services.localCalls()
+                .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
+        return writer;
+    }
+
+    private Origin origin(BackupConfig backup) {
+        return new Origin(state.clusterId(), state.id(), Version.own(),
+                backup.retentionMs(), new ApplyInputs(config.timing().minLeaseTtlSeconds(),
+                        config.limits().maxLearners(), state.cluster().assumedRules().encode()));
+    }
+
+    /// Announces this member's name and addresses to the cluster.
+    ///
+    /// @param ready completes when that is applied
+    public void publish(CompletableFuture<Void> ready) {
+        new Publication(context, services.versions(), world.clock(), config.member().name(),
+                config.cluster().advertiseClient().stream().map(Object::toString).toList())
+                .begin(ready);
     }
 
     /// Saves the key index for the next start. After a failure it deletes it instead, so that the
@@ -189,18 +234,19 @@ public final class Member {
         }
     }
 
-    private static List<String> urls(ServerConfig config) {
-        return config.cluster().advertisePeer().stream().map(URI::toString).toList();
-    }
-
     /// The member's state, which the loops own.
-    public MemberLoops.State state() {
+    public MemberState state() {
         return state;
     }
 
     /// The loops, which the caller runs.
     public MemberLoops loops() {
         return loops;
+    }
+
+    /// The services for clients and other members.
+    public MemberServices services() {
+        return services;
     }
 
     /// The loops of raft, apply, log and leases, in the order in which one thread runs them.
@@ -210,25 +256,17 @@ public final class Member {
         return List.of(loops.raft(), loops.apply(), loops.wal(), services.leases());
     }
 
-    /// The services for clients and other members.
-    public MemberServices services() {
-        return services;
+    /// The loops that the thread of the storage engine runs: its own, and the periodic tasks.
+    public List<Loop> loopsOfEngineThread() {
+        List<Loop> all = new ArrayList<>(
+                List.of(loops.engine(), services.snapshots(), loops.retired()));
+        all.addAll(tasks);
+        return all;
     }
 
-    /// The periodic tasks, which the caller runs.
-    public BackgroundTasks tasks() {
-        return tasks;
-    }
-
-    private static MvccOptions options(ServerConfig config, MemberEnvironment world) {
-        return MvccOptions.defaults(world.memory())
-                .withMinLeaseTtlSeconds(config.timing().minLeaseTtlSeconds())
-                .withBatches(config.storage().commitIntervalNs(),
-                        config.storage().commitOperations(), config.storage().compactionBatch())
-                .withBatchBytes(world.limits().batchBytes())
-                .withValueCacheBytes(world.limits().valueCacheBytes())
-                .withMaxRequestBytes(config.limits().maxRequestBytes())
-                .withCompactionTimes(new CompactionCosts(world.metrics(), world.clock(),
-                        config.storage().compactionPauseNs()));
+    /// The task that notes the times of revisions, also on the thread of the engine. A member
+    /// works without it.
+    RevisionSampler sampler() {
+        return sampler;
     }
 }

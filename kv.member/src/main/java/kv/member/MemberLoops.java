@@ -1,27 +1,25 @@
 package kv.member;
 
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kv.api.ErrorCode;
-import kv.member.apply.Alarms;
 import kv.member.apply.ApplyLoop;
 import kv.member.apply.CommandMeter;
 import kv.member.apply.EngineLoop;
 import kv.member.apply.EngineMeter;
-import kv.member.auth.token.Tokens;
-import kv.member.cluster.Cluster;
-import kv.member.command.ProposalRegistry;
 import kv.member.command.RequestIds;
-import kv.member.command.RequestMeters;
 import kv.member.config.ServerConfig;
 import kv.member.config.TimingConfig;
+import kv.member.config.Version;
 import kv.member.consensus.ConsensusState;
 import kv.member.consensus.LogTail;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.RaftView;
 import kv.member.consensus.ReadBatch;
 import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.WalLoop;
@@ -30,11 +28,9 @@ import kv.member.loop.SmallCalls;
 import kv.member.loop.Wakeup;
 import kv.member.peer.Peers;
 import kv.member.peer.TimeoutReason;
-import kv.member.service.Headers;
 import kv.member.snapshot.RetiredEngines;
 import kv.member.snapshot.SnapshotInstall;
 import kv.member.snapshot.SnapshotSender;
-import kv.member.storage.Engines;
 import kv.raft.RaftNode;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
@@ -48,7 +44,7 @@ import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSink;
 
-/// The four main loops of a member and their connections. [KvServer] runs them on threads; a
+/// The four main loops of a member and their connections. [ThreadedMember] runs them on threads; a
 /// simulation runs them on a single thread.
 ///
 /// ```
@@ -64,6 +60,7 @@ public final class MemberLoops {
     private static final long UNSYNCED_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long SYNC_BYTES = 64L << 20;
 
+    private final MvccStore store;
     private final RaftLoop raft;
     private final WalLoop wal;
     private final ApplyLoop apply;
@@ -84,32 +81,9 @@ public final class MemberLoops {
                 new Wakeups(Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE);
     }
 
-    /// The state that the loops own.
-    ///
-    /// @param recoveredLog the log as it was found on disk
-    /// @param engines the storage engine, and those that snapshots replace it with
-    /// @param store keys, leases and users
-    /// @param cluster members and versions
-    /// @param alarms active alarms
-    /// @param tokens the tokens of logged-in users
-    /// @param headers creates the headers of responses
-    /// @param registry the proposals in flight
-    /// @param meters measures requests
-    public record State(
-            RecoveredLog recoveredLog,
-            Engines engines,
-            MvccStore store,
-            Cluster cluster,
-            Alarms alarms,
-            Tokens tokens,
-            Headers headers,
-            ProposalRegistry registry,
-            RequestMeters meters) {
-    }
-
-    /// @param identity the id, version and URLs that this member sends to its peers
-    public MemberLoops(State state, ServerConfig config, PeerIdentity identity,
-            MemberEnvironment world, Wakeups wakeups, SmallCalls smallCalls) {
+    MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups,
+            SmallCalls smallCalls) {
+        store = state.store();
         TimingConfig timing = config.timing();
         long catchUpEntries = config.member().catchUpEntries();
         Outputs outputs = new Outputs();
@@ -119,15 +93,14 @@ public final class MemberLoops {
                 recoveredLog.applied().index());
         raft = new RaftLoop(node, tail, raftTiming(state, timing, catchUpEntries, world),
                 world.interceptor().outputs(outputs), state.registry(), wakeups.raft());
-        MemberTimes times = new MemberTimes(world);
-        wal = new WalLoop(recoveredLog.wal(), raft::tell, times.logWrites(), times.logSyncs(),
-                wakeups.wal());
+        wal = new WalLoop(recoveredLog.wal(), raft::tell, MemberMetrics.logWrites(world),
+                MemberMetrics.logSyncs(world), wakeups.wal());
         apply = new ApplyLoop(new ApplyLoop.Parts(state.store(), state.cluster(),
                 state.alarms(), state.tokens(), state.registry(),
                 new CommandMeter(world.metrics(), state.meters())),
                 raft::tell, wakeups.engine(), wakeups.apply());
-        engine = new EngineLoop(state.store().committer(), new EngineMeter(
-                        world.metrics(), times.commits(), times.defragmentations()),
+        engine = new EngineLoop(state.store().committer(), new EngineMeter(world.metrics(),
+                        MemberMetrics.commits(world), MemberMetrics.defragmentations(world)),
                 new EngineLoop.SyncPolicy(
                         config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES, UNSYNCED_NS),
                 wal::durableIndex, at -> raft.tell(new RaftEvent.Synced(at)),
@@ -147,7 +120,9 @@ public final class MemberLoops {
                 world.metrics());
         outputs.peers = peers;
         outputs.consensus = raft.state();
-        PeerLinks links = world.network().links(identity, peers);
+        List<String> urls = config.cluster().advertisePeer().stream().map(URI::toString).toList();
+        PeerLinks links = world.network().links(new PeerIdentity(state.clusterId(), state.id(),
+                Version.ETCD, urls), peers);
         peers.open(links, snapshots(install, links, state));
         outputs.timeouts = new TimeoutReason(recoveredLog.memberId(), state.cluster()::membership,
                 links, TimeUnit.MILLISECONDS.toNanos(timing.electionMs()));
@@ -168,7 +143,7 @@ public final class MemberLoops {
     }
 
     private Peers.Snapshots snapshots(
-            SnapshotInstall install, PeerLinks links, State state) {
+            SnapshotInstall install, PeerLinks links, MemberState state) {
         SnapshotSender sender = new SnapshotSender(
                 apply, state.store(), state.cluster()::membership, links, raft::tell);
         return new Peers.Snapshots() {
@@ -182,6 +157,19 @@ public final class MemberLoops {
                 return install.receive(header);
             }
         };
+    }
+
+    /// The term in which this member leads, 0 if it does not lead or has not yet applied an entry
+    /// of that term. When such an entry is applied, so are all entries of earlier leaders. Any
+    /// thread.
+    long leadingTerm() {
+        RaftView view = raft.view();
+        return view.leads() && store.view().term() == view.term() ? view.term() : 0;
+    }
+
+    /// The number of entries that are committed and not yet applied. Any thread.
+    long backlog() {
+        return raft.commitIndex() - store.view().appliedIndex();
     }
 
     /// The task that closes engines which a snapshot has replaced. It runs on the thread of the
@@ -224,7 +212,7 @@ public final class MemberLoops {
     /// Configures elections: a sole voter campaigns at once, any other member first waits for a
     /// leader.
     private static RaftLoop.Timing raftTiming(
-            State state, TimingConfig timing, long catchUpEntries, MemberEnvironment world) {
+            MemberState state, TimingConfig timing, long catchUpEntries, MemberEnvironment world) {
         RecoveredLog recoveredLog = state.recoveredLog();
         return new RaftLoop.Timing(TimeUnit.MILLISECONDS.toNanos(timing.heartbeatMs()),
                 timing.electionTicks(), READ_RETRY_NS,

@@ -6,23 +6,24 @@ import java.util.function.DoubleSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageException;
 import kv.member.apply.Alarms;
-import kv.member.growth.DataRoom;
 import kv.member.lease.LeaseLoop;
+import kv.member.loop.OutcomeTimes;
+import kv.member.loop.Stopwatch;
 import kv.member.snapshot.SnapshotInstall;
 import kv.store.file.BrokenStore;
 import kv.store.lease.Lessor;
 import kv.store.range.InconsistentStore;
 import kv.store.watch.WatchCounts;
 
-/// The metrics of a member, under etcd's names. Their values are read when the metrics are
-/// requested.
+/// The metrics of a member's state and loops, under etcd's names. Counters and gauges are read
+/// when the metrics are requested.
 final class MemberMetrics {
 
     private MemberMetrics() {
     }
 
     /// Registers the metrics of the loops and the store.
-    static void bind(MetricRegistry registry, MemberLoops.State state, MemberLoops loops) {
+    static void bind(MetricRegistry registry, MemberState state, MemberLoops loops) {
         gauge(registry, "etcd_server_has_leader",
                 "Whether or not a leader exists. 1 is existence, 0 is not.",
                 () -> flag(loops.raft().view().hasLeader()));
@@ -53,7 +54,7 @@ final class MemberMetrics {
                 "The total number of leader heartbeat send failures (likely overloaded from slow "
                         + "disk).", () -> loops.raft().state().heartbeatsLate());
         registry.gauge("etcd_server_id", "Server or member ID in hexadecimal format.",
-                Map.of("server_id", Long.toHexString(state.recoveredLog().memberId())), () -> 1);
+                Map.of("server_id", Long.toHexString(state.id())), () -> 1);
         gauge(registry, "etcd_debugging_auth_revision", "The current revision of auth store.",
                 () -> state.store().view().users().revision());
         state.alarms().onChange((alarm, active) -> registry.gauge("etcd_debugging_server_alarms",
@@ -75,16 +76,6 @@ final class MemberMetrics {
                 }));
     }
 
-    /// Registers the metrics of the memory for stored data.
-    static void bind(MetricRegistry registry, DataRoom room) {
-        gauge(registry, "kvd_data_needed_bytes",
-                "The heap that the stored data needs, including the room to delete it.",
-                room::neededBytes);
-        gauge(registry, "kvd_data_limit_bytes",
-                "The needed heap at which growth is refused, for the member with the least room.",
-                room::limitBytes);
-    }
-
     /// Registers the metrics of received snapshots.
     static void bind(MetricRegistry registry, SnapshotInstall install) {
         gauge(registry, "etcd_server_snapshot_apply_in_progress_total",
@@ -93,7 +84,7 @@ final class MemberMetrics {
     }
 
     private static void store(
-            MetricRegistry registry, MemberLoops.State state, MemberLoops loops) {
+            MetricRegistry registry, MemberState state, MemberLoops loops) {
         gauge(registry, "etcd_disk_wal_write_bytes_total",
                 "Total number of bytes written in WAL.", () -> loops.wal().writtenBytes());
         gauge(registry, "etcd_mvcc_db_total_size_in_bytes",
@@ -129,7 +120,7 @@ final class MemberMetrics {
     /// The histogram of granted lease times. Updated at each grant.
     static MetricRegistry.Histogram grantedSeconds(MetricRegistry registry) {
         return registry.histogram("etcd_debugging_lease_ttl_total",
-                "Bucketed histogram of lease TTLs.", Map.of(), exponential(1, 24));
+                "Bucketed histogram of lease TTLs.", Map.of(), OutcomeTimes.doubling(1, 24));
     }
 
     private static void watch(MetricRegistry registry, WatchCounts counts) {
@@ -159,12 +150,44 @@ final class MemberMetrics {
         return set ? 1 : 0;
     }
 
-    /// Creates bucket boundaries, each twice the previous one.
-    static double[] exponential(double first, int count) {
-        double[] bounds = new double[count];
-        for (int i = 0; i < count; i++) {
-            bounds[i] = first * (1 << i);
-        }
-        return bounds;
+    static Stopwatch logWrites(MemberEnvironment world) {
+        return stopwatch(world, "etcd_disk_wal_write_duration_seconds",
+                "The latency distributions of write called by WAL.", 0.001, 14);
+    }
+
+    static Stopwatch logSyncs(MemberEnvironment world) {
+        return stopwatch(world, "etcd_disk_wal_fsync_duration_seconds",
+                "The latency distributions of fsync called by WAL.", 0.001, 14);
+    }
+
+    static Stopwatch commits(MemberEnvironment world) {
+        return stopwatch(world, "etcd_disk_backend_commit_duration_seconds",
+                "The latency distributions of commit called by backend.", 0.001, 14);
+    }
+
+    static Stopwatch defragmentations(MemberEnvironment world) {
+        return stopwatch(world, "etcd_disk_backend_defrag_duration_seconds",
+                "The latency distribution of backend defragmentation.", 0.1, 13);
+    }
+
+    static Stopwatch snapshots(MemberEnvironment world) {
+        return stopwatch(world, "etcd_disk_backend_snapshot_duration_seconds",
+                "The latency distribution of backend snapshots.", 0.01, 17);
+    }
+
+    static Stopwatch hashes(MemberEnvironment world) {
+        return stopwatch(world, "etcd_mvcc_hash_duration_seconds",
+                "The latency distribution of storage hash operation.", 0.01, 15);
+    }
+
+    static Stopwatch keyHashes(MemberEnvironment world) {
+        return stopwatch(world, "etcd_mvcc_hash_rev_duration_seconds",
+                "The latency distribution of storage hash by revision operation.", 0.01, 15);
+    }
+
+    private static Stopwatch stopwatch(
+            MemberEnvironment world, String name, String help, double first, int buckets) {
+        return new Stopwatch(world.clock(), world.metrics().histogram(
+                name, help, Map.of(), OutcomeTimes.doubling(first, buckets)));
     }
 }

@@ -1,7 +1,5 @@
 package kv.member;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.security.SecureRandom;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,10 +31,10 @@ import kv.member.auth.plugin.PluginCallers;
 import kv.member.auth.plugin.PluginChecks;
 import kv.member.call.Access;
 import kv.member.call.Availability;
+import kv.member.call.CallOrigin;
 import kv.member.call.Callers;
 import kv.member.call.ClientVersions;
 import kv.member.call.Gate;
-import kv.member.call.Origin;
 import kv.member.call.RequestTimes;
 import kv.member.call.SlowLog;
 import kv.member.call.WatchTimes;
@@ -46,11 +44,13 @@ import kv.member.cluster.reconfiguration.PromotionCounts;
 import kv.member.cluster.reconfiguration.Reconfiguration;
 import kv.member.cluster.reconfiguration.ReconfigurationRules;
 import kv.member.cluster.reconfiguration.SchemeRule;
+import kv.member.command.ProposalCheck;
 import kv.member.command.Proposer;
 import kv.member.command.RequestIds;
 import kv.member.config.LimitConfig;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
+import kv.member.growth.DataGrowth;
 import kv.member.growth.DataRoom;
 import kv.member.lease.LeaderProposals;
 import kv.member.lease.LeaseLoop;
@@ -99,106 +99,117 @@ public final class MemberServices {
     private static final PeerVersion OWN_VERSION =
             PeerVersion.parse(Version.ETCD).orElseThrow();
 
-    private final OpenedMember member;
+    private final ServerConfig config;
+    private final MemberEnvironment world;
+    private final MemberState state;
+    private final MemberLoops loops;
+    private final long timeoutNs;
+    private final MemberSurvey survey;
+    private final DataRoom room;
     private final ServiceContext context;
     private final Gate gate;
-    private final DataRoom room;
+    private final RuleAgreement agreement;
     private final VersionMonitor versions;
     private final LeaseLoop leases;
     private final LeaseRouting leaseRouting;
     private final SnapshotStreams snapshots;
     private final Leadership leadership;
-    private final LocalCalls localCalls;
     private final Promotion promotion;
-    private final Map<Origin, Services> guarded = new EnumMap<>(Origin.class);
+    private final LocalCalls localCalls;
+    private final Map<CallOrigin, Services> guarded = new EnumMap<>(CallOrigin.class);
 
     /// @param pool runs reads that may block
     /// @param leaseThread wakes the thread that runs the lease loop
-    MemberServices(OpenedMember member, ReadPool pool, Wakeup leaseThread) {
-        this.member = member;
-        KeptVersion kept = new KeptVersion(
-                member.world().files(), member.config().member().dataDirectory(), OWN_VERSION);
-        MemberSurvey survey = newSurvey(kept);
-        MemberGrowth growth = new MemberGrowth(member, survey);
+    MemberServices(ServerConfig config, MemberEnvironment world, MemberState state,
+            MemberLoops loops, ReadPool pool, Wakeup leaseThread) {
+        this.config = config;
+        this.world = world;
+        this.state = state;
+        this.loops = loops;
+        timeoutNs = TimeUnit.MILLISECONDS.toNanos(config.timing().requestTimeoutMs());
+        var kept = new KeptVersion(world.files(), config.member().dataDirectory(), OWN_VERSION);
+        survey = newSurvey(kept);
+        var growth = new DataGrowth(state.id(), config.member().name(), state.store(),
+                !state.engines().durable(), world.memory(), world.metrics());
         room = growth.room();
-        context = newContext(pool, survey, growth);
+        survey.onResponses(all -> room.update(state.cluster().membership().members(), all));
+        context = newContext(pool, growth);
         gate = newGate();
-        Quota quota = newQuota();
-        versions = newVersions(survey, kept);
-        leases = newLeases(leaseThread, gate.audit());
-        LeaseTimes times = new LeaseTimes(context, leases);
-        leaseRouting = new LeaseRouting(context, times, member.loops().raft(),
-                member.world().network(), member.world().clock(), member.requestTimeoutNs());
-        snapshots = new SnapshotStreams(member.loops().apply(), member.state().store(),
-                (task, refusal) -> pool.run(task, refusal::accept),
-                new MemberTimes(member.world()).snapshots());
-        leadership = new Leadership(member.loops().raft(), context.cluster()::membership,
-                member.loops().peers().links(), member.world().clock(), member.config().timing());
-        var reconfiguration = new Reconfiguration(context.proposer(), member.loops().raft()::tell);
+        agreement = new RuleAgreement(
+                survey, state.cluster(), this::features, kept::keepsFiles, context.proposer());
+        versions = new VersionMonitor(
+                survey, agreement, loops::leadingTerm, state.cluster(), context.proposer());
+        leases = newLeases(leaseThread);
+        var times = new LeaseTimes(context, leases);
+        leaseRouting = new LeaseRouting(
+                context, times, loops.raft(), world.network(), world.clock(), timeoutNs);
+        snapshots = new SnapshotStreams(
+                loops.apply(), state.store(), pool::run, MemberMetrics.snapshots(world));
+        leadership = new Leadership(loops.raft(), state.cluster()::membership,
+                loops.peers().links(), world.clock(), config.timing());
+        var reconfiguration = new Reconfiguration(context.proposer(), loops.raft()::tell);
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(reconfiguration, rules);
-        Passwords passwords = new Passwords(context.pool().threads(ReadLane.PASSWORD),
-                new SecureRandom(), member.config().auth().bcryptCost());
-        Logins logins = new Logins(context, passwords, member.state().tokens());
+        var passwords = new Passwords(
+                pool.threads(ReadLane.PASSWORD), new SecureRandom(), config.auth().bcryptCost());
+        var logins = new Logins(context, passwords, state.tokens());
         MemberWatch watch = watch();
         localCalls = newLocalCalls(logins, watch);
-        Services basic = Services.none()
+        Quota quota = newQuota();
+        guard(Services.none()
                 .with(KvService.class, kv(quota))
                 .with(WatchService.class, watch)
                 .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
                 .with(ClusterService.class, cluster(reconfiguration, rules))
                 .with(MaintenanceService.class, maintenance(quota))
-                .with(AuthService.class,
-                        new ReplicatedAuth(context, passwords, logins, versions.survey()))
-                .with(HealthService.class, new MemberHealth());
-        Services all = basic
-                .with(LockService.class, new MemberLock(gate.guard(basic, Origin.LOCK)))
-                .with(ElectionService.class,
-                        new MemberElection(gate.guard(basic, Origin.ELECTION)));
-        guarded.put(Origin.CLIENT, gate.guard(all, Origin.CLIENT));
-        guarded.put(Origin.PROCESS, gate.guard(all, Origin.PROCESS));
+                .with(AuthService.class, new ReplicatedAuth(context, passwords, logins, survey))
+                .with(HealthService.class, new MemberHealth()));
     }
 
-    private ServiceContext newContext(ReadPool pool, MemberSurvey survey, MemberGrowth growth) {
-        MemberLoops.State state = member.state();
-        MemberEnvironment world = member.world();
+    /// Adds locks and elections, which call the other services, and puts all behind the gate.
+    private void guard(Services basic) {
+        Services all = basic
+                .with(LockService.class, new MemberLock(gate.guard(basic, CallOrigin.LOCK)))
+                .with(ElectionService.class,
+                        new MemberElection(gate.guard(basic, CallOrigin.ELECTION)));
+        guarded.put(CallOrigin.CLIENT, gate.guard(all, CallOrigin.CLIENT));
+        guarded.put(CallOrigin.PROCESS, gate.guard(all, CallOrigin.PROCESS));
+    }
+
+    private ServiceContext newContext(ReadPool pool, DataGrowth growth) {
         Callers callers = newCallers();
-        Proposer proposer = new Proposer(
-                new RequestIds(member.id(), world.clock().unixMs()),
-                state.registry(), world.interceptor().proposals(member.loops().raft()::propose),
-                world.clock(), callers, new Proposer.Limits(member::backlog,
-                        member.config().limits().maxRequestBytes(), member.requestTimeoutNs(),
-                        growth.check(new OldestMemberCheck(
-                                survey, state.cluster(), state.alarms(), state.store()::view))));
-        Reads reads = new Reads(member.loops().raft(), member.loops().apply(), world.clock(),
-                member.requestTimeoutNs());
-        return new ServiceContext(proposer, callers, reads, pool,
+        ProposalCheck check = growth.check(
+                new OldestMemberCheck(survey, state.cluster(), state.alarms(), state.store()::view),
+                state.registry(), () -> state.alarms().raised(AlarmType.NOSPACE));
+        var proposer = new Proposer(new RequestIds(state.id(), world.clock().unixMs()),
+                state.registry(), world.interceptor().proposals(loops.raft()::propose),
+                world.clock(), callers, new Proposer.Limits(
+                        loops::backlog, config.limits().maxRequestBytes(), timeoutNs, check));
+        return new ServiceContext(proposer, callers,
+                new Reads(loops.raft(), loops.apply(), world.clock(), timeoutNs), pool,
                 state.store()::view, state.cluster(), state.headers());
     }
 
     private Callers newCallers() {
-        MemberLoops.State state = member.state();
-        Clock clock = member.world().clock();
+        Clock clock = world.clock();
         Callers own = new TokenCallers(state.tokens(), state.store()::view,
-                member.config().auth().byCertificate());
+                config.auth().byCertificate());
         Supplier<AuthState> users = () -> state.store().view().users();
-        List<PluginChecks> plugins = member.world().authenticators().entrySet().stream()
+        List<PluginChecks> plugins = world.authenticators().entrySet().stream()
                 .map(plugin -> new PluginChecks(plugin.getKey(), plugin.getValue(),
                         user -> users.get().account(user).isPresent(), clock,
-                        member.config().timing().requestTimeoutMs())).toList();
+                        config.timing().requestTimeoutMs())).toList();
         return plugins.isEmpty()
                 ? own : new PluginCallers(plugins, own, state.tokens(), users, clock);
     }
 
     private Gate newGate() {
-        MemberEnvironment world = member.world();
-        ServerConfig config = member.config();
         Clock clock = world.clock();
         long slowNs = config.process().slowRequestNs();
         return new Gate(clock, new Access(context.callers(), context.view(), context.reads()),
                 new ClientVersions(world.metrics()),
-                new Availability(() -> context.cluster().membership().isLearner(member.id()),
-                        () -> member.loops().raft().view().hasLeader(),
+                new Availability(() -> state.cluster().membership().isLearner(state.id()),
+                        () -> loops.raft().view().hasLeader(),
                         TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs())),
                 new ClientLimits(clock, () -> context.view().get().users()),
                 new Audit(config.member().name(), config.process().audit().writes(),
@@ -210,154 +221,106 @@ public final class MemberServices {
     }
 
     private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {
-        var calls = new LocalCalls(member.id(),
+        var calls = new LocalCalls(state.id(),
                 new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::changed,
                 task -> Thread.ofVirtual().name("kvd-local-call").start(task));
-        calls.add(LocalCall.forUsers("members", (_, _) -> members()));
+        calls.add(LocalCall.members(state.cluster()::possibleMembers));
         calls.add(LocalCall.forRoot("clients", (_, _) -> gate.traffic().clients(watch.count())));
         calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slow()));
-        new LimitCalls(member.world().files(),
-                DataDirectory.clientLimits(member.config().member().dataDirectory()), gate.limits())
+        new LimitCalls(world.files(),
+                DataDirectory.clientLimits(config.member().dataDirectory()), gate.limits())
                 .calls().forEach(calls::add);
         return calls;
     }
 
-    /// etcd's list of members needs a token, which nobody gets without a quorum.
-    private JsonObject members() {
-        var members = new JsonArray();
-        context.cluster().possibleMembers().forEach(row -> {
-            var urls = new JsonArray();
-            row.clientUrls().forEach(urls::add);
-            var json = new JsonObject();
-            json.addProperty("id", Long.toHexString(row.id()));
-            json.addProperty("name", row.name());
-            json.add("client_urls", urls);
-            members.add(json);
-        });
-        var json = new JsonObject();
-        json.add("members", members);
-        return json;
-    }
-
     private Quota newQuota() {
-        long configured = member.config().limits().quotaBytes();
+        long configured = config.limits().quotaBytes();
         Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
-                () -> member.loops().engine().sizes().inUseBytes(), room::overfull,
-                member.state().alarms(), context.proposer(), member.id());
-        member.state().alarms().onGrowth(made::applied);
+                () -> loops.engine().sizes().inUseBytes(), room::overfull,
+                state.alarms(), context.proposer(), state.id());
+        state.alarms().onGrowth(made::applied);
         return made;
     }
 
     /// A start waits for the responses, so they have less time than those to other requests.
     private MemberSurvey newSurvey(KeptVersion own) {
         RemoteCluster remote = new RemoteCluster(
-                member.world().network(), 1_000 + member.config().timing().electionMs());
-        return new MemberSurvey(member.id(), own, member.state().cluster()::membership,
-                remote::program, member.loops().peers().links()::activeSinceNs);
-    }
-
-    private VersionMonitor newVersions(MemberSurvey survey, KeptVersion kept) {
-        return new VersionMonitor(survey,
-                new RuleAgreement(survey, context.cluster(), this::features, kept::keepsFiles,
-                        context.proposer()),
-                member::leadingTerm, context.cluster(), context.proposer());
+                world.network(), 1_000 + config.timing().electionMs());
+        return new MemberSurvey(state.id(), own, state.cluster()::membership,
+                remote::program, loops.peers().links()::activeSinceNs);
     }
 
     private Set<Deviation.Feature> features() {
         return Stream.of(Deviation.Feature.values()).filter(feature -> switch (feature) {
             case USERS -> context.view().get().users().enabled();
-            case NOSPACE -> member.state().alarms().raised(AlarmType.NOSPACE);
+            case NOSPACE -> state.alarms().raised(AlarmType.NOSPACE);
         }).collect(Collectors.toSet());
     }
 
-    private LeaseLoop newLeases(Wakeup thread, Audit audit) {
-        LeaseLoop loop = new LeaseLoop(member.state().store().lessor(), member::leadingTerm,
-                new LeaderProposals(context.proposer(), versions.survey()::kinds, audit),
-                LeaseLoop.Timing.from(member.world().clock(),
-                        TimeUnit.MILLISECONDS.toNanos(member.config().timing().electionMs())),
-                MemberMetrics.grantedSeconds(member.world().metrics())::observe, thread);
-        member.state().store().lessor().listen(loop);
+    private LeaseLoop newLeases(Wakeup thread) {
+        LeaseLoop loop = new LeaseLoop(state.store().lessor(), loops::leadingTerm,
+                new LeaderProposals(context.proposer(), survey::kinds, gate.audit()),
+                LeaseLoop.Timing.from(world.clock(),
+                        TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs())),
+                MemberMetrics.grantedSeconds(world.metrics())::observe, thread);
+        state.store().lessor().listen(loop);
         return loop;
     }
 
     private ReconfigurationRules reconfigurationRules() {
-        PeerLinks links = member.loops().peers().links();
-        return new ReconfigurationRules(member.id(),
-                id -> links.activeSinceNs(id) != PeerLinks.NEVER && member.world().clock().nowNs()
+        PeerLinks links = loops.peers().links();
+        return new ReconfigurationRules(state.id(),
+                id -> links.activeSinceNs(id) != PeerLinks.NEVER && world.clock().nowNs()
                         - links.activeSinceNs(id) > ReconfigurationRules.HEALTHY_NS,
                 id -> links.activeSinceNs(id) != PeerLinks.NEVER);
     }
 
     private Promotion newPromotion(Reconfiguration reconfiguration, ReconfigurationRules rules) {
         RemoteCluster remote = new RemoteCluster(
-                member.world().network(), member.config().timing().requestTimeoutMs());
-        return new Promotion(member.loops().raft(), context.cluster()::membership,
+                world.network(), config.timing().requestTimeoutMs());
+        return new Promotion(loops.raft(), state.cluster()::membership,
                 reconfiguration, remote,
-                member.config().cluster().strictReconfigCheck() ? rules::checkPromote : _ -> { },
-                new PromotionCounts(member.world().metrics()));
+                config.cluster().strictReconfigCheck() ? rules::checkPromote : _ -> { },
+                new PromotionCounts(world.metrics()));
     }
 
     private ReplicatedKv kv(Quota quota) {
-        LimitConfig limits = member.config().limits();
+        LimitConfig limits = config.limits();
         return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
-                limits.maxRequestBytes(), quota, member.state().meters()));
+                limits.maxRequestBytes(), quota, state.meters()));
     }
 
     private MemberWatch watch() {
-        return new MemberWatch(member.state().store().watch(), context,
-                member.world().clock(), MemberWatch.limits(
-                        member.config().limits().maxRequestBytes(),
-                        member.config().timing().watchProgressNs(), member.world().memory()));
+        return new MemberWatch(state.store().watch(), context,
+                world.clock(), MemberWatch.limits(
+                        config.limits().maxRequestBytes(),
+                        config.timing().watchProgressNs(), world.memory()));
     }
 
     private MemberCluster cluster(Reconfiguration reconfiguration, ReconfigurationRules rules) {
         return new MemberCluster(context, reconfiguration, promotion, new MemberCluster.Rules(
-                member.config().cluster().strictReconfigCheck(), rules,
-                new LearnerLimit(member.config().limits().maxLearners()),
-                new SchemeRule(member.world().network()::dials, versions.survey()::kinds),
-                member.world().clock()));
+                config.cluster().strictReconfigCheck(), rules,
+                new LearnerLimit(config.limits().maxLearners()),
+                new SchemeRule(world.network()::dials, survey::kinds),
+                world.clock()));
     }
 
     private MemberMaintenance maintenance(Quota quota) {
-        MemberLoops loops = member.loops();
-        MvccStore store = member.state().store();
-        MemberTimes times = new MemberTimes(member.world());
+        MvccStore store = state.store();
         return new MemberMaintenance(context,
-                new StatusReport(context, loops.raft(), loops.engine(), member.state().alarms(),
+                new StatusReport(context, loops.raft(), loops.engine(), state.alarms(),
                         quota.quotaBytes(), room::fault),
                 leadership, snapshots,
-                new StateHashes(context, loops.apply(), store, times.hashes(), times.keyHashes()),
+                new StateHashes(context, loops.apply(), store, MemberMetrics.hashes(world),
+                        MemberMetrics.keyHashes(world)),
                 new Defragmentation(context, loops.apply(), store, loops.engine()));
     }
 
     /// All services, behind the gate.
     ///
-    /// @param origin [Origin#CLIENT] or [Origin#PROCESS]
-    public Services guarded(Origin origin) {
+    /// @param origin [CallOrigin#CLIENT] or [CallOrigin#PROCESS]
+    public Services guarded(CallOrigin origin) {
         return guarded.get(origin);
-    }
-
-    LocalCalls localCalls() {
-        return localCalls;
-    }
-
-    /// The objects that all services use.
-    public ServiceContext context() {
-        return context;
-    }
-
-    /// How far the stored data may grow.
-    public DataRoom room() {
-        return room;
-    }
-
-    Gate gate() {
-        return gate;
-    }
-
-    /// The task that agrees with the other members on the cluster version.
-    VersionMonitor versions() {
-        return versions;
     }
 
     /// The loop that counts the remaining time of leases. It runs on the thread of apply.
@@ -370,18 +333,51 @@ public final class MemberServices {
         return leaseRouting;
     }
 
+    /// The object that promotes learners to voters.
+    public Promotion promotion() {
+        return promotion;
+    }
+
     /// The task that sends snapshots to clients. It runs on the thread of the engine.
     public SnapshotStreams snapshots() {
         return snapshots;
     }
 
-    /// The object that transfers the leadership.
-    public Leadership leadership() {
-        return leadership;
+    /// The objects that all services use.
+    public ServiceContext context() {
+        return context;
     }
 
-    /// The object that promotes learners to voters.
-    public Promotion promotion() {
-        return promotion;
+    Audit audit() {
+        return gate.audit();
+    }
+
+    Gate gate() {
+        return gate;
+    }
+
+    LocalCalls localCalls() {
+        return localCalls;
+    }
+
+    /// How far the stored data may grow.
+    public DataRoom room() {
+        return room;
+    }
+
+    MemberSurvey survey() {
+        return survey;
+    }
+
+    RuleAgreement agreement() {
+        return agreement;
+    }
+
+    VersionMonitor versions() {
+        return versions;
+    }
+
+    Leadership leadership() {
+        return leadership;
     }
 }

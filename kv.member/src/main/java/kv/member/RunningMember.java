@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import kv.api.service.Services;
-import kv.member.call.Origin;
+import kv.member.call.CallOrigin;
 import kv.member.config.Version;
 import kv.member.lease.LeaderLeases;
 import kv.member.local.LocalCalls;
@@ -27,7 +27,7 @@ public interface RunningMember extends AutoCloseable {
 
     /// The services, behind the gate: each call has the rights of its caller. Calls before
     /// [#ready()] get a response, possibly an error.
-    Services services(Origin origin);
+    Services services(CallOrigin origin);
 
     /// kvd's own calls, for the client port. Others may be added.
     LocalCalls localCalls();

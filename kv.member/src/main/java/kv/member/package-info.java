@@ -1,9 +1,9 @@
 /// Assembles one cluster member from its parts:
 ///
 /// - [Member] opens the state and creates the loops ([MemberLoops]), the services
-///   ([MemberServices]) and the background tasks ([BackgroundTasks]).
-/// - [KvServer] runs the loops on threads. A simulation runs the loops of a [Member] on a single
-///   thread instead.
+///   ([MemberServices]) and the periodic tasks.
+/// - [ThreadedMember] runs the loops on threads. A simulation runs the loops of a [Member] on a
+///   single thread instead.
 /// - [RunningMember] is what the server and its HTTP handlers see of it.
 ///
 /// Read [MemberLoops] first: its diagram shows the path of a write. Further packages, by topic:

@@ -8,9 +8,13 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.archive.Archive;
 import kv.member.config.BackupConfig;
+import kv.member.config.ClusterState;
+import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.Share;
 
 /// The loop of the continuous backup, `kvd-backup`. It looks at the published state ten times a
 /// second and reads entries back from the log, so requests do nothing for it and never wait for it.
@@ -34,6 +38,19 @@ public final class BackupWriter implements Loop {
     /// @param pieceBytes the memory for the entries of one piece
     /// @param forced whether the member was started with `--force-new-cluster`
     public record Settings(BackupConfig config, long pieceBytes, boolean forced) {
+
+        private static final long MAX_PIECE_BYTES = 8 << 20;
+
+        /// The settings of a member that has a backup.
+        ///
+        /// @param segmentBytes the size of a segment of its log
+        public static Settings of(ServerConfig config, MemberMemory memory, long segmentBytes) {
+            // A member that leads does not rebuild its index, so that share is free.
+            long pieceBytes = Math.min(MAX_PIECE_BYTES,
+                    Math.min(memory.bytes(Share.RECOVERY) / 2, segmentBytes / 4));
+            return new Settings(config.storage().backup().orElseThrow(), pieceBytes,
+                    config.cluster().state() == ClusterState.FORCED);
+        }
     }
 
     /// What the writer runs on.

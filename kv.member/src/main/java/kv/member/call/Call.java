@@ -21,7 +21,7 @@ import kv.store.auth.AuthState;
 public class Call implements CallContext, ClientLimits.Use {
 
     private final CallContext context;
-    private final Origin origin;
+    private final CallOrigin origin;
     private final String method;
     private final MessageLite request;
     private final StageTimes stages;
@@ -34,7 +34,7 @@ public class Call implements CallContext, ClientLimits.Use {
     private LeaseKeys leaseKeys = LeaseKeys.NONE;
     private boolean recorded;
 
-    Call(CallContext context, Origin origin, String method, MessageLite request, Clock clock,
+    Call(CallContext context, CallOrigin origin, String method, MessageLite request, Clock clock,
             Trace trace) {
         this.context = context;
         this.origin = origin;
@@ -46,7 +46,7 @@ public class Call implements CallContext, ClientLimits.Use {
 
     /// A call that has passed no gate, so that nobody reads its notes.
     protected Call(CallContext context) {
-        this(context, Origin.PROCESS, "", null, Clock.SYSTEM, Trace.NONE);
+        this(context, CallOrigin.PROCESS, "", null, Clock.SYSTEM, Trace.NONE);
     }
 
     /// The call that a service has as its context. Only the member's own tasks pass another
@@ -104,7 +104,7 @@ public class Call implements CallContext, ClientLimits.Use {
     /// Whether the member's state, limits and counts apply. They do not to the member's own calls,
     /// nor a second time to those that a lock or an election makes for a client.
     final boolean external() {
-        return (origin == Origin.CLIENT || origin == Origin.PROCESS) && !context.internal();
+        return (origin == CallOrigin.CLIENT || origin == CallOrigin.PROCESS) && !context.internal();
     }
 
     /// The request for the audit; null from the second time on, and for all streams but snapshots.
@@ -117,7 +117,7 @@ public class Call implements CallContext, ClientLimits.Use {
                 ? SnapshotRequest.getDefaultInstance() : request;
     }
 
-    final Origin origin() {
+    final CallOrigin origin() {
         return origin;
     }
 

@@ -11,7 +11,7 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 
 /// The [Gate] as the routes of `kv.api` use it, for the calls of one origin. Any thread.
-record Entrance(Gate gate, Origin origin) implements CallGate {
+record Entrance(Gate gate, CallOrigin origin) implements CallGate {
 
     @Override
     public <R extends MessageLite> void serve(CallContext context, String method,
@@ -59,7 +59,7 @@ record Entrance(Gate gate, Origin origin) implements CallGate {
 
     /// Begins the trace of a call that arrives now.
     Trace trace(CallContext context, String method, boolean streamed) {
-        return origin == Origin.CLIENT
+        return origin == CallOrigin.CLIENT
                 ? gate.traces().start(context, method, streamed) : Trace.NONE;
     }
 }

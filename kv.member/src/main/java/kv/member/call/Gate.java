@@ -19,7 +19,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
         WatchTimes watchTimes, Traffic traffic, SmallCalls smallCalls, Trace.Starter traces) {
 
     /// Puts services behind this gate, for the calls of one origin.
-    public Services guard(Services services, Origin origin) {
+    public Services guard(Services services, CallOrigin origin) {
         return Dispatcher.behindGate(services.with(CallGate.class, new Entrance(this, origin)));
     }
 
@@ -29,7 +29,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
     /// @throws KvException if the call is refused
     void admit(Call call) {
         access.identify(call);
-        if (call.origin() == Origin.CLIENT) {
+        if (call.origin() == CallOrigin.CLIENT) {
             versions.count(call);
         }
         if (call.external()) {

@@ -45,7 +45,7 @@ public final class RequestTimes {
 
     /// Whether a call is measured. As in etcd, one that the gate has refused is not.
     boolean covers(UnaryCall<?> call) {
-        return call.origin() == Origin.CLIENT && call.admitted()
+        return call.origin() == CallOrigin.CLIENT && call.admitted()
                 && times.containsKey(call.method());
     }
 

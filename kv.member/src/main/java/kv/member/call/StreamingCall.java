@@ -41,7 +41,7 @@ final class StreamingCall<R extends MessageLite> extends Call implements ReplySt
         this.gate = entrance.gate();
         this.reply = reply;
         shard = external() ? gate.traffic().shard() : null;
-        timed = origin() == Origin.CLIENT && method.equals(WatchMethods.WATCH.fullName());
+        timed = origin() == CallOrigin.CLIENT && method.equals(WatchMethods.WATCH.fullName());
     }
 
     /// @throws KvException if the call is refused

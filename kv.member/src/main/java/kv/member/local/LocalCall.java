@@ -1,6 +1,10 @@
 package kv.member.local;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.function.Supplier;
+import kv.store.schema.MemberRow;
 
 /// One of kvd's own calls. A client may repeat it, so it must be idempotent.
 ///
@@ -35,5 +39,26 @@ public record LocalCall(String name, Rights rights, boolean changes, Handler han
     /// A change that only root may make. The audit records its request, so that has no secrets.
     public static LocalCall change(String name, Handler handler) {
         return new LocalCall(name, Rights.ROOT, true, handler);
+    }
+
+    /// The list of members. etcd's needs a token, which nobody gets without a quorum.
+    public static LocalCall members(Supplier<List<MemberRow>> members) {
+        return forUsers("members", (_, _) -> json(members.get()));
+    }
+
+    private static JsonObject json(List<MemberRow> rows) {
+        var members = new JsonArray();
+        rows.forEach(row -> {
+            var urls = new JsonArray();
+            row.clientUrls().forEach(urls::add);
+            var json = new JsonObject();
+            json.addProperty("id", Long.toHexString(row.id()));
+            json.addProperty("name", row.name());
+            json.add("client_urls", urls);
+            members.add(json);
+        });
+        var json = new JsonObject();
+        json.add("members", members);
+        return json;
     }
 }

@@ -1,5 +1,6 @@
 package kv.member.service;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import kv.api.KvException;
@@ -7,6 +8,7 @@ import kv.api.service.CallContext;
 import kv.member.apply.ApplyLoop;
 import kv.member.call.Access;
 import kv.member.call.Call;
+import kv.member.call.OwnCall;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.ReadRequest;
 import kv.member.loop.Clock;
@@ -41,6 +43,13 @@ public final class Reads implements Access.Linearizer {
         } else {
             raft.read(waiting);
         }
+    }
+
+    /// Completes when the view has all that was acknowledged before. For the member's own tasks.
+    public CompletableFuture<Void> catchUp() {
+        var current = new CompletableFuture<Void>();
+        linearizable(new OwnCall(), () -> current.complete(null), current::completeExceptionally);
+        return current;
     }
 
     private record Waiting(CallContext call, long deadlineNs, Runnable read,

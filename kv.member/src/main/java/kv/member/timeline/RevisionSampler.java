@@ -4,11 +4,15 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import kv.member.consensus.LeaderContact;
 import kv.member.consensus.LeaderContact.Heard;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
+import kv.member.service.Reads;
 import kv.member.timeline.Timeline.Content;
 import kv.member.timeline.Timeline.Span;
+import kv.store.mvcc.ReadView;
 
 /// Finds between which two times each revision was made. It looks at the member whenever its thread
 /// wakes for other work, so requests and an idle member pay nothing for it.
@@ -47,6 +51,38 @@ public final class RevisionSampler implements Loop {
 
         /// Starts a linearizable read.
         CompletableFuture<Void> linearizableRead();
+    }
+
+    private record Running(Supplier<ReadView> view, LeaderContact leader, Reads reads)
+            implements Observed {
+
+        @Override
+        public long appliedIndex() {
+            return view.get().appliedIndex();
+        }
+
+        @Override
+        public long revision() {
+            return view.get().revision();
+        }
+
+        @Override
+        public Heard contact() {
+            return leader.latest();
+        }
+
+        @Override
+        public CompletableFuture<Void> linearizableRead() {
+            return reads.catchUp();
+        }
+    }
+
+    /// Creates the sampler of a running member.
+    ///
+    /// @param view returns the latest published state
+    public static RevisionSampler of(Supplier<ReadView> view, LeaderContact leader, Reads reads,
+            TimelineFile file, Clock clock) {
+        return new RevisionSampler(new Running(view, leader, reads), file, clock);
     }
 
     /// Reads the times of the member's earlier runs.

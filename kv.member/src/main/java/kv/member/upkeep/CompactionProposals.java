@@ -7,19 +7,23 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.audit.Audit;
 import kv.member.command.PendingProposal;
 import kv.member.command.Proposer;
 
-/// Proposes compactions that are refused if this member no longer leads.
+/// Proposes compactions that are refused if this member no longer leads, and tells the audit of
+/// those that are applied.
 public final class CompactionProposals implements LongFunction<CompletableFuture<Void>> {
 
     private final Proposer proposer;
     private final LongSupplier leadingTerm;
+    private final Audit audit;
 
     /// @param leadingTerm returns the term in which this member leads; 0 if it does not lead
-    public CompactionProposals(Proposer proposer, LongSupplier leadingTerm) {
+    public CompactionProposals(Proposer proposer, LongSupplier leadingTerm, Audit audit) {
         this.proposer = proposer;
         this.leadingTerm = leadingTerm;
+        this.audit = audit;
     }
 
     /// Proposes a compaction.
@@ -40,6 +44,7 @@ public final class CompactionProposals implements LongFunction<CompletableFuture
                     new PendingProposal.Waiter() {
                         @Override
                         public void applied(Object result) {
+                            audit.compacted(revision);
                             outcome.complete(null);
                         }
 

@@ -19,8 +19,7 @@ import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 
-/// Requests the hashes of all other members, from `/members/hashkv` on their peer ports. Any
-/// thread; does not block.
+/// Requests hashes from the other members, on their peer ports. Any thread; does not block.
 public final class PeerHashes {
 
     private static final Log LOG = Log.of(PeerHashes.class);
@@ -52,6 +51,32 @@ public final class PeerHashes {
                 .filter(member -> member.id() != selfId && !member.peerUrls().isEmpty())
                 .map(member -> ask(member, member.peerUrls(), revision, ""))
                 .toList();
+        return all(asked);
+    }
+
+    /// Collects the hashes that all members hold from their compactions.
+    ///
+    /// @param own those of this member
+    CompletableFuture<List<HashWatch.Held>> askHeld(List<KvHash> own) {
+        return all(membership.get().members().stream()
+                .filter(member -> !member.peerUrls().isEmpty())
+                .map(member -> (member.id() == selfId ? CompletableFuture.completedFuture(own)
+                        : HeldHashes.ask(network, member.peerUrls(), timeoutMs))
+                        .thenApply(held -> new HashWatch.Held(name(member), held)))
+                .toList());
+    }
+
+    /// The name of this member in [#askHeld]; empty if it is no member.
+    Optional<String> ownName() {
+        return membership.get().find(selfId).map(PeerHashes::name);
+    }
+
+    /// With the id, because names need not differ.
+    private static String name(MemberRow member) {
+        return member.name() + " (" + Long.toHexString(member.id()) + ")";
+    }
+
+    private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> asked) {
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> asked.stream().map(CompletableFuture::join).toList());
     }

@@ -12,10 +12,11 @@
 /// [InitialCheck] runs on a starting member. [PeriodicCheck] and [CompactionCheck] run on the
 /// leader and find the members for which the alarm `CORRUPT` is raised. All three compare the
 /// members' hashes ([MemberHash]). [PeerHashes] fetches those of other members, and
-/// [CorruptionMonitor] schedules the checks.
+/// [CorruptionMonitor] schedules the checks. [CorruptionChecks] connects them to a member.
 ///
 /// kvd adds two that raise no alarm: [HashWatch] always compares the hashes that members already
-/// hold ([HeldHashes]), and [FileVerification] reads the member's own files.
+/// hold ([HeldHashes]), and [FileVerification] reads the member's own files. [Integrity] creates
+/// both, and reports what they have found.
 ///
 /// Not here: how a hash is computed (kv.store), and what the alarm forbids (kv.member.apply).
 package kv.member.upkeep;

@@ -117,15 +117,15 @@ class GateTest {
                 }));
     }
 
-    private <S> S guarded(Class<S> type, S service, Origin origin) {
+    private <S> S guarded(Class<S> type, S service, CallOrigin origin) {
         return gate.guard(Services.none().with(type, service), origin).find(type).orElseThrow();
     }
 
     private <S> S timed(Class<S> type) {
-        return guarded(type, slow(type), Origin.CLIENT);
+        return guarded(type, slow(type), CallOrigin.CLIENT);
     }
 
-    private void put(Origin origin, CallContext call) {
+    private void put(CallOrigin origin, CallContext call) {
         guarded(KvService.class, slow(KvService.class), origin)
                 .put(call, PUT, new AwaitedReply<>());
     }
@@ -153,9 +153,9 @@ class GateTest {
     @Test
     void countsErrorsSeparately() {
         refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        put(Origin.CLIENT, ANY);
+        put(CallOrigin.CLIENT, ANY);
         thrown = true;
-        assertThrows(KvException.class, () -> put(Origin.CLIENT, ANY));
+        assertThrows(KvException.class, () -> put(CallOrigin.CLIENT, ANY));
         assertThrows(KvException.class, () -> timed(AuthService.class)
                 .userAdd(ANY, AuthUserAddRequest.getDefaultInstance(), new AwaitedReply<>()));
         assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 4.0,
@@ -176,7 +176,7 @@ class GateTest {
             reply.next(WatchResponse.getDefaultInstance());
             reply.next(WatchResponse.getDefaultInstance());
             return null;
-        }, Origin.CLIENT).watch(ANY, new SlowStream());
+        }, CallOrigin.CLIENT).watch(ANY, new SlowStream());
         assertEquals(Map.of(SENDING + "control_stream_duration_seconds{}", 1.0,
                 SENDING + "progress_duration_seconds{}", 2.0), seconds);
     }
@@ -184,7 +184,7 @@ class GateTest {
     @Test
     void theTimeOfACallBeginsWithItsArrival() {
         loginKnown = false;
-        put(Origin.CLIENT, ANY);
+        put(CallOrigin.CLIENT, ANY);
         nowNs += 3 * SECOND_NS;
         waiting.remove().run();
         assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 5.0), seconds);
@@ -208,7 +208,7 @@ class GateTest {
     @Test
     void aCallThatTheGateRefusesIsAuditedAndTracedButNotTimed() {
         learner = true;
-        assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(Origin.CLIENT, ANY));
+        assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(CallOrigin.CLIENT, ANY));
 
         String text = ErrorCode.NOT_SUPPORTED_FOR_LEARNER.text();
         assertEquals(List.of("KV/Put: " + text), audited);
@@ -218,26 +218,26 @@ class GateTest {
 
     @Test
     void anApiVersionMustBeText() {
-        put(Origin.CLIENT, ANY.with(Map.of("client-api-version", "3.7")));
+        put(CallOrigin.CLIENT, ANY.with(Map.of("client-api-version", "3.7")));
         learner = true; // its refusal comes second
         assertRefused(ErrorCode.INVALID_CLIENT_API_VERSION,
-                () -> put(Origin.CLIENT, ANY.with(Map.of("client-api-version", "3.\u00ff"))));
+                () -> put(CallOrigin.CLIENT, ANY.with(Map.of("client-api-version", "3.\u00ff"))));
     }
 
     @Test
     void callsOfTheProcessAreCheckedAndAuditedButNeitherTimedNorTraced() {
-        put(Origin.PROCESS, ANY);
+        put(CallOrigin.PROCESS, ANY);
         assertEquals(List.of("KV/Put: ok"), audited);
         assertEquals(Map.of(), seconds);
         assertEquals(List.of(), traced);
         learner = true;
-        assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(Origin.PROCESS, ANY));
+        assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(CallOrigin.PROCESS, ANY));
     }
 
     @Test
     void callsWithinALockHaveItsNameAndDoNotDependOnTheStateOfTheMember() {
         learner = true;
-        put(Origin.LOCK, ANY);
+        put(CallOrigin.LOCK, ANY);
         assertEquals(List.of("Lock/Put: ok"), audited);
         assertEquals(Map.of(), seconds);
     }
@@ -248,7 +248,7 @@ class GateTest {
         guarded(WatchService.class, (_, reply) -> {
             reply.next(WatchResponse.getDefaultInstance());
             return null;
-        }, Origin.CLIENT).watch(call, new SlowStream());
+        }, CallOrigin.CLIENT).watch(call, new SlowStream());
         call.cancel();
         assertEquals(List.of("response", "end: context canceled"), traced);
     }

@@ -7,7 +7,7 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.audit.AuditProvider;
 import kv.api.spi.plugin.PluginContext;
-import kv.member.KvServer;
+import kv.member.ThreadedMember;
 import kv.member.audit.AuditFile;
 import kv.member.audit.AuditQueue;
 import kv.member.audit.AuditSearch;
@@ -40,7 +40,7 @@ record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly)
                 });
     }
 
-    void start(KvServer member) {
+    void start(ThreadedMember member) {
         member.localCalls().add(LocalCall.forRoot("audit", config.process().audit().toFile()
                 ? toFile(member) : (_, _) -> {
                     throw new KvException(
@@ -54,7 +54,7 @@ record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly)
         }
     }
 
-    private LocalCall.Handler toFile(KvServer member) {
+    private LocalCall.Handler toFile(ThreadedMember member) {
         ProcessConfig.Audit audit = config.process().audit();
         // etcd warns of unknown files beside `member`, and ignores those inside.
         Path file = audit.file().orElseGet(

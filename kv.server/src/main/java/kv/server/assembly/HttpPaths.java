@@ -9,7 +9,7 @@ import kv.api.spi.http.Port;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.member.RunningMember;
-import kv.member.call.Origin;
+import kv.member.call.CallOrigin;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
 import kv.server.http.CheckHandler;
@@ -57,7 +57,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         handlers.add(new PromoteHandler(clusterId, member::promote));
         handlers.add(new LeaseHandler(member.leaderLeases()));
         handlers.add(new DowngradeHandler(clusterId, member));
-        member.services(Origin.PROCESS).find(MaintenanceService.class)
+        member.services(CallOrigin.PROCESS).find(MaintenanceService.class)
                 .ifPresent(hashes -> handlers.add(new HashKvHandler(clusterId, hashes)));
         return new HttpProtocol(
                 peerConfig(), plugins.with(handlers, Port.PEER), metrics.registry());
@@ -90,7 +90,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         handlers.add(JsonDocument.version(() -> VersionText.of(member)));
         handlers.add(member.localCalls());
         metrics.handler().ifPresent(handlers::add);
-        member.services(Origin.PROCESS).find(MaintenanceService.class)
+        member.services(CallOrigin.PROCESS).find(MaintenanceService.class)
                 .ifPresent(maintenance -> handlers.add(new DebugVars(maintenance)));
         if (config.process().debugging()) {
             handlers.add(new DiagnosticsHandler(Clock.SYSTEM::delay));

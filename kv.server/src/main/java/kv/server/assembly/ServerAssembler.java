@@ -17,10 +17,10 @@ import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
-import kv.member.KvServer;
 import kv.member.MemberEnvironment;
 import kv.member.RunningMember;
-import kv.member.call.Origin;
+import kv.member.ThreadedMember;
+import kv.member.call.CallOrigin;
 import kv.member.call.Trace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.StoredVoters;
@@ -72,15 +72,6 @@ final class ServerAssembler {
 
     private static final Log LOG = Log.of(ServerAssembler.class);
 
-    /// The bound ports, and what serves their connections.
-    private record Ports(List<Listener> peers, List<Listener> clients, List<Listener> http,
-            OpenMetrics metrics, PortBinding binding, NettyNetwork network, MemberMemory memory) {
-
-        PortAssembler assembler() {
-            return binding.assembler();
-        }
-    }
-
     private final PluginCatalog plugins;
     private final Assembly assembly;
     private final AssemblyPlan plan = new AssemblyPlan();
@@ -88,9 +79,16 @@ final class ServerAssembler {
     private final PluginHandlers handlers;
     private final FileAccess files;
     private ServerConfig config;
-    private Ports ports;
+    private OpenMetrics metrics;
+    private MemberMemory memory;
+    private PortBinding binding;
+    private NettyNetwork network;
+    private List<Listener> peers;
+    private List<Listener> clients;
+    /// The listeners of `--listen-client-http-urls`.
+    private List<Listener> http;
     private Engines engines;
-    private KvServer member;
+    private ThreadedMember member;
     private EtcdTakeover takeover;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
     private boolean converts;
@@ -110,28 +108,26 @@ final class ServerAssembler {
     ///
     /// @return the bound addresses for clients
     List<URI> openListeners() {
-        OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
-        var memory = new MemberMemory(memoryPlan(config));
+        metrics = OpenMetrics.open(config, plugins, assembly);
+        memory = new MemberMemory(memoryPlan(config));
         EventLoops loops = assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threads()));
         var tls = new TlsPorts(config);
         tls.bind(metrics.registry());
-        var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
+        binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         LOG.info("configuring peer listeners", "listen-peer-urls", config.listen().peer());
         EventLoops peerLoop = assembly.add(Part.EVENT_LOOPS, EventLoops.openOne("kvd-peer"));
-        List<Listener> peers = binding.on(peerLoop).peers();
+        peers = binding.on(peerLoop).peers();
         LOG.info("configuring client listeners", "listen-client-urls", config.listen().client());
-        List<Listener> clients = binding.clients("listen-client-urls", config.listen().client());
-        List<Listener> http =
-                binding.clients("listen-client-http-urls", config.listen().clientHttp());
+        clients = binding.clients("listen-client-urls", config.listen().client());
+        http = binding.clients("listen-client-http-urls", config.listen().clientHttp());
         config = BoundPorts.fill(config,
                 urls(config.listen().peer(), peers),
                 urls(config.listen().client(), clients));
         EffectiveConfig.log(config);
         new MemoryReport(memory, config.storage().options()).log();
-        var network = new NettyNetwork(peerLoop, metrics.registry(), memory.plan(), NettyNetwork
+        network = new NettyNetwork(peerLoop, metrics.registry(), memory.plan(), NettyNetwork
                 .dialer(config, peerLoop, tls, config.timing().electionMs())
                 .over(plugins.byScheme()));
-        ports = new Ports(peers, clients, http, metrics, binding, network, memory);
         return config.listen().client();
     }
 
@@ -143,9 +139,9 @@ final class ServerAssembler {
             makeClientProtocols();
         }
         // The warm-up has a private socket, whichever transports are in use.
-        new WarmUp(new UnixTransport(), ports.assembler().loops(), Clock.SYSTEM,
+        new WarmUp(new UnixTransport(), binding.assembler().loops(), Clock.SYSTEM,
                 System.getenv()).run(plugins.protocols().stream().map(Plugin::provider).toList(),
-                        member.services(Origin.PROCESS), limits());
+                        member.services(CallOrigin.PROCESS), limits());
         member.forgetClients();
     }
 
@@ -190,20 +186,21 @@ final class ServerAssembler {
             StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
         }
         var chance = new SplittableRandom();
-        KvServer server = assembly.add(Part.MEMBER, KvServer.open(config, founding, engines,
-                new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
-                        ports.network(), ports.memory()).with(authenticators, traces)));
+        var world = new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
+                network, memory).with(authenticators, traces);
+        ThreadedMember server =
+                assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
         backup.ifPresent(target -> server.backUpTo(target, Clock.SYSTEM));
         server.requireCompatiblePeers(founding);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }
         member = server;
-        plugins.facilities().offer(server.services(Origin.CLIENT), server.services(Origin.PROCESS),
-                ports.memory().clients());
+        plugins.facilities().offer(server.services(CallOrigin.CLIENT),
+                server.services(CallOrigin.PROCESS), memory.clients());
         new AuditStart(config, plugins, assembly).start(server);
         ServerMetrics.bind(registry(), config, member);
-        new MemoryReport(ports.memory(), config.storage().options())
+        new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
         return member;
     }
@@ -214,9 +211,9 @@ final class ServerAssembler {
     private ClusterBootstrap checkCluster() {
         if (config.cluster().initial().size() > 1
                 && !WalDirectory.of(files, config.member().walDirectory()).holdsLog()) {
-            ports.peers().forEach(Listener::turnAway);
+            peers.forEach(Listener::turnAway);
         }
-        return new ClusterStart(files, ports.network()).check(config);
+        return new ClusterStart(files, network).check(config);
     }
 
     private boolean guarded() {
@@ -242,7 +239,7 @@ final class ServerAssembler {
 
     private void tryLaterPorts() {
         try (var trial = new PortTrial(
-                config, plugins, ports.assembler().loops(), ports.binding().tls())) {
+                config, plugins, binding.assembler().loops(), binding.tls())) {
             config.listen().metrics().forEach(trial::metrics);
             if (converts) { // too slow for every start
                 trial.console(clientUrl());
@@ -285,7 +282,7 @@ final class ServerAssembler {
     }
 
     private StorageOptions engineOptions() {
-        return ports.memory().plan().engineOptions(config.storage().options());
+        return memory.plan().engineOptions(config.storage().options());
     }
 
     private DirectoryEngines open(StorageProvider provider, DataDirectory directory) {
@@ -298,19 +295,19 @@ final class ServerAssembler {
     }
 
     private MetricRegistry registry() {
-        return ports.metrics().registry();
+        return metrics.registry();
     }
 
     private HttpPaths paths() {
-        return new HttpPaths(config, handlers, ports.metrics(), member);
+        return new HttpPaths(config, handlers, metrics, member);
     }
 
     void servePeers() {
-        List<ConnectionProtocol> http =
-                ports.assembler().only(Port.PEER, paths().peers(ports.network().handlers()));
-        for (Listener listener : ports.peers()) {
-            listener.serve(http);
-            plan.listens("peer", listener.url(), http.getFirst().name());
+        List<ConnectionProtocol> served =
+                binding.assembler().only(Port.PEER, paths().peers(network.handlers()));
+        for (Listener listener : peers) {
+            listener.serve(served);
+            plan.listens("peer", listener.url(), served.getFirst().name());
             LOG.info("serving peer traffic", "address", address(listener.url()));
         }
     }
@@ -319,7 +316,7 @@ final class ServerAssembler {
         List<URI> taken = new ArrayList<>();
         for (URI url : config.listen().metrics()) {
             URI bound = PortAssembler.leavesToMetricsPlugin(url)
-                    ? ports.metrics().listen(url, paths().besideMetrics()) : serveMetrics(url);
+                    ? metrics.listen(url, paths().besideMetrics()) : serveMetrics(url);
             taken.add(bound);
             plan.listens("metrics", bound, "http");
             LOG.info("serving metrics", "address", bound);
@@ -334,8 +331,8 @@ final class ServerAssembler {
     }
 
     private URI serveMetrics(URI url) {
-        Listener listener = ports.binding().metrics(url);
-        listener.serve(ports.assembler().only(Port.METRICS, paths().metricsOnly()));
+        Listener listener = binding.metrics(url);
+        listener.serve(binding.assembler().only(Port.METRICS, paths().metricsOnly()));
         return listener.url();
     }
 
@@ -354,21 +351,21 @@ final class ServerAssembler {
     }
 
     private void makeClientProtocols() {
-        protocols.addAll(ports.assembler()
-                .withPlugins(limits(), () -> paths().clients(ports.memory().clients())));
+        protocols.addAll(binding.assembler()
+                .withPlugins(limits(), () -> paths().clients(memory.clients())));
     }
 
     /// Opens the client port and the console, and logs the start-up plan.
     ///
     /// @return the console's first address; empty if there is no console
     Optional<URI> serveClients() {
-        boolean apart = !ports.http().isEmpty();
-        serve(ports.clients(), config.listen().client(), protocols.stream()
+        boolean apart = !http.isEmpty();
+        serve(clients, config.listen().client(), protocols.stream()
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());
-        serve(ports.http(), config.listen().clientHttp(),
+        serve(http, config.listen().clientHttp(),
                 protocols.stream().filter(HttpProtocol.class::isInstance).toList());
         List<URI> consoles = new ConsoleStart(plugins, assembly, plan, Logging::keep)
-                .start(config, clientUrl(), ports.metrics()::text);
+                .start(config, clientUrl(), metrics::text);
         plan.log(new PluginUse(plugins, config).leftOut());
         return consoles.stream().findFirst();
     }
@@ -397,8 +394,8 @@ final class ServerAssembler {
 
     /// The URL at which clients on this machine reach the member.
     URI clientUrl() {
-        return ports.clients().stream().map(Listener::url)
+        return clients.stream().map(Listener::url)
                 .filter(url -> Url.of(url).isTcp())
-                .findFirst().orElseGet(() -> ports.clients().getFirst().url());
+                .findFirst().orElseGet(() -> clients.getFirst().url());
     }
 }

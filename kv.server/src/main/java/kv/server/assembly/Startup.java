@@ -15,7 +15,7 @@ import kv.api.service.Services;
 import kv.api.spi.transport.TransportProvider;
 import kv.api.text.Secrets;
 import kv.member.RunningMember;
-import kv.member.call.Origin;
+import kv.member.call.CallOrigin;
 import kv.member.config.ProcessConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
@@ -221,7 +221,7 @@ public final class Startup implements AutoCloseable {
     public synchronized Optional<Services> services() {
         if (services.isEmpty()) {
             services = member().map(member -> Dispatcher.withLoop(
-                    member.services(Origin.PROCESS),
+                    member.services(CallOrigin.PROCESS),
                     Thread.ofVirtual().name("kvd-application").factory()));
         }
         return member().flatMap(_ -> services);

@@ -10,7 +10,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.Services;
 import kv.member.RunningMember;
-import kv.member.call.Origin;
+import kv.member.call.CallOrigin;
 import kv.member.lease.LeaderLeases;
 import kv.member.local.LocalCalls;
 import kv.member.version.Program;
@@ -60,7 +60,7 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
-    public Services services(Origin origin) {
+    public Services services(CallOrigin origin) {
         return Services.none();
     }
 

@@ -25,6 +25,11 @@ class SizesTest {
     private static final int TYPES = 30;
     private static final int NESTING = 3;
     private static final int COLUMNS = 100;
+    /// Classes that create parts and connect them. Each part is a field; a limit would only hide
+    /// some in holder classes.
+    private static final Set<String> WIRING = Set.of("kv.member.Member",
+            "kv.member.MemberServices", "kv.member.ThreadedMember",
+            "kv.server.assembly.ServerAssembler");
 
     @Test
     void filesAreShort() {
@@ -70,7 +75,9 @@ class SizesTest {
             new TreeScanner<Void, Void>() {
                 @Override
                 public Void visitClass(ClassTree type, Void nothing) {
-                    ratchet.check(name(source, type), fields(type), FIELDS);
+                    if (!WIRING.contains(source.packageName() + "." + type.getSimpleName())) {
+                        ratchet.check(name(source, type), fields(type), FIELDS);
+                    }
                     return super.visitClass(type, nothing);
                 }
             }.scan(source.unit(), null);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kv.api.service.Services;
 import kv.member.InternalLimits;
-import kv.member.call.Origin;
+import kv.member.call.CallOrigin;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.raft.model.RaftConfig;
@@ -175,6 +175,6 @@ final class Cluster {
 
     /// Returns the services of the member on a machine, as modified by the planted bug.
     Services services(Machine machine) {
-        return plant.services(machine.running().member().services().guarded(Origin.CLIENT));
+        return plant.services(machine.running().member().services().guarded(CallOrigin.CLIENT));
     }
 }

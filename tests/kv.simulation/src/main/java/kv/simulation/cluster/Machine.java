@@ -245,7 +245,7 @@ final class Machine implements NetworkHost, Clock {
         member.loops().peers().expulsion().thenRun(() ->
                 world.trace().add("m" + number + " learns that it was removed"));
         created.forEach(SimulatedThread::start);
-        member.tasks().publication().begin(new CompletableFuture<>());
+        member.publish(new CompletableFuture<>());
     }
 
     private BackupWriter backUp(Member member, FailingTarget target) {
@@ -256,14 +256,11 @@ final class Machine implements NetworkHost, Clock {
 
     private List<SimulatedThread> threads(Member member, EventLoop loop) {
         MemberLoops loops = member.loops();
-        List<Loop> background = new ArrayList<>(List.of(
-                loops.engine(), member.services().snapshots(), loops.retired()));
-        background.addAll(member.tasks().loops());
         List<SimulatedThread> created = List.of(
                 thread(List.of(loops.raft())),
                 thread(List.of(loops.wal())),
                 thread(List.of(loops.apply(), member.services().leases())),
-                thread(background),
+                thread(member.loopsOfEngineThread()),
                 thread(List.of(loop)));
         loop.runOn(created.getLast());
         return created;

@@ -17,7 +17,7 @@ import kv.member.InternalLimits;
 import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
-import kv.member.call.Origin;
+import kv.member.call.CallOrigin;
 import kv.member.call.Trace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
@@ -97,12 +97,12 @@ final class SimulatedMember {
         loops = new ArrayList<>(List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
                 member.services().snapshots(), member.services().leases()));
         if (unsavedBytes < Long.MAX_VALUE) {
-            member.tasks().loops().stream().filter(IndexSaver.class::isInstance)
+            member.loopsOfEngineThread().stream().filter(IndexSaver.class::isInstance)
                     .forEach(loops::add);
         }
         loops.forEach(Loop::onStart);
         ready = new CompletableFuture<>();
-        member.tasks().publication().begin(ready);
+        member.publish(ready);
     }
 
     private MemberEnvironment environment(MemberMemory memory, Network network) {
@@ -191,7 +191,7 @@ final class SimulatedMember {
 
     /// The services, as a client reaches them.
     Services services() {
-        return member.services().guarded(Origin.CLIENT);
+        return member.services().guarded(CallOrigin.CLIENT);
     }
 
     /// Runs a callback of a client's call on the event loop.

@@ -14,6 +14,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.HealthService;
 import kv.api.spi.storage.Table;
 import kv.member.MemberLoops;
+import kv.member.MemberState;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.consensus.RaftView;
@@ -41,7 +42,7 @@ class StatusTest {
         MemberRow self = new MemberRow(
                 SELF, List.of("http://127.0.0.1:2380"), learner, "m1", List.of());
         MemberLoops loops = world.member().loops();
-        MemberLoops.State state = world.member().state();
+        MemberState state = world.member().state();
         WriteTxn txn = state.store().begin(state.store().appliedIndex() + 1, 1);
         txn.putRow(Table.MEMBERS, MemberRow.key(SELF), self.encode());
         txn.end();

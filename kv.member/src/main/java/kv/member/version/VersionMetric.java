@@ -1,4 +1,4 @@
-package kv.member;
+package kv.member.version;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +10,7 @@ import kv.member.loop.Periodic;
 /// The metric `etcd_cluster_version`. It has a series for each version that the cluster has had
 /// since the start; the current one has the value 1. Checks the version every second. Confined to
 /// the thread that runs it.
-final class VersionMetric {
+public final class VersionMetric {
 
     private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -20,12 +20,12 @@ final class VersionMetric {
     private MetricRegistry.Gauge series;
 
     /// @param version returns the cluster version; empty if there is none yet
-    VersionMetric(MetricRegistry registry, Supplier<String> version) {
+    public VersionMetric(MetricRegistry registry, Supplier<String> version) {
         this.registry = registry;
         this.version = version;
     }
 
-    Loop loop() {
+    public Loop loop() {
         return Periodic.every(CHECK_NS, _ -> check());
     }
 

@@ -1,7 +1,6 @@
 package kv.member;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -18,7 +17,8 @@ import kv.api.service.Services;
 import kv.api.spi.backup.BackupTarget;
 import kv.member.apply.Alarms;
 import kv.member.audit.Audit;
-import kv.member.call.Origin;
+import kv.member.backup.BackupThreads;
+import kv.member.call.CallOrigin;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
@@ -46,13 +46,16 @@ import kv.transport.peer.PeerVersion;
 /// is a second voter, raft runs on the thread that serves the links to other members, the log has a
 /// thread of its own, and apply and leases share another. The storage engine always has its own
 /// thread, because its commits may wait for the disk.
-public final class KvServer implements RunningMember {
+public final class ThreadedMember implements RunningMember {
 
     /// How long a removed member continues to run, so that it can send pending responses and the
     /// other members can learn of the removal.
     private static final long REMOVAL_DELAY_MS = 1_000;
 
     private final Member member;
+    private final MemberState state;
+    private final MemberLoops loops;
+    private final MemberServices services;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final ReadThreads reads;
     private final LoopThread raftThread;
@@ -60,16 +63,15 @@ public final class KvServer implements RunningMember {
     private final LoopThread apply;
     private final LoopThread engine;
     private final Optional<HostedLoop> besideLinks;
-    private final Calls calls;
+    /// These wake the loops that change their thread.
+    private final LoopCall raftCall;
+    private final LoopCall walCall;
+    private final LoopCall applyCall;
     private final AtomicBoolean separated = new AtomicBoolean();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile Optional<BackupThreads> backup = Optional.empty();
 
-    /// Wake the loops that change their thread.
-    private record Calls(LoopCall raft, LoopCall wal, LoopCall apply) {
-    }
-
-    private KvServer(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+    private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
         reads = new ReadThreads(
                 world.clock(), world.memory().plan().processors(), failure::complete);
@@ -79,14 +81,18 @@ public final class KvServer implements RunningMember {
         engine = thread("kvd-engine", world);
         besideLinks = world.network().thread()
                 .map(links -> new HostedLoop(links, world.clock(), failure::complete));
-        calls = new Calls(
-                new LoopCall(raftThread), new LoopCall(raftThread), new LoopCall(raftThread));
-        member = Member.check(config, bootstrap, engines, world,
-                new MemberLoops.Wakeups(calls.raft(), calls.wal(), calls.apply(), engine), reads);
-        member.state().store().awaitEngineBy(engine::await);
+        raftCall = new LoopCall(raftThread);
+        walCall = new LoopCall(raftThread);
+        applyCall = new LoopCall(raftThread);
+        member = new Member(config, bootstrap, engines, world,
+                new MemberLoops.Wakeups(raftCall, walCall, applyCall, engine), reads);
+        state = member.state();
+        loops = member.loops();
+        services = member.services();
+        state.store().awaitEngineBy(engine::await);
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
-        member.loops().peers().expulsion().thenRunAsync(
+        loops.peers().expulsion().thenRunAsync(
                 () -> failure.complete(new RemovedMember()),
                 CompletableFuture.delayedExecutor(REMOVAL_DELAY_MS, TimeUnit.MILLISECONDS));
     }
@@ -102,9 +108,9 @@ public final class KvServer implements RunningMember {
     /// @param engines the storage engine, which only this member uses; the caller closes it after
     ///     [#close()]
     /// @throws kv.store.file.StoreRefusal if the log is damaged or does not match the engine
-    public static KvServer open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
-            MemberEnvironment world) {
-        return new KvServer(config, bootstrap, engines, world);
+    public static ThreadedMember open(ServerConfig config, ClusterBootstrap bootstrap,
+            Engines engines, MemberEnvironment world) {
+        return new ThreadedMember(config, bootstrap, engines, world);
     }
 
     /// Checks that this member can run beside the releases of etcd that the other members run.
@@ -113,16 +119,16 @@ public final class KvServer implements RunningMember {
     /// @throws kv.member.config.RefusedStart if it cannot
     public void requireCompatiblePeers(ClusterBootstrap bootstrap) {
         if (bootstrap.joins()) {
-            member.services().versions().agreement().join(bootstrap.others());
+            services.agreement().join(bootstrap.others());
         }
-        member.services().versions().agreement().requireCompatible();
+        services.agreement().requireCompatible();
     }
 
     /// Compares this member's data with that of the other members. Called before [#start()].
     ///
     /// @throws kv.member.config.RefusedStart if the data differs
     public void compareWithPeers() {
-        member.tasks().checks().compareAtStart();
+        member.compareWithPeers();
     }
 
     /// Makes the engine writable and repairs the log. Called when nothing can refuse the start any
@@ -135,21 +141,20 @@ public final class KvServer implements RunningMember {
     ///
     /// @param target the caller closes it after [#close()]
     public void backUpTo(BackupTarget target, Clock clock) {
-        backup = Optional.of(new BackupThreads(member, target, clock, failure::complete));
+        backup = Optional.of(new BackupThreads(
+                (calls, thread) -> member.backUpTo(target, calls, thread), clock,
+                failure::complete));
     }
 
     @Override
     public void start() {
-        MemberLoops loops = member.loops();
-        List<Loop> behind = new ArrayList<>(List.of(
-                loops.engine(), member.services().snapshots(), loops.retired()));
-        behind.addAll(member.tasks().loops());
-        behind.add(member.tasks().sampler());
+        List<Loop> behind = member.loopsOfEngineThread();
+        behind.add(member.sampler());
         engine.start(behind);
         separateThreads(membership()); // before the first round, which may apply a large entry
         raftThread.start(member.loopsOfOneThread());
         backup.ifPresent(BackupThreads::start);
-        member.tasks().publication().begin(ready);
+        member.publish(ready);
     }
 
     /// Separates the loops once there is a second voter: the leader has to send heartbeats even
@@ -160,51 +165,51 @@ public final class KvServer implements RunningMember {
         }
     }
 
-    private List<? extends Loop> moveLoops(List<? extends Loop> loops) {
-        calls.wal().redirect(wal);
-        calls.apply().redirect(apply);
-        wal.resume(List.of(member.loops().wal()));
-        apply.resume(List.of(member.loops().apply(), member.services().leases()));
+    private List<? extends Loop> moveLoops(List<? extends Loop> together) {
+        walCall.redirect(wal);
+        applyCall.redirect(apply);
+        wal.resume(List.of(loops.wal()));
+        apply.resume(List.of(loops.apply(), services.leases()));
         if (besideLinks.isEmpty()) {
-            return loops.subList(0, 1);
+            return together.subList(0, 1);
         }
-        calls.raft().redirect(besideLinks.get());
-        besideLinks.get().resume(loops.getFirst());
+        raftCall.redirect(besideLinks.get());
+        besideLinks.get().resume(together.getFirst());
         return List.of();
     }
 
     private Membership membership() {
-        return member.state().cluster().membership();
+        return state.cluster().membership();
     }
 
     @Override
-    public Services services(Origin origin) {
-        return member.services().guarded(origin);
+    public Services services(CallOrigin origin) {
+        return services.guarded(origin);
     }
 
     @Override
     public LocalCalls localCalls() {
-        return member.services().localCalls();
+        return services.localCalls();
     }
 
     /// The audit, which has no sinks until the caller adds them.
     public Audit audit() {
-        return member.services().gate().audit();
+        return services.audit();
     }
 
     /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
     public void forgetClients() {
-        member.services().gate().traffic().clear();
+        services.gate().traffic().clear();
     }
 
     @Override
     public long memberId() {
-        return member.state().recoveredLog().memberId();
+        return state.id();
     }
 
     @Override
     public long clusterId() {
-        return member.state().recoveredLog().clusterId();
+        return state.clusterId();
     }
 
     @Override
@@ -214,28 +219,28 @@ public final class KvServer implements RunningMember {
 
     @Override
     public Program.Room room() {
-        return member.services().room().report();
+        return services.room().report();
     }
 
     @Override
     public String reportedVersion() {
-        PeerVersion own = member.services().versions().survey().own();
+        PeerVersion own = services.survey().own();
         return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);
     }
 
     @Override
     public String storageVersion() {
-        return member.state().cluster().storageVersion();
+        return state.cluster().storageVersion();
     }
 
     @Override
     public boolean hasLeader() {
-        return member.loops().raft().view().hasLeader();
+        return loops.raft().view().hasLeader();
     }
 
     @Override
     public boolean leads() {
-        return member.loops().raft().view().leader() == memberId();
+        return loops.raft().view().leader() == memberId();
     }
 
     @Override
@@ -245,13 +250,13 @@ public final class KvServer implements RunningMember {
 
     @Override
     public boolean downgrading() {
-        return member.state().cluster().downgrade().enabled();
+        return state.cluster().downgrade().enabled();
     }
 
     @Override
     public SortedSet<String> alarms() {
         SortedSet<String> names = new TreeSet<>();
-        for (AlarmMember alarm : member.state().alarms().active()) {
+        for (AlarmMember alarm : state.alarms().active()) {
             names.add(Alarms.name(alarm));
         }
         return names;
@@ -259,7 +264,7 @@ public final class KvServer implements RunningMember {
 
     @Override
     public String compactionHashes() {
-        return HeldHashes.text(member.state().store().committer().hashes().newestFirst());
+        return HeldHashes.text(state.store().committer().hashes().newestFirst());
     }
 
     @Override
@@ -268,19 +273,19 @@ public final class KvServer implements RunningMember {
             return CompletableFuture.failedFuture(failure.join());
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        Runnable read = () -> member.services().context().pool().run(
+        Runnable read = () -> services.context().pool().run(
                 () -> readOneKey(answered), answered::completeExceptionally);
         if (serializable) {
             read.run();
         } else {
-            member.services().context().reads().linearizable(
+            services.context().reads().linearizable(
                     ClientCall.unlimited(), read, answered::completeExceptionally);
         }
         return answered;
     }
 
     private void readOneKey(CompletableFuture<Void> answered) {
-        member.state().store().view().range(RangeRequest.newBuilder()
+        state.store().view().range(RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a")).setLimit(1).build());
         answered.complete(null);
     }
@@ -297,17 +302,17 @@ public final class KvServer implements RunningMember {
 
     @Override
     public List<MemberRow> members() {
-        return member.state().cluster().possibleMembers();
+        return state.cluster().possibleMembers();
     }
 
     @Override
     public CompletableFuture<List<MemberRow>> promote(long id) {
-        return member.services().promotion().promote(id, Optional.empty());
+        return services.promotion().promote(id, Optional.empty());
     }
 
     @Override
     public LeaderLeases leaderLeases() {
-        return member.services().leaseRouting();
+        return services.leaseRouting();
     }
 
     /// If the member has not failed, transfers the leadership first. Then stops the loops.
@@ -322,16 +327,16 @@ public final class KvServer implements RunningMember {
         besideLinks.ifPresent(HostedLoop::close);
         wal.close();
         apply.close();
-        member.state().store().stopReads();
-        member.loops().peers().close();
+        state.store().stopReads();
+        loops.peers().close();
         engine.close();
-        member.state().recoveredLog().wal().close(); // its loop may have failed, or never run
+        state.recoveredLog().wal().close(); // its loop may have failed, or never run
         reads.close();
         member.leaveIndex(failure.isDone());
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
     }
 
     private void handOver() {
-        CompletableFuture.anyOf(member.services().leadership().handOver(), failure).join();
+        CompletableFuture.anyOf(services.leadership().handOver(), failure).join();
     }
 }

@@ -3,7 +3,7 @@ package kv.member.call;
 import kv.member.log.RequestText;
 
 /// Where a call comes from.
-public enum Origin {
+public enum CallOrigin {
     /// A client, through a protocol. Only these calls appear in etcd's metrics of requests, in the
     /// log of slow ones, and in traces.
     CLIENT,

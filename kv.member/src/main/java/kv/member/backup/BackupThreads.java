@@ -1,20 +1,20 @@
-package kv.member;
+package kv.member.backup;
 
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import kv.api.spi.backup.BackupTarget;
-import kv.member.backup.BackupWriter;
-import kv.member.local.LocalCall;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.loop.LoopThread;
+import kv.member.loop.Wakeup;
 
-/// Runs the continuous backup of a [KvServer]: its loop on `kvd-backup`, and the calls of the
-/// target on `kvd-backup-target`. A stop does not wait for a call that hangs.
-final class BackupThreads implements AutoCloseable {
+/// Runs the continuous backup: its loop on `kvd-backup`, and the calls of the target on
+/// `kvd-backup-target`. A stop does not wait for a call that hangs.
+public final class BackupThreads implements AutoCloseable {
 
     private static final Log LOG = Log.of(BackupThreads.class);
 
@@ -27,25 +27,26 @@ final class BackupThreads implements AutoCloseable {
     private final BackupWriter writer;
     private volatile boolean started;
 
-    BackupThreads(Member member, BackupTarget target, Clock clock, Consumer<Throwable> onFailure) {
+    /// @param create creates the writer, with the threads for the target and the wake-up of its own
+    public BackupThreads(BiFunction<Executor, Wakeup, BackupWriter> create, Clock clock,
+            Consumer<Throwable> onFailure) {
         thread = new LoopThread("kvd-backup", clock, onFailure);
         var calls = new ThreadPoolExecutor(TARGET_THREADS, TARGET_THREADS, 10, TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().name("kvd-backup-target").daemon().factory());
         calls.allowCoreThreadTimeOut(true);
-        writer = member.backUpTo(target, calls, thread);
-        member.services().localCalls()
-                .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
+        writer = create.apply(calls, thread);
     }
 
-    void start() {
+    /// Starts the loop.
+    public void start() {
         thread.start(List.of(writer));
         started = true;
     }
 
     /// Stores what is applied, before and after a task during which more may be applied. The first
     /// time is needed because the next leader may be stopping too.
-    void flushAround(Runnable task) {
+    public void flushAround(Runnable task) {
         boolean works = started && flush();
         task.run();
         if (works) {

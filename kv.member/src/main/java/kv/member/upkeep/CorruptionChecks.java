@@ -1,69 +1,58 @@
-package kv.member;
+package kv.member.upkeep;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.member.call.OwnCall;
 import kv.member.command.PendingProposal;
 import kv.member.command.Proposer;
+import kv.member.config.CorruptionConfig;
 import kv.member.log.Log;
+import kv.member.loop.Loop;
 import kv.member.service.Reads;
-import kv.member.upkeep.CorruptionMonitor;
-import kv.member.upkeep.InitialCheck;
-import kv.member.upkeep.MemberHash;
-import kv.member.upkeep.PeerHash;
-import kv.member.upkeep.PeerHashes;
 import kv.store.engine.KvHash;
+import kv.store.mvcc.MvccStore;
 
-/// Compares a member's data with that of the other members.
-final class MemberChecks {
+/// etcd's three checks that all members have the same data, for one member.
+///
+/// @param peers asks the other members
+public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
 
-    private static final Log LOG = Log.of(MemberChecks.class);
-
-    private final OpenedMember member;
-    private final PeerHashes peers;
-
-    MemberChecks(OpenedMember member) {
-        this.member = member;
-        peers = new PeerHashes(member.world().network(), member.state().cluster()::membership,
-                member.id(), Long.toHexString(member.state().recoveredLog().clusterId()),
-                member.config().timing().requestTimeoutMs());
-    }
+    private static final Log LOG = Log.of(CorruptionChecks.class);
 
     /// Compares the stored data, and waits for the responses of the other members. Called on the
     /// starting thread, before the loops run.
     ///
+    /// @param durableIndex returns the newest entry that is on disk
     /// @throws kv.member.config.RefusedStart if the data of another member differs
-    void compareAtStart() {
-        LOG.info("starting initial corruption check",
-                "local-member-id", Long.toHexString(member.id()));
+    public void compareAtStart(LongSupplier durableIndex) {
+        LOG.info("starting initial corruption check", "local-member-id", Long.toHexString(selfId));
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
-        member.state().store().orderSnapshot(snapshot -> {
+        store.orderSnapshot(snapshot -> {
             try (snapshot) {
                 own.complete(new MemberHash(snapshot.hashKv(0), snapshot.position().revision()));
             }
         });
-        member.state().store().committer().finishBatches(member.loops().wal()::durableIndex);
+        store.committer().finishBatches(durableIndex);
         MemberHash held = own.join();
-        List<PeerHash> others = peers.ask(held.hash().revision()).join();
-        InitialCheck.compare(member.id(), held, others);
+        InitialCheck.compare(selfId, held, peers.ask(held.hash().revision()).join());
     }
 
-    /// Creates the task that compares the data periodically. Only the leader makes the comparisons.
-    CorruptionMonitor monitor(MaintenanceService maintenance, Reads reads, Proposer proposer) {
-        return new CorruptionMonitor(member.config().corruption(), new CorruptionMonitor.Parts(
-                member.id(), () -> member.loops().raft().view().leads(),
-                revision -> own(maintenance, revision), peers, () -> confirm(reads),
-                () -> member.state().store().committer().hashes().newestFirst(),
-                id -> raise(id, proposer)));
+    /// Creates the loops that compare the data periodically, while this member leads.
+    public List<Loop> loops(CorruptionConfig config, BooleanSupplier leads,
+            MaintenanceService maintenance, Reads reads, Proposer proposer) {
+        return new CorruptionMonitor(config, new CorruptionMonitor.Parts(selfId, leads,
+                revision -> own(maintenance, revision), peers, reads::catchUp,
+                () -> store.committer().hashes().newestFirst(), id -> raise(id, proposer))).loops();
     }
 
     private static CompletableFuture<MemberHash> own(
@@ -84,13 +73,6 @@ final class MemberChecks {
                     }
                 });
         return own;
-    }
-
-    private static CompletableFuture<Void> confirm(Reads reads) {
-        CompletableFuture<Void> confirmed = new CompletableFuture<>();
-        reads.linearizable(ClientCall.unlimited(), () -> confirmed.complete(null),
-                confirmed::completeExceptionally);
-        return confirmed;
     }
 
     private static void raise(long id, Proposer proposer) {

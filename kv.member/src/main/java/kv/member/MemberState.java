@@ -1,0 +1,106 @@
+package kv.member;
+
+import java.security.SecureRandom;
+import java.util.function.Supplier;
+import kv.member.apply.Alarms;
+import kv.member.auth.token.TokenOptions;
+import kv.member.auth.token.Tokens;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.LearnerLimit;
+import kv.member.command.KeyCounts;
+import kv.member.command.ProposalBudget;
+import kv.member.command.ProposalRegistry;
+import kv.member.command.RequestMeters;
+import kv.member.command.SlowRequests;
+import kv.member.config.ClusterState;
+import kv.member.config.ServerConfig;
+import kv.member.consensus.RaftView;
+import kv.member.consensus.RecoveredLog;
+import kv.member.service.Headers;
+import kv.member.storage.Engines;
+import kv.member.storage.IndexFile;
+import kv.member.upkeep.CompactionCosts;
+import kv.store.memory.Share;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.wal.WalDirectory;
+
+/// The state of a member, which its loops own.
+///
+/// @param recoveredLog the log as it was found on disk
+/// @param engines the storage engine, and those that snapshots replace it with
+/// @param store keys, leases and users
+/// @param cluster members and versions
+/// @param alarms active alarms
+/// @param tokens the tokens of logged-in users
+/// @param headers creates the headers of responses
+/// @param registry the proposals in flight
+/// @param meters measures requests
+public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore store,
+        Cluster cluster, Alarms alarms, Tokens tokens, Headers headers, ProposalRegistry registry,
+        RequestMeters meters) {
+
+    /// Reads the log and the engine. They stay unchanged, unless the member is new or is forced to
+    /// be a cluster of its own.
+    ///
+    /// @param raft returns the view of the Raft loop, which is created from this state
+    static MemberState open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
+            IndexFile indexFile, MemberEnvironment world, Supplier<RaftView> raft) {
+        WalDirectory directory = new WalDirectory(world.files(),
+                config.member().walDirectory(), world.limits().segmentBytes());
+        boolean forced = config.cluster().state() == ClusterState.FORCED && directory.holdsLog();
+        RecoveredLog found = RecoveredLog.open(
+                directory, engines.current(), bootstrap, world.limits().tailBytes());
+        try {
+            Headers headers = new Headers(found.clusterId(), found.memberId(), raft);
+            MvccStore store = MvccStore.open(engines.current(),
+                    indexFile.read(found, world.memory().plan()), options(config, world), headers);
+            if (forced) { // it writes to the log, so invalid options must be refused before
+                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0);
+            }
+            return of(config, world, forced ? found.forced(bootstrap) : found, engines, store,
+                    headers);
+        } catch (RuntimeException | Error refused) {
+            found.wal().close();
+            throw refused;
+        }
+    }
+
+    private static MemberState of(ServerConfig config, MemberEnvironment world,
+            RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
+        ProposalBudget budget = new ProposalBudget(world.memory().bytes(Share.PROPOSALS));
+        world.memory().measure(Share.PROPOSALS, budget::usedBytes);
+        return new MemberState(recoveredLog, engines, store,
+                new Cluster(store.view().tables(),
+                        new LearnerLimit(config.limits().maxLearners())),
+                new Alarms(store.view().tables()),
+                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
+                        recoveredLog.wal().lastIndex()), headers,
+                new ProposalRegistry(budget),
+                new RequestMeters(world.clock(), new KeyCounts(world.metrics()), new SlowRequests(
+                        world.metrics(), config.limits().slowApplyNs())));
+    }
+
+    private static MvccOptions options(ServerConfig config, MemberEnvironment world) {
+        return MvccOptions.defaults(world.memory())
+                .withMinLeaseTtlSeconds(config.timing().minLeaseTtlSeconds())
+                .withBatches(config.storage().commitIntervalNs(),
+                        config.storage().commitOperations(), config.storage().compactionBatch())
+                .withBatchBytes(world.limits().batchBytes())
+                .withValueCacheBytes(world.limits().valueCacheBytes())
+                .withMaxRequestBytes(config.limits().maxRequestBytes())
+                .withCompactionTimes(new CompactionCosts(world.metrics(), world.clock(),
+                        config.storage().compactionPauseNs()));
+    }
+
+    /// The member's id.
+    public long id() {
+        return recoveredLog.memberId();
+    }
+
+    /// The cluster's id.
+    public long clusterId() {
+        return recoveredLog.clusterId();
+    }
+}

@@ -1,0 +1,79 @@
+package kv.member.backup;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import kv.member.apply.ApplyLoop;
+import kv.member.archive.Origin;
+import kv.member.consensus.WalLoop;
+import kv.member.service.Reads;
+import kv.member.upkeep.Integrity;
+import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.ReadView;
+import kv.store.mvcc.StateSnapshot;
+import kv.store.wal.EncodedEntry;
+
+/// A running member as the source of its backup. Any thread.
+///
+/// @param term see [#leadingTerm]
+/// @param settings see [#origin]
+public record MemberSource(MvccStore store, WalLoop wal, ApplyLoop apply, Reads reads,
+        Integrity integrity, LongSupplier term, Supplier<Origin> settings) implements BackupSource {
+
+    /// Segments of the log that are kept for the backup: for an outage of the target, and on
+    /// followers so that they can continue the history when they are elected.
+    private static final int SPARE_SEGMENTS = 8;
+
+    /// Makes the log keep entries for the backup.
+    public MemberSource {
+        wal.keepSpareSegments(SPARE_SEGMENTS);
+    }
+
+    @Override
+    public long leadingTerm() {
+        return term.getAsLong();
+    }
+
+    @Override
+    public ReadView view() {
+        return store.view();
+    }
+
+    @Override
+    public long durableIndex() {
+        return wal.durableIndex();
+    }
+
+    @Override
+    public Origin origin() {
+        return settings.get();
+    }
+
+    @Override
+    public CompletableFuture<Void> catchUp() {
+        return reads.catchUp();
+    }
+
+    @Override
+    public CompletableFuture<List<EncodedEntry>> read(long from, long to, long maxBytes) {
+        CompletableFuture<List<EncodedEntry>> entries = new CompletableFuture<>();
+        wal.read(from, to, maxBytes, entries::complete);
+        return entries;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> differs() {
+        return integrity.differs();
+    }
+
+    @Override
+    public CompletableFuture<StateSnapshot> snapshot() {
+        CompletableFuture<StateSnapshot> taken = new CompletableFuture<>();
+        apply.run(() -> store.orderSnapshot(snapshot -> {
+            snapshot.releaseHistory();
+            taken.complete(snapshot);
+        }));
+        return taken;
+    }
+}
