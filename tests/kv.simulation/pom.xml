@@ -17,46 +17,9 @@
   <properties>
     <!-- Each run uses one thread and no shared resources, so two test JVMs run in parallel. -->
     <kvd.test.forks>2</kvd.test.forks>
-    <kvd.test.jvm>--add-exports kv.store/kv.store.file=kv.simulation
-      --add-exports kv.store/kv.store.bolt=kv.simulation
-      --add-exports kv.store/kv.store.engine=kv.simulation
-      --add-exports kv.store/kv.store.lease=kv.simulation
-      --add-exports kv.store/kv.store.schema=kv.simulation
-      --add-exports kv.store/kv.store.wal=kv.simulation
-      --add-exports kv.plugin.storage.heap/kv.plugin.storage.heap=kv.simulation
-      --add-exports kv.store/kv.store.memory=kv.simulation
-      --add-exports kv.store/kv.store.mvcc=kv.simulation
-      --add-exports kv.store/kv.store.auth=kv.simulation
-      --add-exports kv.store/kv.store.range=kv.simulation
-      --add-exports kv.store/kv.store.index=kv.simulation
-      --add-exports kv.store/kv.store.rows=kv.simulation
-      --add-exports kv.store/kv.store.restore=kv.simulation
-      --add-exports kv.member/kv.member=kv.simulation
-      --add-exports kv.member/kv.member.archive=kv.simulation
-      --add-exports kv.member/kv.member.call=kv.simulation
-      --add-exports kv.member/kv.member.backup=kv.simulation
-      --add-exports kv.member/kv.member.stopped=kv.simulation
-      --add-exports kv.member/kv.member.apply=kv.simulation
-      --add-exports kv.member/kv.member.auth.token=kv.simulation
-      --add-exports kv.daemon/kv.daemon.backup=kv.simulation
-      --add-exports kv.member/kv.member.cluster=kv.simulation
-      --add-exports kv.member/kv.member.config=kv.simulation
-      --add-exports kv.member/kv.member.consensus=kv.simulation
-      --add-exports kv.server/kv.server.flags=kv.simulation
-      --add-exports kv.member/kv.member.loop=kv.simulation
-      --add-exports kv.member/kv.member.snapshot=kv.simulation
-      --add-exports kv.member/kv.member.peer=kv.simulation
-      --add-exports kv.member/kv.member.version=kv.simulation
-      --add-exports kv.member/kv.member.service=kv.simulation
-      --add-exports kv.member/kv.member.service.maintenance=kv.simulation
-      --add-exports kv.member/kv.member.command=kv.simulation
-      --add-exports kv.server/kv.server.http=kv.simulation
-      --add-exports kv.member/kv.member.growth=kv.simulation
-      --add-exports kv.member/kv.member.lease=kv.simulation
-      --add-exports kv.member/kv.member.cluster.reconfiguration=kv.simulation
-      --add-exports kv.member/kv.member.storage=kv.simulation</kvd.test.jvm>
   </properties>
 
+  <!-- It has no module descriptor, because it uses packages that the modules do not export. -->
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>
@@ -99,94 +62,4 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- The simulation provides files and engines, which the server does in production. -->
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.file=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.bolt=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.lease=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.engine=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.schema=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.wal=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.plugin.storage.heap/kv.plugin.storage.heap=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.memory=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.mvcc=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.auth=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.range=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.index=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.rows=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.store/kv.store.restore=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.archive=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.call=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.backup=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.stopped=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.apply=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.auth.token=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.cluster=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.daemon/kv.daemon.backup=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.consensus=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.config=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.flags=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.loop=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.snapshot=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.peer=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.version=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.service=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.service.maintenance=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.command=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.server/kv.server.http=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.growth=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.lease=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.cluster.reconfiguration=kv.simulation</arg>
-            <arg>--add-exports</arg>
-            <arg>kv.member/kv.member.storage=kv.simulation</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>
