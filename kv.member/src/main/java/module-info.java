@@ -19,23 +19,23 @@ module kv.member {
     // None of this is public API. The server starts a member, and the program's tools work on the
     // files of a stopped one.
     exports kv.member to kv.server, kv.daemon;
-    exports kv.member.archive to kv.daemon;
-    exports kv.member.audit to kv.server;
-    exports kv.member.auth.token to kv.server;
+    exports kv.member.backup.archive to kv.daemon;
     exports kv.member.call to kv.server;
+    exports kv.member.call.audit to kv.server;
+    exports kv.member.call.local to kv.server;
     exports kv.member.cluster to kv.server, kv.daemon;
     exports kv.member.cluster.bootstrap to kv.server;
     exports kv.member.cluster.dns to kv.server, kv.daemon;
-    exports kv.member.command to kv.server, kv.daemon;
+    exports kv.member.cluster.peer to kv.server, kv.daemon;
+    exports kv.member.cluster.version to kv.server, kv.daemon;
     exports kv.member.config to kv.server, kv.daemon;
     exports kv.member.consensus to kv.daemon;
-    exports kv.member.lease to kv.server;
-    exports kv.member.local to kv.server;
+    exports kv.member.consensus.command to kv.server, kv.daemon;
     exports kv.member.log to kv.server, kv.daemon;
     exports kv.member.loop to kv.server, kv.daemon;
-    exports kv.member.peer to kv.server, kv.daemon;
-    exports kv.member.stopped to kv.daemon;
+    exports kv.member.offline to kv.daemon;
+    exports kv.member.offline.takeover to kv.server, kv.daemon;
+    exports kv.member.service.auth.token to kv.server;
+    exports kv.member.service.lease.expiry to kv.server;
     exports kv.member.storage to kv.server, kv.daemon;
-    exports kv.member.storage.takeover to kv.server, kv.daemon;
-    exports kv.member.version to kv.server, kv.daemon;
 }

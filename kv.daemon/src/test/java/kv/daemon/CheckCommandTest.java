@@ -16,7 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kv.member.storage.takeover.EtcdTakeover;
+import kv.member.offline.takeover.EtcdTakeover;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;

@@ -1,8 +1,8 @@
 package kv.member;
 
 import java.util.function.Consumer;
-import kv.member.command.PendingProposal;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.command.PendingProposal;
 
 /// Observes and changes what goes into and out of the consensus of a member. Used by simulations
 /// only; no setting of the server installs one.

@@ -6,11 +6,11 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import kv.api.service.Services;
 import kv.member.call.CallOrigin;
+import kv.member.call.local.LocalCalls;
+import kv.member.cluster.version.Program;
 import kv.member.config.Version;
-import kv.member.lease.LeaderLeases;
-import kv.member.local.LocalCalls;
+import kv.member.service.lease.expiry.LeaderLeases;
 import kv.member.upkeep.HeldHashes;
-import kv.member.version.Program;
 import kv.store.schema.MemberRow;
 
 /// A member whose files are open. Any thread; only [#start()] and [#close()] may block.

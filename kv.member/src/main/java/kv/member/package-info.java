@@ -1,22 +1,30 @@
 /// Assembles one cluster member from its parts:
 ///
-/// - [Member] opens the state and creates the loops ([MemberLoops]), the services
+/// - [Member] opens the state ([MemberState]), and creates the loops ([MemberLoops]), the services
 ///   ([MemberServices]) and the periodic tasks.
-/// - [ThreadedMember] runs the loops on threads. A simulation runs the loops of a [Member] on a
-///   single thread instead.
+/// - [ThreadedMember] runs the loops on threads. A simulation runs them on a single thread instead.
 /// - [RunningMember] is what the server and its HTTP handlers see of it.
 ///
-/// Read [MemberLoops] first: its diagram shows the path of a write. Further packages, by topic:
+/// Read [kv.member.call.Gate] for the way of a call to its service, and [MemberLoops] for that of a
+/// write from there on.
 ///
-/// | Topic | Package |
+/// | Package | Topic |
 /// |---|---|
-/// | requests of clients | `service`; who may make them: `auth` |
-/// | who calls, and how much | `call`, `traffic`, `audit`; kvd's own calls: `local` |
-/// | a write on its way | `command`, `consensus`, `apply` |
-/// | leases and their expiry | `lease` |
-/// | membership, and messages to other members | `cluster`, `peer` |
-/// | the data directory, and snapshots of it | `storage`, `snapshot` |
-/// | the state of a stopped member, for the tools | `stopped` |
-/// | compactions and checks for corruption | `upkeep` |
-/// | what all of them use | `config`, `loop`, `log` |
+/// | `call` | the gate: the steps before a service, and the observers of a call |
+/// | `call.limit`, `call.audit`, `call.traffic` | limits, who has changed what, who asks how much |
+/// | `call.local` | kvd's own calls, under `/kvd/` |
+/// | `service` | etcd's services for keys, watches and members, and the threads for reads |
+/// | `service.lease`, `service.lease.expiry` | leases, and their remaining time at the leader |
+/// | `service.auth`, `service.auth.token`, `service.auth.plugin` | users, logins and tokens |
+/// | `service.concurrency`, `service.maintenance` | locks and elections; status, hashes, alarms |
+/// | `consensus.command`, `consensus`, `consensus.apply` | a write: proposed, logged, applied |
+/// | `cluster`, `cluster.reconfiguration` | the membership, and its changes |
+/// | `cluster.bootstrap`, `cluster.dns` | founding and joining a cluster |
+/// | `cluster.peer`, `cluster.version` | messages to other members, and what they understand |
+/// | `storage`, `storage.snapshot` | the engine in the data directory, and snapshots of it |
+/// | `storage.growth` | how much data fits into the heap |
+/// | `backup`, `backup.archive` | the writer of the continuous backup, and its format |
+/// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
+/// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
+/// | `config`, `log`, `loop` | what all others use |
 package kv.member;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
-import kv.member.archive.Archive;
-import kv.member.archive.History;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.History;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

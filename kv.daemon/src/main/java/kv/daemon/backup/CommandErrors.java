@@ -7,7 +7,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import kv.api.KvException;
 import kv.api.spi.storage.StorageException;
-import kv.member.archive.DamagedPiece;
+import kv.member.backup.archive.DamagedPiece;
 import kv.member.config.RefusedStart;
 import kv.store.bolt.BoltDamage;
 import kv.store.file.StoreRefusal;

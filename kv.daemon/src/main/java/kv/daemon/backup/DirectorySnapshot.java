@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
-import kv.member.stopped.StoppedState;
+import kv.member.offline.StoppedState;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;

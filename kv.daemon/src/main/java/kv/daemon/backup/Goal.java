@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import kv.member.archive.Archive;
-import kv.member.archive.DamagedPiece;
-import kv.member.archive.History;
-import kv.member.archive.Moment;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.DamagedPiece;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Piece;
 
 /// The moment that an operator asks for. It is found by the names of the pieces, so a restore that
 /// cannot reach it fails before it copies anything.

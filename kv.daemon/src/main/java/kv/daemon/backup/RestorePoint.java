@@ -1,9 +1,9 @@
 package kv.daemon.backup;
 
 import java.util.List;
-import kv.member.archive.History;
-import kv.member.archive.Moment;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Piece;
 
 /// The state at which a restore ends: the first one with this index or this revision.
 ///

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageEngine;
-import kv.member.stopped.StoppedState;
+import kv.member.offline.StoppedState;
 import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Option;
 

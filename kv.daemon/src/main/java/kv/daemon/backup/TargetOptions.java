@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kv.api.spi.backup.BackupTarget;
-import kv.member.archive.History;
+import kv.member.backup.archive.History;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

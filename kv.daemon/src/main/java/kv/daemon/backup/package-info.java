@@ -6,6 +6,6 @@
 /// crash between them). kv.store.bolt defines the file format. For [BackupProgram], read `Goal`
 /// (which history, which index) and `BackupReplay` (from there to a snapshot file).
 ///
-/// Not here: sending snapshots to clients (kv.member.snapshot) and to peers, and the format of a
-/// continuous backup (kv.member.archive).
+/// Not here: sending snapshots to clients (kv.member.storage.snapshot) and to peers, and the format
+/// of a continuous backup (kv.member.backup.archive).
 package kv.daemon.backup;

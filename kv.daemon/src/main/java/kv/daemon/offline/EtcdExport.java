@@ -17,7 +17,7 @@ import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.ConfStates;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.Membership;
-import kv.member.peer.WireSnapshots;
+import kv.member.cluster.peer.WireSnapshots;
 import kv.raft.model.ConfState;
 import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltFile;

@@ -16,7 +16,7 @@ import kv.api.pb.etcdserverpb.Metadata;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
-import kv.member.stopped.StoppedState;
+import kv.member.offline.StoppedState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

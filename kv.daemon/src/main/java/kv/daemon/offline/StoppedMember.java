@@ -9,7 +9,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
-import kv.member.stopped.StoppedState;
+import kv.member.offline.StoppedState;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;

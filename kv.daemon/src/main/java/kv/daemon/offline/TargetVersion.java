@@ -4,9 +4,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.cluster.Membership;
-import kv.member.command.CommandPayload;
-import kv.member.command.V2Request;
 import kv.member.config.RefusedStart;
+import kv.member.consensus.command.CommandPayload;
+import kv.member.consensus.command.V2Request;
 import kv.store.wal.EncodedEntry;
 import kv.transport.peer.PeerVersion;
 

@@ -7,5 +7,5 @@
 /// member).
 ///
 /// Not here: taking over a directory of etcd, which the server does when it starts
-/// (kv.member.storage.takeover), and snapshots (kv.daemon.backup).
+/// (kv.member.offline.takeover), and snapshots (kv.daemon.backup).
 package kv.daemon.offline;

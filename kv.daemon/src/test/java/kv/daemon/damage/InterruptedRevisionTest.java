@@ -19,7 +19,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.Table;
 import kv.daemon.Fixtures;
-import kv.member.stopped.StoppedState;
+import kv.member.offline.StoppedState;
 import kv.store.engine.StateHash;
 import kv.store.file.DiskFiles;
 import kv.store.mvcc.Headers;

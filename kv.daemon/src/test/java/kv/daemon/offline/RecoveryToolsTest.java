@@ -23,7 +23,7 @@ import kv.daemon.Fixtures;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.SnapshotProgram;
 import kv.member.config.PluginConfig;
-import kv.member.storage.takeover.EtcdTakeover;
+import kv.member.offline.takeover.EtcdTakeover;
 import kv.store.file.CheckedFile;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;

@@ -2,7 +2,7 @@ package kv.member.backup;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import kv.member.archive.Origin;
+import kv.member.backup.archive.Origin;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.wal.EncodedEntry;

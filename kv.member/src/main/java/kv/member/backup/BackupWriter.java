@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.archive.Archive;
+import kv.member.backup.archive.Archive;
 import kv.member.config.BackupConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.ServerConfig;

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
-import kv.member.archive.DamagedPiece;
-import kv.member.archive.Fingerprint;
-import kv.member.archive.Header;
-import kv.member.archive.History;
-import kv.member.archive.Moment;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.DamagedPiece;
+import kv.member.backup.archive.Fingerprint;
+import kv.member.backup.archive.Header;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Piece;
 import kv.store.mvcc.ReadView;
 
 /// Finds the history that a leader continues: one whose end is in the leader's own log. Without

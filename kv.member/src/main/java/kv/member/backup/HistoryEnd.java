@@ -1,9 +1,9 @@
 package kv.member.backup;
 
 import java.util.concurrent.TimeUnit;
-import kv.member.archive.LogPiece;
-import kv.member.archive.Moment;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.LogPiece;
+import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Piece;
 
 /// Where the next piece of a history begins.
 ///

@@ -3,10 +3,10 @@ package kv.member.backup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import kv.member.archive.Fingerprint;
-import kv.member.archive.LogPiece;
-import kv.member.archive.Moment;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.Fingerprint;
+import kv.member.backup.archive.LogPiece;
+import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Piece;
 import kv.store.wal.EncodedEntry;
 
 /// Adds entries to one history, one piece after the other, so that a crash leaves no hole. It keeps

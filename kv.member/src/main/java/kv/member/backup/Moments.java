@@ -3,7 +3,7 @@ package kv.member.backup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import kv.member.archive.Moment;
+import kv.member.backup.archive.Moment;
 
 /// The moments that are noted and not yet stored. During a long outage they get further apart, so
 /// that their number is bounded. Confined to the writer's loop.

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import kv.member.archive.Fingerprint;
+import kv.member.backup.archive.Fingerprint;
 import kv.store.wal.EncodedEntry;
 
 /// The committed entries of this member, as the backup stores them: without [Secrets]. Confined to

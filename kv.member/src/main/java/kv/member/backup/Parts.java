@@ -1,6 +1,6 @@
 package kv.member.backup;
 
-import kv.member.archive.Archive;
+import kv.member.backup.archive.Archive;
 import kv.member.loop.Clock;
 
 /// What the classes of the writer share.

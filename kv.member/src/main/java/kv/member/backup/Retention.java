@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import kv.member.archive.Archive;
-import kv.member.archive.History;
-import kv.member.archive.Origin;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Origin;
+import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
 /// Deletes the pieces that no moment within the retention needs. Blocks.

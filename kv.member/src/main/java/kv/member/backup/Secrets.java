@@ -10,7 +10,7 @@ import java.util.Base64;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.member.archive.Fingerprint;
+import kv.member.backup.archive.Fingerprint;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.password.Bcrypt;
 import kv.store.wal.EncodedEntry;

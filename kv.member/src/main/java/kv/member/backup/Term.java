@@ -1,7 +1,7 @@
 package kv.member.backup;
 
 import java.util.random.RandomGenerator;
-import kv.member.archive.Moment;
+import kv.member.backup.archive.Moment;
 import kv.member.log.Log;
 import kv.store.mvcc.ReadView;
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.storage.StorageException;
-import kv.member.archive.History;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
 /// Looks after one history in rounds: lists the catalog, stores a snapshot if one is due, and

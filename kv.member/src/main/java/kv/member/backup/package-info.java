@@ -9,5 +9,5 @@
 /// adds what its successor adds too. A piece is only deleted if a stored snapshot replaces it, and
 /// that stays true however late the deletion happens.
 ///
-/// Not here: the format (kv.member.archive), and the targets, which are plugins.
+/// Not here: the format (kv.member.backup.archive), and the targets, which are plugins.
 package kv.member.backup;

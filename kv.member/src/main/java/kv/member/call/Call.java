@@ -9,11 +9,11 @@ import kv.api.method.MaintenanceMethods;
 import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
-import kv.member.audit.LeaseKeys;
-import kv.member.limit.ClientLimits;
+import kv.member.call.audit.LeaseKeys;
+import kv.member.call.limit.ClientLimits;
+import kv.member.call.traffic.Source;
+import kv.member.call.traffic.StageTimes;
 import kv.member.loop.Clock;
-import kv.member.traffic.Source;
-import kv.member.traffic.StageTimes;
 import kv.store.auth.AuthState;
 
 /// One call from its arrival to its end: who makes it, and where its time goes. The [Gate] creates

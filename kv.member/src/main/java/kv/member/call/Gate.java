@@ -6,11 +6,11 @@ import kv.api.KvException;
 import kv.api.method.Dispatcher;
 import kv.api.service.CallGate;
 import kv.api.service.Services;
-import kv.member.audit.Audit;
-import kv.member.limit.ClientLimits;
+import kv.member.call.audit.Audit;
+import kv.member.call.limit.ClientLimits;
+import kv.member.call.traffic.Traffic;
 import kv.member.loop.Clock;
 import kv.member.loop.SmallCalls;
-import kv.member.traffic.Traffic;
 
 /// The one way to the services of a member. [#admit] lists the steps of a call, and [#ended] its
 /// observers. Any thread.

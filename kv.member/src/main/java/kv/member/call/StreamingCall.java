@@ -9,8 +9,8 @@ import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
-import kv.member.traffic.Source;
-import kv.member.traffic.Traffic;
+import kv.member.call.traffic.Source;
+import kv.member.call.traffic.Traffic;
 
 /// A call with a stream of responses. Each of its requests counts as one, and its responses count
 /// for the prefix of the latest request with a key.

@@ -8,9 +8,9 @@ import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
-import kv.member.traffic.Source;
-import kv.member.traffic.Stage;
-import kv.member.traffic.Traffic;
+import kv.member.call.traffic.Source;
+import kv.member.call.traffic.Stage;
+import kv.member.call.traffic.Traffic;
 
 /// A call with one response.
 ///

@@ -18,5 +18,5 @@
 /// | [Trace] | distributed tracing |
 ///
 /// kvd's own calls under `/kvd/` are in `local`. Not here: tokens and passwords
-/// (`kv.member.auth`), and access to keys, which services and apply check.
+/// (`kv.member.service.auth`), and access to keys, which services and apply check.
 package kv.member.call;

@@ -2,7 +2,7 @@ package kv.member.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import kv.member.version.EntryFields;
+import kv.member.cluster.version.EntryFields;
 import kv.store.schema.ClusterRows;
 import kv.transport.peer.PeerVersion;
 

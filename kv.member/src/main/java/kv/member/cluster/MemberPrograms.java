@@ -1,6 +1,7 @@
 package kv.member.cluster;
 
-/// Whether the members of a cluster run kvd or etcd. kv.member.peer.MemberSurvey determines it.
+/// Whether the members of a cluster run kvd or etcd. kv.member.cluster.peer.MemberSurvey determines
+/// it.
 public enum MemberPrograms {
 
     /// Every member runs kvd.

@@ -1,6 +1,6 @@
 package kv.member.consensus;
 
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 
 /// The time that a small proposal usually takes until it is applied. Confined to kvd-raft.
 final class CommitTime {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.FairQueue;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;

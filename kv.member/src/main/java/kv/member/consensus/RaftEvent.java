@@ -3,7 +3,7 @@ package kv.member.consensus;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 import kv.raft.Status;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;

@@ -7,8 +7,8 @@ import java.util.function.LongFunction;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.member.command.PendingProposal;
-import kv.member.command.ProposalRegistry;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.ProposalRegistry;
 
 /// Decides when proposals without a result fail. Confined to kvd-raft.
 ///

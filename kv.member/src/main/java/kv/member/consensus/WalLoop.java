@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.member.cluster.ConfStates;
-import kv.member.command.CommandPayload;
+import kv.member.consensus.command.CommandPayload;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
 import kv.member.loop.Mailbox;

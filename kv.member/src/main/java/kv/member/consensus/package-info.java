@@ -13,5 +13,6 @@
 /// members that are behind. [RaftEvent] is the input from other packages, [RaftOutputs] the output
 /// to them; [RaftView] is for all threads.
 ///
-/// Not here: the algorithm (kv.raft), what entries mean (kv.member.apply), and the network.
+/// Not here: the algorithm (kv.raft), what entries mean (kv.member.consensus.apply), and the
+/// network.
 package kv.member.consensus;

@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import java.util.function.Function;
 import kv.api.KvException;
 import kv.api.service.Reply;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 
 /// Completes a call with the result of its command.
 ///

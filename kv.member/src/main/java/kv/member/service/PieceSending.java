@@ -11,8 +11,8 @@ import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.member.call.Call;
+import kv.member.call.traffic.Stage;
 import kv.member.loop.StallCheck;
-import kv.member.traffic.Stage;
 import kv.store.range.ReadBudget;
 
 /// Sends a response in pieces. Reads them on kvd-read while the stream is ready, and continues when

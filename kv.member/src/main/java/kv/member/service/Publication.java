@@ -10,9 +10,9 @@ import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.pb.membershippb.ClusterVersionSetRequest;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
-import kv.member.command.PendingProposal;
+import kv.member.cluster.peer.VersionMonitor;
+import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Clock;
-import kv.member.peer.VersionMonitor;
 
 /// Announces a started member to the cluster:
 ///

@@ -8,9 +8,9 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.member.apply.Alarms;
-import kv.member.command.PendingProposal;
-import kv.member.command.Proposer;
+import kv.member.consensus.apply.Alarms;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.Proposer;
 import kv.member.log.Log;
 
 /// Enforces `--quota-backend-bytes`. Refuses client requests that would exceed it, and raises the
@@ -50,7 +50,7 @@ public final class Quota {
 
     /// Checks a client's request.
     ///
-    /// @param costBytes the bytes that the request adds, see [kv.member.apply.GrowthCost]
+    /// @param costBytes the bytes that the request adds, see [kv.member.consensus.apply.GrowthCost]
     /// @throws KvException if the request would exceed the quota
     public void check(long costBytes) {
         if (exceeds(costBytes)) {

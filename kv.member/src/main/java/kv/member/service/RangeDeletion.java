@@ -9,7 +9,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.member.call.Call;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 import kv.store.mvcc.WriteTxn;
 import kv.store.range.Pins;
 import kv.store.range.RangeParts;

@@ -5,14 +5,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.CallContext;
-import kv.member.apply.ApplyLoop;
 import kv.member.call.Access;
 import kv.member.call.Call;
 import kv.member.call.OwnCall;
+import kv.member.call.traffic.Stage;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.ReadRequest;
+import kv.member.consensus.apply.ApplyLoop;
 import kv.member.loop.Clock;
-import kv.member.traffic.Stage;
 
 /// Makes reads linearizable: a read runs when the published view contains everything that was
 /// acknowledged before the read arrived (Raft thesis, section 6.4). Any thread.

@@ -3,7 +3,7 @@ package kv.member.service;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.CallContext;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 import kv.store.range.ExpectedRows;
 import kv.store.range.ReadBudget;
 

@@ -10,7 +10,7 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.member.call.Call;
-import kv.member.traffic.Stage;
+import kv.member.call.traffic.Stage;
 import kv.store.range.ReadBudget;
 
 /// Lets calls wait for the memory of their responses. A call that waits holds no thread, no state

@@ -6,7 +6,7 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.CallContext;
 import kv.member.call.Callers;
 import kv.member.cluster.Cluster;
-import kv.member.command.Proposer;
+import kv.member.consensus.command.Proposer;
 import kv.store.auth.AccessCheck;
 import kv.store.mvcc.ReadView;
 

@@ -9,7 +9,7 @@ import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.cluster.ConfStates;
-import kv.member.version.ApplyRules;
+import kv.member.cluster.version.ApplyRules;
 import kv.raft.model.SnapshotMeta;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;

@@ -12,7 +12,7 @@ import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
 import kv.member.cluster.UnlistedMember;
-import kv.member.version.ApplyRules;
+import kv.member.cluster.version.ApplyRules;
 import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;

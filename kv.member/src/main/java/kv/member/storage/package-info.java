@@ -8,5 +8,5 @@
 /// with a database file. [IndexSaver][kv.member.storage.IndexSaver] keeps the saved key index of
 /// the engine recent.
 ///
-/// Not here: how a snapshot is received (kv.member.snapshot).
+/// Not here: how a snapshot is received (kv.member.storage.snapshot).
 package kv.member.storage;

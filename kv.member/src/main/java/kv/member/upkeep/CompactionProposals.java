@@ -7,9 +7,9 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.member.audit.Audit;
-import kv.member.command.PendingProposal;
-import kv.member.command.Proposer;
+import kv.member.call.audit.Audit;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.Proposer;
 
 /// Proposes compactions that are refused if this member no longer leads, and tells the audit of
 /// those that are applied.

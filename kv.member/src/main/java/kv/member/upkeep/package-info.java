@@ -18,5 +18,6 @@
 /// hold ([HeldHashes]), and [FileVerification] reads the member's own files. [Integrity] creates
 /// both, and reports what they have found.
 ///
-/// Not here: how a hash is computed (kv.store), and what the alarm forbids (kv.member.apply).
+/// Not here: how a hash is computed (kv.store), and what the alarm forbids
+/// (kv.member.consensus.apply).
 package kv.member.upkeep;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import kv.member.archive.Moment;
+import kv.member.backup.archive.Moment;
 import org.junit.jupiter.api.Test;
 
 class MomentsTest {

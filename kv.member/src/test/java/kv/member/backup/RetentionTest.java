@@ -1,15 +1,15 @@
 package kv.member.backup;
 
-import static kv.member.archive.Piece.HOUR_MS;
+import static kv.member.backup.archive.Piece.HOUR_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.util.List;
-import kv.member.archive.Archive;
-import kv.member.archive.History;
-import kv.member.archive.Origin;
-import kv.member.archive.Piece;
-import kv.member.archive.Samples;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Origin;
+import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.Samples;
 import kv.tck.backup.MemoryTarget;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.stream.LongStream;
-import kv.member.command.CommandPayload;
+import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;

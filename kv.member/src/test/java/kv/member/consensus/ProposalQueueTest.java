@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.api.service.CallContext;
-import kv.member.command.CommandPayload;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.CommandPayload;
+import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Wakeup;
 import org.junit.jupiter.api.Test;
 

@@ -7,10 +7,10 @@ import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.member.command.CommandPayload;
-import kv.member.command.PendingProposal;
-import kv.member.command.ProposalBudget;
-import kv.member.command.ProposalRegistry;
+import kv.member.consensus.command.CommandPayload;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.ProposalBudget;
+import kv.member.consensus.command.ProposalRegistry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kv.member.call.Callers;
-import kv.member.command.PendingProposal;
-import kv.member.command.ProposalBudget;
-import kv.member.command.ProposalCheck;
-import kv.member.command.ProposalRegistry;
-import kv.member.command.Proposer;
-import kv.member.command.RequestIds;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.ProposalBudget;
+import kv.member.consensus.command.ProposalCheck;
+import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.Proposer;
+import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.member.call.Callers;
-import kv.member.command.Proposer;
+import kv.member.consensus.command.Proposer;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.MvccOptions;

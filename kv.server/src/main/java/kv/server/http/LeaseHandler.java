@@ -11,10 +11,10 @@ import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.member.lease.LeaderLeases;
-import kv.member.lease.Renewal;
-import kv.member.peer.LeaseMessages;
-import kv.member.peer.RenewalBatch;
+import kv.member.cluster.peer.LeaseMessages;
+import kv.member.cluster.peer.RenewalBatch;
+import kv.member.service.lease.expiry.LeaderLeases;
+import kv.member.service.lease.expiry.Renewal;
 import kv.transport.http.PlainText;
 
 /// `/leases` and `/leases/internal` on the peer port. Followers forward their clients' lease

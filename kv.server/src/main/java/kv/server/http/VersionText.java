@@ -1,9 +1,9 @@
 package kv.server.http;
 
 import kv.member.RunningMember;
+import kv.member.cluster.peer.RemoteCluster;
+import kv.member.cluster.version.Program;
 import kv.member.config.Version;
-import kv.member.peer.RemoteCluster;
-import kv.member.version.Program;
 
 /// The response of `/version`, as JSON.
 public final class VersionText {

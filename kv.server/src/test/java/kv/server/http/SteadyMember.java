@@ -11,9 +11,9 @@ import kv.api.KvException;
 import kv.api.service.Services;
 import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
-import kv.member.lease.LeaderLeases;
-import kv.member.local.LocalCalls;
-import kv.member.version.Program;
+import kv.member.call.local.LocalCalls;
+import kv.member.cluster.version.Program;
+import kv.member.service.lease.expiry.LeaderLeases;
 import kv.store.schema.MemberRow;
 
 /// A member in one of the states in which etcd's responses were recorded.

@@ -3,7 +3,7 @@ package kv.server.http;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import kv.member.version.Program;
+import kv.member.cluster.version.Program;
 import org.junit.jupiter.api.Test;
 
 class VersionTextTest {

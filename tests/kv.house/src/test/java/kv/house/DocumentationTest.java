@@ -40,6 +40,23 @@ class DocumentationTest {
     }
 
     @Test
+    void theOverviewOfTheMemberNamesEachOfItsPackages() {
+        Findings findings = new Findings("add the package to the table in the package-info.java of"
+                + " kv.member");
+        String overview = String.join("\n", Repository.lines(
+                Repository.root().resolve("kv.member/src/main/java/kv/member/package-info.java")));
+        String prefix = "kv.member.";
+        for (Source source : Source.ALL) {
+            String name = source.packageName();
+            if (source.file().endsWith("package-info.java") && name.startsWith(prefix)) {
+                findings.addIf(
+                        !overview.contains("`" + name.substring(prefix.length()) + "`"), name);
+            }
+        }
+        findings.assertNone();
+    }
+
+    @Test
     void publicTypesHaveADescription() {
         Findings findings = new Findings("a public type needs a documentation comment: its purpose,"
                 + " the thread that uses it, and its guarantees");

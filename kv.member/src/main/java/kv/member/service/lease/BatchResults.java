@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import kv.api.KvException;
-import kv.member.lease.LeaseLoop;
-import kv.member.lease.Renewal;
+import kv.member.cluster.peer.RenewalBatch;
 import kv.member.loop.Clock;
-import kv.member.peer.RenewalBatch;
+import kv.member.service.lease.expiry.LeaseLoop;
+import kv.member.service.lease.expiry.Renewal;
 
 /// Renews the leases of another member's batch on the leader, and collects the results. Any thread.
 ///

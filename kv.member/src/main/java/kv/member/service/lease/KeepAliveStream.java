@@ -8,8 +8,8 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.CallContext;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
-import kv.member.lease.Renewal;
 import kv.member.service.ServiceContext;
+import kv.member.service.lease.expiry.Renewal;
 
 /// A client's stream of renewals, for any number of leases. Confined to the call's loop.
 ///

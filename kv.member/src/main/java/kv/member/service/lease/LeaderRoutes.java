@@ -2,7 +2,7 @@ package kv.member.service.lease;
 
 import java.net.URI;
 import java.util.List;
-import kv.member.peer.Network;
+import kv.member.cluster.peer.Network;
 
 /// Keeps the route to the newest leader for its term. So what a [RenewalLane] has learned about
 /// the leader's program ends with the term, and a leader that hangs holds up no batch for the next

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import kv.member.lease.Renewal;
+import kv.member.cluster.peer.Network;
+import kv.member.cluster.peer.RenewalBatch;
 import kv.member.loop.Outbox;
-import kv.member.peer.Network;
-import kv.member.peer.RenewalBatch;
+import kv.member.service.lease.expiry.Renewal;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 

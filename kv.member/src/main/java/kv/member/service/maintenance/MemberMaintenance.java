@@ -25,7 +25,7 @@ import kv.api.service.ReplyStream;
 import kv.member.service.CommandReply;
 import kv.member.service.Leadership;
 import kv.member.service.ServiceContext;
-import kv.member.snapshot.SnapshotStreams;
+import kv.member.storage.snapshot.SnapshotStreams;
 
 /// `etcdserverpb.Maintenance`. Any thread.
 public final class MemberMaintenance implements MaintenanceService {

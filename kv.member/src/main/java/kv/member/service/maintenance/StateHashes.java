@@ -11,7 +11,7 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.HashResponse;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
-import kv.member.apply.ApplyLoop;
+import kv.member.consensus.apply.ApplyLoop;
 import kv.member.loop.Stopwatch;
 import kv.member.service.ReadLane;
 import kv.member.service.ServiceContext;

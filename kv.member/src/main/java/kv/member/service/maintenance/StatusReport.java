@@ -7,10 +7,10 @@ import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.DowngradeInfo;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.spi.storage.StorageEngine;
-import kv.member.apply.Alarms;
-import kv.member.apply.EngineLoop;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftView;
+import kv.member.consensus.apply.Alarms;
+import kv.member.consensus.apply.EngineLoop;
 import kv.member.service.ServiceContext;
 
 /// Creates the response to `Status`. Any thread.

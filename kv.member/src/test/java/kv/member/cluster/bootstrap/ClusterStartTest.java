@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.peer.RemoteCluster.Described;
 import kv.member.config.RefusedStart;
-import kv.member.peer.RemoteCluster.Described;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
 

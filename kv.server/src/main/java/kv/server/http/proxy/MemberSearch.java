@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import kv.member.cluster.peer.RemoteCluster;
+import kv.member.cluster.peer.RemoteCluster.Described;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
-import kv.member.peer.RemoteCluster;
-import kv.member.peer.RemoteCluster.Described;
 import kv.store.schema.MemberRow;
 
 /// Periodically requests the list of members from a member, on a thread of its own, and updates the

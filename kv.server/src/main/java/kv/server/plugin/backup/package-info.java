@@ -2,5 +2,6 @@
 ///
 /// Start with [Encryption], which has the stored format. [BackupKey] reads the key file.
 ///
-/// Not here: what the objects contain (`kv.member.archive`), and the cipher, which is Tink's.
+/// Not here: what the objects contain (`kv.member.backup.archive`), and the cipher, which is
+/// Tink's.
 package kv.server.plugin.backup;

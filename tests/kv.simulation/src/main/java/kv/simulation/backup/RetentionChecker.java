@@ -3,9 +3,9 @@ package kv.simulation.backup;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import kv.member.archive.Archive;
-import kv.member.archive.History;
-import kv.member.archive.Piece;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Piece;
 import kv.simulation.world.World;
 
 /// Checks each single deletion: every moment within the retention that could be restored before it

@@ -11,7 +11,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.member.cluster.ConfChanges;
-import kv.member.command.CommandPayload;
+import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;
 import kv.raft.model.SnapshotMeta;

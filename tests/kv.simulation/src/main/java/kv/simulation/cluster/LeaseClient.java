@@ -20,7 +20,7 @@ import kv.api.service.LeaseService;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
-import kv.member.lease.LeaseLoop;
+import kv.member.service.lease.expiry.LeaseLoop;
 import kv.simulation.checker.LeaseChecker;
 import kv.simulation.world.SimulatedCall;
 

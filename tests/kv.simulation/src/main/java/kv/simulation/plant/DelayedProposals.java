@@ -2,7 +2,7 @@ package kv.simulation.plant;
 
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
-import kv.member.command.PendingProposal;
+import kv.member.consensus.command.PendingProposal;
 
 /// Delays proposals that are only valid in one leader's term. When there are more proposals, passes
 /// them on as valid in any term.

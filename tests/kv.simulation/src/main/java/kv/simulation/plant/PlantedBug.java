@@ -3,8 +3,8 @@ package kv.simulation.plant;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.service.Services;
-import kv.member.command.PendingProposal;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.command.PendingProposal;
 import kv.simulation.disk.SimulatedDisk;
 
 /// A bug in every member of a run. Each run needs its own instance.

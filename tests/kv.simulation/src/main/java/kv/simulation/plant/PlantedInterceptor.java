@@ -2,8 +2,8 @@ package kv.simulation.plant;
 
 import java.util.function.Consumer;
 import kv.member.ConsensusInterceptor;
-import kv.member.command.PendingProposal;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.command.PendingProposal;
 import kv.simulation.checker.MemberObserver;
 
 /// Combines the checkers with a planted bug. The checkers see the outputs of the Raft core before

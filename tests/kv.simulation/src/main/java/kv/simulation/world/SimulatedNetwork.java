@@ -12,7 +12,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
-import kv.member.peer.Network;
+import kv.member.cluster.peer.Network;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;

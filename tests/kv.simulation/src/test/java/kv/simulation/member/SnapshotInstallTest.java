@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.member.auth.token.Tokens;
+import kv.member.service.auth.token.Tokens;
 import kv.raft.Status;
 import kv.simulation.disk.PowerLoss;
 import kv.simulation.member.SnapshotReceiver.Outcome;

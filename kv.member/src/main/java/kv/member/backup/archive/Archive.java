@@ -1,0 +1,212 @@
+package kv.member.backup.archive;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+import kv.api.spi.backup.UnreadableObject;
+import kv.store.bolt.BoltStream;
+import kv.store.bolt.SnapshotTrailer;
+import kv.store.wal.EncodedEntry;
+
+/// The histories at a target. Any thread; all calls block.
+///
+/// A [DamagedPiece] is about what is stored. Any other [IOException] is a failure of the target.
+public final class Archive {
+
+    private static final int NAMES_AT_A_TIME = 50_000;
+
+    private final BackupTarget target;
+
+    /// @param target stays open
+    public Archive(BackupTarget target) {
+        this.target = target;
+    }
+
+    /// Lists all histories with all their pieces, oldest first.
+    public List<History> histories() throws IOException {
+        List<Piece> pieces = list(Piece.CATALOG);
+        List<Piece> logs = list(Piece.LOG);
+        // A writer may have begun an hour between the two lists; that must not look like a gap.
+        List<Piece> newer = list(Piece.CATALOG);
+        newer.removeAll(Set.copyOf(pieces));
+        newer.stream().filter(piece -> piece.kind() != Piece.Kind.SNAPSHOT
+                && logs.stream().anyMatch(log -> log.hourFolder().equals(piece.hourFolder())))
+                .forEach(pieces::add);
+        pieces.addAll(logs);
+        return group(pieces);
+    }
+
+    /// Lists all histories with their snapshots and the first piece of each hour, oldest first.
+    public List<History> catalog() throws IOException {
+        return group(list(Piece.CATALOG));
+    }
+
+    /// Lists the other pieces of the hour that a piece of the catalog has begun.
+    public List<Piece> restOfHour(Piece first) throws IOException {
+        return list(first.hourFolder());
+    }
+
+    /// Whether a history of the catalog has the entries after one index, up to another.
+    ///
+    /// @param firstHour the folders of earlier hours are not listed
+    public boolean hasEntries(History history, long after, long last, long firstHour)
+            throws IOException {
+        if (after >= last) {
+            return true;
+        }
+        List<Piece> logs = new ArrayList<>(history.logs());
+        for (Piece first : history.logs()) {
+            if (first.hour() >= firstHour) {
+                logs.addAll(restOfHour(first));
+            }
+        }
+        return History.of(history.id(), logs).reachableFrom(new Moment(after, 0, 0)).index()
+                >= last;
+    }
+
+    private List<Piece> list(String prefix) throws IOException {
+        List<Piece> pieces = new ArrayList<>();
+        String after = "";
+        while (true) {
+            List<StoredObject> some = target.list(prefix, after, NAMES_AT_A_TIME);
+            some.forEach(object -> Piece.parse(object.name()).ifPresent(pieces::add));
+            if (some.size() < NAMES_AT_A_TIME) {
+                return pieces;
+            }
+            after = some.getLast().name();
+        }
+    }
+
+    private static List<History> group(List<Piece> pieces) {
+        Map<String, List<Piece>> byHistory = pieces.stream().collect(
+                Collectors.groupingBy(Piece::history, TreeMap::new, Collectors.toList()));
+        return byHistory.entrySet().stream()
+                .map(history -> History.of(history.getKey(), history.getValue())).toList();
+    }
+
+    /// Reads the header of a piece.
+    public Header header(Piece piece) throws IOException {
+        return read(piece, in -> PieceCodec.header(piece, in));
+    }
+
+    /// Finds the newest moment that is not after a time.
+    ///
+    /// @return empty if the history's oldest snapshot is later
+    /// @throws DamagedPiece if the moment may be among missing entries
+    public Optional<Moment> momentAt(History history, long timeMs) throws IOException {
+        Optional<Moment> found = storedMomentAt(history, timeMs);
+        if (found.isPresent() && found.get().timeMs() < timeMs) {
+            for (History.Gap gap : history.gaps()) {
+                if (gap.first() - 1 == found.get().index()) {
+                    throw DamagedPiece.missing(history, gap.first(), gap.last());
+                }
+            }
+        }
+        return found;
+    }
+
+    private Optional<Moment> storedMomentAt(History history, long timeMs) throws IOException {
+        List<Piece> logs = history.logs();
+        Optional<Moment> snapshot = history.snapshotAtTime(timeMs).map(Piece::end);
+        if (snapshot.isEmpty() || logs.isEmpty()) {
+            return snapshot;
+        }
+        int at = 0;
+        while (at < logs.size() - 1 && logs.get(at).timeMs() <= timeMs) {
+            at++;
+        }
+        for (; at >= 0 && logs.get(at).last() >= snapshot.get().index(); at--) {
+            Optional<Moment> found = header(logs.get(at)).moments().reversed().stream()
+                    .filter(moment -> moment.timeMs() <= timeMs).findFirst();
+            if (found.isPresent()) {
+                return found.get().index() < snapshot.get().index() ? snapshot : found;
+            }
+        }
+        return snapshot;
+    }
+
+    /// Reads the entries after a snapshot of a history.
+    public EntryChain entriesAfter(History history, Piece snapshot) {
+        return new EntryChain(this, history, snapshot);
+    }
+
+    /// Reads and checks a piece of the log.
+    public LogPiece readLog(Piece piece) throws IOException {
+        InputStream bytes = new ByteArrayInputStream(read(piece, InputStream::readAllBytes));
+        Header header = PieceCodec.header(piece, bytes);
+        List<EncodedEntry> entries;
+        try {
+            entries = PieceCodec.readEntries(piece, PieceCodec.content(bytes));
+        } catch (IOException | RuntimeException e) {
+            throw DamagedPiece.of(piece, e);
+        }
+        if (PieceCodec.sizeBytes(entries) != header.sizeBytes() || Fingerprint.differ(
+                Fingerprint.after(header.previous(), entries), piece.fingerprint())) {
+            throw new DamagedPiece(piece, "has other entries than its header says");
+        }
+        return new LogPiece(piece, header.origin(), header.moments(), header.previous(), entries);
+    }
+
+    /// Copies a snapshot file with its SHA-256, which is checked at the end. Leaves `out` open.
+    public void readSnapshot(Piece piece, OutputStream out) throws IOException {
+        read(piece, in -> {
+            SnapshotContent.read(piece, PieceCodec.header(piece, in).sizeBytes(), in, out);
+            return null;
+        });
+    }
+
+    private interface Reading<T> {
+        T from(InputStream in) throws IOException;
+    }
+
+    private <T> T read(Piece piece, Reading<T> reading) throws IOException {
+        try (InputStream in = target.read(piece.name())) {
+            return reading.from(in);
+        } catch (NoSuchFileException e) {
+            throw new DamagedPiece(piece, "is missing");
+        } catch (UnreadableObject e) {
+            throw new DamagedPiece(e.getMessage());
+        }
+    }
+
+    /// Stores a piece of the log.
+    public void writeLog(LogPiece log) throws IOException {
+        Header header = new Header(
+                log.origin(), log.moments(), log.previous(), PieceCodec.sizeBytes(log.entries()));
+        target.write(log.piece().name(), out -> {
+            OutputStream content = PieceCodec.begin(log.piece(), header, out);
+            PieceCodec.writeEntries(log.entries(), content);
+            content.close(); // not after a failure, when it would write more
+        });
+    }
+
+    /// Stores a snapshot.
+    ///
+    /// @param progress runs before each part; an exception cancels the write
+    public void writeSnapshot(Piece piece, Origin origin, BoltStream file, Runnable progress)
+            throws IOException {
+        Header header = new Header(origin, List.of(piece.end()), Fingerprint.UNKNOWN,
+                file.sizeBytes() + SnapshotTrailer.SIZE);
+        target.write(piece.name(), out -> {
+            OutputStream content = PieceCodec.begin(piece, header, out);
+            SnapshotContent.write(file, content, progress);
+            content.close();
+        });
+    }
+
+    /// Deletes a piece, if it exists.
+    public void delete(Piece piece) throws IOException {
+        target.delete(piece.name());
+    }
+}

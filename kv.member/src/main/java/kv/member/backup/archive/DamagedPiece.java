@@ -1,0 +1,28 @@
+package kv.member.backup.archive;
+
+import java.io.IOException;
+
+/// A piece is missing, cannot be read or does not fit the others. Trying again does not help.
+public final class DamagedPiece extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    DamagedPiece(String message) {
+        super(message);
+    }
+
+    DamagedPiece(Piece piece, String problem) {
+        super(piece.name() + " " + problem);
+    }
+
+    static DamagedPiece missing(History history, long first, long last) {
+        return new DamagedPiece("the entries " + first + " to " + last + " of history "
+                + history.id() + " are missing");
+    }
+
+    /// Converts an exception of a decoder.
+    static DamagedPiece of(Piece piece, Exception cause) {
+        return cause instanceof DamagedPiece damaged ? damaged
+                : new DamagedPiece(piece, "is damaged: " + cause.getMessage());
+    }
+}

@@ -1,0 +1,117 @@
+package kv.member.backup.archive;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// One line of committed entries with its snapshots, as far as the names of the pieces tell.
+///
+/// Pieces of the log may overlap. A writer never leaves entries out: if it cannot continue a
+/// history, it begins another. So a gap means that objects were lost.
+///
+/// @param id unique, and ordered by the time at which the history began
+/// @param snapshots oldest first; none until the first one is complete
+/// @param logs ordered by their first entries
+public record History(String id, List<Piece> snapshots, List<Piece> logs) {
+
+    private static final DateTimeFormatter BEGIN =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss-", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// All states from a snapshot up to a later moment can be restored.
+    ///
+    /// @param from the moment of the snapshot
+    /// @param to the end of the last piece
+    public record Span(Moment from, Moment to) {
+    }
+
+    /// Entries that no piece has.
+    ///
+    /// @param reachable the state before them, if it can be restored
+    public record Gap(long first, long last, Optional<Moment> reachable) {
+    }
+
+    /// Creates the id of a history that begins now.
+    public static String newId(long timeMs, int random) {
+        return BEGIN.format(Instant.ofEpochMilli(timeMs)) + HexFormat.of().toHexDigits(random);
+    }
+
+    static History of(String id, List<Piece> pieces) {
+        List<Piece> sorted = pieces.stream().sorted(Piece.ORDER).toList();
+        return new History(id,
+                sorted.stream().filter(piece -> piece.kind() == Piece.Kind.SNAPSHOT).toList(),
+                sorted.stream().filter(piece -> piece.kind() != Piece.Kind.SNAPSHOT).toList());
+    }
+
+    /// The snapshots, and then the log.
+    public Stream<Piece> pieces() {
+        return Stream.concat(snapshots.stream(), logs.stream());
+    }
+
+    /// What can be restored, oldest first. There is more than one span only after a gap.
+    public List<Span> spans() {
+        List<Span> spans = new ArrayList<>();
+        for (Piece snapshot : snapshots) {
+            if (spans.isEmpty() || spans.getLast().to().index() < snapshot.last()) {
+                spans.add(new Span(snapshot.end(), reachableFrom(snapshot.end())));
+            }
+        }
+        return spans;
+    }
+
+    Moment reachableFrom(Moment start) {
+        Moment end = start;
+        for (Piece log : logs) {
+            if (log.first() - 1 <= end.index() && log.last() >= end.index()) {
+                end = new Moment(log.last(), Math.max(log.revision(), end.revision()),
+                        Math.max(log.timeMs(), end.timeMs()));
+            }
+        }
+        return end;
+    }
+
+    /// The entries that are missing after the oldest snapshot.
+    public List<Gap> gaps() {
+        List<Gap> gaps = new ArrayList<>();
+        if (snapshots.isEmpty()) {
+            return gaps;
+        }
+        List<Span> spans = spans();
+        long covered = snapshots.getFirst().last();
+        for (Piece log : logs) {
+            if (log.first() - 1 > covered) {
+                gaps.add(gap(spans, covered, log.first() - 1));
+            }
+            covered = Math.max(covered, log.last());
+        }
+        if (snapshots.getLast().last() > covered) { // a snapshot is stored after the log up to it
+            gaps.add(gap(spans, covered, snapshots.getLast().last()));
+        }
+        return gaps;
+    }
+
+    private static Gap gap(List<Span> spans, long after, long last) {
+        return new Gap(after + 1, last,
+                spans.stream().map(Span::to).filter(end -> end.index() == after).findFirst());
+    }
+
+    /// The newest snapshot that is not after a revision.
+    public Optional<Piece> snapshotAtRevision(long revision) {
+        return newestSnapshot(snapshot -> snapshot.revision() <= revision);
+    }
+
+    /// The newest snapshot that is not after a time.
+    public Optional<Piece> snapshotAtTime(long timeMs) {
+        return newestSnapshot(snapshot -> snapshot.timeMs() <= timeMs);
+    }
+
+    private Optional<Piece> newestSnapshot(Predicate<Piece> wanted) {
+        return snapshots.reversed().stream().filter(wanted).findFirst();
+    }
+}

@@ -1,0 +1,102 @@
+package kv.member.backup.archive;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// One object of a backup, as far as its name describes it.
+///
+/// A week of a busy cluster has 300,000 pieces. So only the snapshots and the first log piece of
+/// each hour are in the *catalog*, which a member lists; the others are in a folder for their hour.
+///
+/// @param history the id of its history
+/// @param first its first entry; 1 for a snapshot, and `last + 1` for a log piece without entries
+/// @param last its last entry
+/// @param revision the revision of its newest moment
+/// @param timeMs the time of its newest moment
+/// @param fingerprint the [Fingerprint] after its last entry
+public record Piece(String history, Kind kind, long first, long last, long revision, long timeMs,
+        long fingerprint) {
+
+    /// The time span of one folder of the log.
+    public static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+
+    /// Orders the pieces of a history by their entries.
+    static final Comparator<Piece> ORDER = Comparator.comparingLong(Piece::first)
+            .thenComparingLong(Piece::last).thenComparingLong(Piece::timeMs)
+            .thenComparing(Piece::name);
+
+    static final String CATALOG = "histories/";
+    static final String LOG = "log/";
+
+    private static final DateTimeFormatter HOUR =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HH", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern NAME = Pattern.compile(
+            "[a-z]+/([\\w-]+)/(?:[\\d-]+/)?N-N-N-N-(\\p{XDigit}{16})\\.(log|db)\\.lz4"
+                    .replace("N", "(\\d{1,19})"));
+    private static final int HEX = 16;
+
+    /// What a piece contains, and where it is.
+    public enum Kind {
+        /// A snapshot file, in the catalog.
+        SNAPSHOT,
+        /// Entries, in the catalog. It tells that the folder of its hour may have more.
+        FIRST_LOG_OF_HOUR,
+        /// Entries, in the folder of their hour.
+        LOG
+    }
+
+    /// Describes the snapshot of a moment.
+    public static Piece snapshot(String history, Moment at, long fingerprint) {
+        return new Piece(
+                history, Kind.SNAPSHOT, 1, at.index(), at.revision(), at.timeMs(), fingerprint);
+    }
+
+    /// Parses the name of an object; empty if it is not that of a piece.
+    public static Optional<Piece> parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        Kind kind = parts.group(7).equals("db") ? Kind.SNAPSHOT
+                : name.startsWith(CATALOG) ? Kind.FIRST_LOG_OF_HOUR : Kind.LOG;
+        String history = parts.group(1).intern(); // one copy for all its pieces
+        try {
+            return Optional.of(new Piece(history, kind, Long.parseLong(parts.group(2)),
+                    Long.parseLong(parts.group(3)), Long.parseLong(parts.group(4)),
+                    Long.parseLong(parts.group(5)), Long.parseUnsignedLong(parts.group(6), HEX)))
+                    .filter(piece -> piece.first > 0 && piece.first - 1 <= piece.last
+                            && piece.name().equals(name));
+        } catch (NumberFormatException tooLarge) {
+            return Optional.empty();
+        }
+    }
+
+    /// The name of the object.
+    public String name() {
+        return (kind == Kind.LOG ? hourFolder() : CATALOG + history + "/")
+                + String.format(Locale.ROOT, "%012d-%012d-%d-%d-%016x.%s.lz4", first, last,
+                        revision, timeMs, fingerprint, kind == Kind.SNAPSHOT ? "db" : "log");
+    }
+
+    /// The state after its last entry. If a log piece was cut for its size, the revision and the
+    /// time of that state may be later than these.
+    public Moment end() {
+        return new Moment(last, revision, timeMs);
+    }
+
+    /// The number of its hour since 1970.
+    public long hour() {
+        return timeMs / HOUR_MS;
+    }
+
+    String hourFolder() {
+        return LOG + history + "/" + HOUR.format(Instant.ofEpochMilli(timeMs)) + "/";
+    }
+}

@@ -1,0 +1,106 @@
+package kv.member.call.audit;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.List;
+import kv.api.spi.audit.AuditRecord;
+import kv.api.spi.audit.AuditSink;
+import kv.member.config.LogRotation;
+import kv.member.log.RotatingFile;
+
+/// Appends each record to a file as one line of JSON. The file is created with the first record,
+/// and is open only during a write, so it may be moved or deleted at any time.
+public final class AuditFile implements AuditSink {
+    private static final int FILES = 5;
+    private static final int WRITE_CHARS = 16 << 10;
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private final Path file;
+    private final LogRotation rotation;
+    private final InstantSource clock;
+    /// False until a write has succeeded: a crash or a full disk may have cut the last line.
+    private boolean wholeLines;
+
+    /// @param maxBytes the size of this file and its predecessors together
+    public AuditFile(Path file, long maxBytes, InstantSource clock) {
+        this.file = file;
+        this.rotation = new LogRotation(maxBytes / FILES, 0, FILES - 1, false, false);
+        this.clock = clock;
+    }
+
+    @Override
+    public void write(List<AuditRecord> records) throws IOException {
+        var lines = new StringBuilder(wholeLines || endsWithLine() ? "" : "\n");
+        wholeLines = false;
+        try (var out = new RotatingFile(file, rotation, clock, OWNER_ONLY)) {
+            for (int at = 0; at < records.size(); at++) {
+                lines.append(json(records.get(at))).append('\n');
+                if (lines.length() >= WRITE_CHARS || at == records.size() - 1) {
+                    out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
+                    lines.setLength(0);
+                }
+            }
+        }
+        wholeLines = true;
+    }
+
+    private boolean endsWithLine() throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) == 0) {
+            return true;
+        }
+        try (var content = new RandomAccessFile(file.toFile(), "r")) {
+            content.seek(content.length() - 1);
+            return content.read() == '\n';
+        }
+    }
+
+    /// The size of a record's line.
+    static int sizeBytes(AuditRecord record) {
+        return json(record).toString().getBytes(StandardCharsets.UTF_8).length + 1;
+    }
+
+    /// Leaves out the fields that do not apply.
+    private static JsonObject json(AuditRecord record) {
+        var json = new JsonObject();
+        json.addProperty("time", record.time().toString());
+        json.addProperty("member", record.member());
+        json.addProperty("user", record.user());
+        json.addProperty("address", record.address());
+        addUnlessEmpty(json, "forwarded_for", record.forwardedFor());
+        json.addProperty("call", record.call());
+        if (!record.keys().isEmpty()) {
+            var keys = new JsonArray();
+            record.keys().forEach(range -> keys.add(json(range)));
+            json.add("keys", keys);
+        }
+        addUnlessEmpty(json, "detail", record.detail());
+        if (record.revision() != 0) {
+            json.addProperty("changed", record.changed());
+            json.addProperty("revision", record.revision());
+        }
+        json.addProperty("result", record.result());
+        return json;
+    }
+
+    private static JsonObject json(AuditRecord.Keys range) {
+        var json = new JsonObject();
+        json.addProperty("key", range.key());
+        addUnlessEmpty(json, "end", range.end());
+        return json;
+    }
+
+    private static void addUnlessEmpty(JsonObject json, String field, String text) {
+        if (!text.isEmpty()) {
+            json.addProperty(field, text);
+        }
+    }
+}

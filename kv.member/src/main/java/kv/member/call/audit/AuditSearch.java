@@ -1,0 +1,129 @@
+package kv.member.call.audit;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.member.log.RotatingFile;
+
+/// One search in the files of an [AuditFile], from the newest file on. Used by one thread.
+public final class AuditSearch {
+    private static final int MAX_RECORDS = 1_000;
+    private static final int DEFAULT_RECORDS = 100;
+    private static final int MAX_CHARS = 1 << 20;
+    private static final long WAIT_MS = 500;
+    /// A string cannot contain this, because its quotes would be escaped.
+    private static final String REVISION = "\"revision\":";
+
+    /// Null for all records.
+    private final NavigableSet<Long> revisions;
+    private final JsonArray found = new JsonArray();
+    private int roomRecords;
+    private int roomChars = MAX_CHARS;
+
+    private AuditSearch(JsonObject request) {
+        roomRecords = request.has("limit")
+                ? Math.clamp(request.get("limit").getAsLong(), 0, MAX_RECORDS) : DEFAULT_RECORDS;
+        revisions = request.has("revisions") ? new TreeSet<>(request.getAsJsonArray("revisions")
+                .asList().stream().map(JsonElement::getAsLong).toList()) : null;
+    }
+
+    /// Answers the call `audit`: the newest `limit` records, or those that have changed keys at
+    /// one of `revisions`. Blocks.
+    ///
+    /// @param queue that of the file
+    public static JsonObject answer(Path file, AuditQueue queue, JsonObject request) {
+        var search = new AuditSearch(request);
+        queue.await(WAIT_MS);
+        try {
+            if (RotatingFile.isStream(file)) {
+                throw new KvException(StatusCode.FAILED_PRECONDITION,
+                        "it writes its audit to " + file + "; read it where that is collected");
+            }
+            search.readAll(file);
+        } catch (IOException e) {
+            throw new KvException(StatusCode.DATA_LOSS, "kvd: cannot read the audit file: " + e);
+        }
+        var json = new JsonObject();
+        json.addProperty("lost", queue.lost());
+        json.add("records", search.found);
+        return json;
+    }
+
+    private void readAll(Path current) throws IOException {
+        List<Path> files = new ArrayList<>(RotatingFile.full(current));
+        files.addFirst(current);
+        for (Path file : files) {
+            if (roomRecords == 0 || Files.isRegularFile(file) && !read(file)) {
+                return;
+            }
+        }
+    }
+
+    /// @return whether older files may have more
+    private boolean read(Path file) throws IOException {
+        var newest = new ArrayDeque<String>();
+        long chars = 0;
+        long highest = 0;
+        boolean full = false;
+        try (var lines = new BufferedReader(
+                new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                long revision = revision(line);
+                highest = Math.max(highest, revision);
+                if (wanted(line, revision)) {
+                    newest.addFirst(line);
+                    chars += line.length();
+                }
+                while (newest.size() > roomRecords || chars > roomChars) {
+                    chars -= newest.removeLast().length();
+                    full = true;
+                }
+            }
+        }
+        newest.forEach(this::add);
+        return !full && (revisions == null || highest == 0 || revisions.floor(highest) != null);
+    }
+
+    private boolean wanted(String line, long revision) {
+        return line.endsWith("\"}") && (revisions == null
+                || revisions.contains(revision) && !line.contains("\"changed\":0,"));
+    }
+
+    /// The revision in a line, without parsing all of it; 0 if it has none.
+    private static long revision(String line) {
+        int at = line.lastIndexOf(REVISION);
+        long revision = 0;
+        for (int digit = at + REVISION.length(); at >= 0 && digit < line.length()
+                && Character.isDigit(line.charAt(digit)); digit++) {
+            revision = 10 * revision + Character.digit(line.charAt(digit), 10);
+        }
+        return revision;
+    }
+
+    private void add(String line) {
+        try {
+            if (JsonParser.parseString(line) instanceof JsonObject record && record.has("time")) {
+                found.add(record);
+                roomRecords--;
+                roomChars -= line.length();
+            }
+        } catch (JsonParseException cut) {
+            // a crash or a full disk has left a part of a line
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package kv.member.call.audit;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
+import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.LeaseGrantResponse;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
+import kv.api.pb.etcdserverpb.MemberAddResponse;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.ResponseOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.spi.audit.AuditRecord;
+import kv.member.log.KeyText;
+
+/// What one call has done, or has tried to do. Immutable after its construction.
+final class Effect {
+    private static final int MAX_KEY_BYTES = 512;
+
+    private final List<AuditRecord.Keys> keys = new ArrayList<>();
+    private final String detail;
+    private final long revision;
+    private long changed;
+    /// Whether it is no more than a write of single keys, or of none.
+    private boolean ordinary;
+
+    /// That of a change without keys.
+    Effect(String detail) {
+        this.detail = detail;
+        revision = 0;
+    }
+
+    /// @param response null if the call has failed
+    /// @param leaseKeys those of a revoked lease
+    Effect(MessageLite request, MessageLite response, LeaseKeys leaseKeys) {
+        detail = AuditedCalls.detail(request).orElse("") + switch (response) {
+            case MemberAddResponse added ->
+                    " member=" + Long.toHexString(added.getMember().getID());
+            case LeaseGrantResponse granted -> " lease=" + Long.toHexString(granted.getID());
+            case null, default -> "";
+        };
+        revision = revision(response);
+        ordinary = AuditedCalls.detail(request).isEmpty() || !AuditedCalls.covers(request, false);
+        switch (request) {
+            case PutRequest put -> put(put, response instanceof PutResponse);
+            case DeleteRangeRequest deletion -> delete(deletion,
+                    response instanceof DeleteRangeResponse done ? done.getDeleted() : 0);
+            case TxnRequest txn -> txn(txn, response instanceof TxnResponse done ? done : null);
+            case LeaseRevokeRequest _ -> {
+                leaseKeys.first().forEach(key -> name(ByteString.copyFrom(key), ByteString.EMPTY));
+                changed = response == null ? 0 : leaseKeys.count();
+                ordinary = leaseKeys.count() == 0;
+            }
+            case AuthRoleGrantPermissionRequest grant ->
+                    name(grant.getPerm().getKey(), grant.getPerm().getRangeEnd());
+            case AuthRoleRevokePermissionRequest revoke ->
+                    name(revoke.getKey(), revoke.getRangeEnd());
+            default -> { }
+        }
+    }
+
+    private static long revision(MessageLite response) {
+        return switch (response) {
+            case PutResponse put -> put.getHeader().getRevision();
+            case DeleteRangeResponse deletion -> deletion.getHeader().getRevision();
+            case TxnResponse txn -> txn.getHeader().getRevision();
+            case LeaseRevokeResponse revocation -> revocation.getHeader().getRevision();
+            case null, default -> 0;
+        };
+    }
+
+    /// Without a response it is unknown which branch applies, so both are named.
+    private void txn(TxnRequest txn, TxnResponse response) {
+        if (response == null) {
+            txn.getSuccessList().forEach(operation -> operation(operation, null));
+            txn.getFailureList().forEach(operation -> operation(operation, null));
+            return;
+        }
+        List<RequestOp> branch =
+                response.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
+        for (int at = 0; at < Math.min(branch.size(), response.getResponsesCount()); at++) {
+            operation(branch.get(at), response.getResponses(at));
+        }
+    }
+
+    private void operation(RequestOp operation, ResponseOp response) {
+        switch (operation.getRequestCase()) {
+            case REQUEST_PUT -> put(operation.getRequestPut(), response != null);
+            case REQUEST_DELETE_RANGE -> delete(operation.getRequestDeleteRange(),
+                    response == null ? 0 : response.getResponseDeleteRange().getDeleted());
+            case REQUEST_TXN -> txn(operation.getRequestTxn(),
+                    response == null ? null : response.getResponseTxn());
+            case REQUEST_RANGE, REQUEST_NOT_SET -> { }
+        }
+    }
+
+    private void put(PutRequest put, boolean done) {
+        name(put.getKey(), ByteString.EMPTY);
+        changed += done ? 1 : 0;
+    }
+
+    private void delete(DeleteRangeRequest deletion, long deleted) {
+        changed += deleted;
+        if (!deletion.getRangeEnd().isEmpty()) {
+            ordinary = false;
+            if (keys.size() == LeaseKeys.MAX_NAMED) { // single keys must not hide a range
+                keys.stream().filter(named -> named.end().isEmpty()).findFirst()
+                        .ifPresent(keys::remove);
+            }
+        }
+        name(deletion.getKey(), deletion.getRangeEnd());
+    }
+
+    private void name(ByteString key, ByteString end) {
+        if (keys.size() < LeaseKeys.MAX_NAMED) {
+            keys.add(new AuditRecord.Keys(text(key), text(end)));
+        }
+    }
+
+    private static String text(ByteString key) {
+        return key.size() <= MAX_KEY_BYTES
+                ? KeyText.of(key) : KeyText.of(key.substring(0, MAX_KEY_BYTES)) + "...";
+    }
+
+    List<AuditRecord.Keys> keys() {
+        return List.copyOf(keys);
+    }
+
+    String detail() {
+        return detail;
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    long changed() {
+        return changed;
+    }
+
+    boolean ordinary() {
+        return ordinary;
+    }
+}

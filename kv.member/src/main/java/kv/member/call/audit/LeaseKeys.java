@@ -1,0 +1,20 @@
+package kv.member.call.audit;
+
+import java.util.List;
+import kv.store.lease.Lessor;
+
+/// The keys that the revocation of a lease deletes.
+///
+/// @param first at most [#MAX_NAMED] of them
+/// @param count the number of all
+public record LeaseKeys(List<byte[]> first, int count) {
+    public static final int MAX_NAMED = 16;
+    public static final LeaseKeys NONE = new LeaseKeys(List.of(), 0);
+
+    /// Looks them up. Exact only on kvd-apply, just before the revocation.
+    public static LeaseKeys of(Lessor lessor, long lease) {
+        List<byte[]> first = lessor.firstKeys(lease, MAX_NAMED);
+        return new LeaseKeys(
+                first, first.size() < MAX_NAMED ? first.size() : lessor.keyCount(lease));
+    }
+}

@@ -1,0 +1,190 @@
+package kv.member.call.limit;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.member.call.limit.Allowance.Spared;
+import kv.member.call.traffic.Source;
+import kv.member.loop.Clock;
+import kv.member.loop.TokenBucket;
+import kv.store.auth.Account;
+import kv.store.auth.AuthState;
+
+/// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
+/// Any thread; callers without a limit touch no shared state.
+public final class ClientLimits {
+
+    /// The key that `endpoint health` reads.
+    private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
+    private static final int MAX_HOSTS = 1_024;
+
+    private final Clock clock;
+    private final Supplier<AuthState> accounts;
+    /// The results of [Subject#host(String)], which is too slow for each call and watch event.
+    private final Map<String, String> hosts = new ConcurrentHashMap<>();
+    private volatile Map<String, Allowance> users = Map.of();
+    private volatile Map<String, Allowance> addresses = Map.of();
+
+    /// A call, as far as limits depend on it.
+    public interface Use {
+
+        /// The caller's name; empty without a valid login, and while authentication is off.
+        String user();
+
+        /// The caller's host, without the port.
+        String address();
+
+        /// The full name of the method, such as `etcdserverpb.KV/Put`.
+        String method();
+
+        /// The request of a unary call; null for a stream.
+        MessageLite request();
+    }
+
+    /// @param accounts returns the latest users
+    public ClientLimits(Clock clock, Supplier<AuthState> accounts) {
+        this.clock = clock;
+        this.accounts = accounts;
+    }
+
+    /// Creates an allowance that is full now.
+    Allowance allow(Limit limit) {
+        return new Allowance(limit, clock.nowNs());
+    }
+
+    /// Replaces all limits.
+    void use(Collection<Allowance> all) {
+        users = byName(all, Subject.Kind.USER);
+        addresses = byName(all, Subject.Kind.ADDRESS);
+    }
+
+    private static Map<String, Allowance> byName(Collection<Allowance> all, Subject.Kind kind) {
+        return all.stream().filter(one -> one.limit().subject().kind() == kind).collect(
+                Collectors.toUnmodifiableMap(one -> one.limit().subject().name(), one -> one));
+    }
+
+    /// Checks a unary call, or the opening of a stream.
+    ///
+    /// @throws kv.api.KvException to refuse it
+    public void admit(Use call) {
+        count(call, call.request(), true);
+    }
+
+    /// Counts a request of a stream. A refusal would end the stream, with all its watchers.
+    public void received(Use call, MessageLite request) {
+        count(call, request, false);
+    }
+
+    private void count(Use call, MessageLite request, boolean mayRefuse) {
+        Allowance user = ofUser(call);
+        Allowance address = ofAddress(call.address());
+        if (user == null && address == null || exempt(call)) {
+            return;
+        }
+        long nowNs = clock.nowNs();
+        Spared kind = spared(request);
+        if (kind != null && (user == null || user.reserve(kind).tryUse(nowNs))
+                && (address == null || address.reserve(kind).tryUse(nowNs))) {
+            return;
+        }
+        if (mayRefuse && user != null) {
+            user.check(nowNs);
+        }
+        if (mayRefuse && address != null) {
+            address.check(nowNs);
+        }
+        use(user, address, 1, request == null ? 0 : request.getSerializedSize());
+    }
+
+    /// Counts a response.
+    public void sent(Use call, long bytes) {
+        Allowance user = ofUser(call);
+        Allowance address = ofAddress(call.address());
+        if ((user != null || address != null) && !exempt(call) && spared(call.request()) == null) {
+            use(user, address, 0, bytes);
+        }
+    }
+
+    /// Decides whether a password of a local call is checked, which takes long.
+    ///
+    /// @param peer host and port of the sender
+    /// @return to be run if the password is right
+    /// @throws kv.api.KvException if the sender has had too many wrong ones
+    public Runnable admitPassword(String peer) {
+        Allowance address = ofAddress(Source.host(peer));
+        if (address != null) {
+            long nowNs = clock.nowNs();
+            TokenBucket reserve = address.reserve(Spared.LOCAL_PASSWORD);
+            if (reserve.tryUse(nowNs)) {
+                return () -> reserve.use(-1, clock.nowNs());
+            }
+            address.check(nowNs);
+            address.use(1, 0, nowNs);
+        }
+        return () -> { };
+    }
+
+    private void use(Allowance user, Allowance address, int requests, long bytes) {
+        long nowNs = clock.nowNs();
+        if (user != null) {
+            user.use(requests, bytes, nowNs);
+        }
+        if (address != null) {
+            address.use(requests, bytes, nowNs);
+        }
+    }
+
+    private Allowance ofUser(Use call) {
+        return users.isEmpty() ? null : users.get(call.user());
+    }
+
+    private Allowance ofAddress(String address) {
+        return addresses.isEmpty() ? null
+                : addresses.get(address.startsWith("[") ? host(address) : address);
+    }
+
+    /// The name of an IPv6 address, which is parsed only for its first call.
+    String host(String address) {
+        String host = hosts.get(address);
+        if (host == null) {
+            if (hosts.size() >= MAX_HOSTS) {
+                hosts.clear();
+            }
+            host = Subject.host(address);
+            hosts.put(address, host);
+        }
+        return host;
+    }
+
+    /// These calls must get through, but cost an entry of the log or the hash of a password.
+    ///
+    /// @return null for all others
+    private Spared spared(MessageLite request) {
+        return switch (request) {
+            case AlarmRequest _ -> Spared.ALARM;
+            case AuthenticateRequest login when accounts.get().account(login.getName())
+                    .filter(Account::root).isPresent() -> Spared.ROOT_LOGIN;
+            case null, default -> null;
+        };
+    }
+
+    /// A limit must not end leases, or make a member look dead.
+    private boolean exempt(Use call) {
+        return switch (call.request()) {
+            case StatusRequest _, MemberListRequest _ -> true;
+            case RangeRequest range ->
+                    range.getKey().equals(HEALTH_KEY) && range.getRangeEnd().isEmpty();
+            case null, default -> call.method().equals("etcdserverpb.Lease/LeaseKeepAlive")
+                    || call.method().startsWith("grpc.health.");
+        };
+    }
+}

@@ -1,0 +1,98 @@
+package kv.member.call.limit;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import kv.member.call.local.LocalCall;
+import kv.member.log.Log;
+import kv.store.file.FileAccess;
+
+/// Lists, sets and lifts the limits of this member. Each call answers with all limits. Any thread.
+///
+/// A change takes effect even if it cannot be saved, because a full disk may be part of the
+/// incident. The answers then have the field `unsaved` with the reason.
+public final class LimitCalls {
+
+    private static final Log LOG = Log.of(LimitCalls.class);
+    private static final int MAX_LIMITS = 1_000;
+
+    private final LimitFile file;
+    private final ClientLimits admission;
+    /// This object's lock guards this field and the next.
+    private final Map<Subject, Allowance> limits = new LinkedHashMap<>();
+    /// Null while the file has the current limits.
+    private String unsaved;
+
+    /// Reads the saved limits, and passes them to the admission.
+    public LimitCalls(FileAccess files, Path path, ClientLimits admission) {
+        this.file = new LimitFile(files, path);
+        this.admission = admission;
+        file.read().forEach(limit -> limits.put(limit.subject(), admission.allow(limit)));
+        admission.use(limits.values());
+        if (!limits.isEmpty()) {
+            LOG.warn("some clients are limited", "limits", limits.size(), "path", path);
+        }
+    }
+
+    /// The calls, which are for root alone.
+    public List<LocalCall> calls() {
+        return List.of(LocalCall.forRoot("limits", (_, _) -> list()),
+                LocalCall.change("set-limit", (request, _) -> set(Limit.of(request))),
+                LocalCall.change("lift-limit", (request, _) -> lift(Subject.of(request))),
+                LocalCall.change("lift-all-limits", (_, _) -> liftAll()));
+    }
+
+    private synchronized JsonObject set(Limit limit) {
+        if (limits.size() >= MAX_LIMITS && !limits.containsKey(limit.subject())) {
+            throw Subject.invalid("there are " + MAX_LIMITS + " limits already; lift some");
+        }
+        limits.put(limit.subject(), admission.allow(limit));
+        LOG.info("set a limit", "limit", limit.json());
+        return changed();
+    }
+
+    private synchronized JsonObject lift(Subject subject) {
+        if (limits.remove(subject) != null) {
+            LOG.info("lifted a limit", subject.kind().toString(), subject.name());
+        }
+        return changed();
+    }
+
+    private synchronized JsonObject liftAll() {
+        LOG.info("lifted all limits", "limits", limits.size());
+        limits.clear();
+        return changed();
+    }
+
+    private JsonObject changed() {
+        admission.use(limits.values());
+        try {
+            file.write(limits.values().stream().map(Allowance::limit).toList());
+            unsaved = null;
+        } catch (IOException failed) {
+            unsaved = failed.toString();
+            LOG.warn("the limits of clients are not saved", "path", file.path(), "error", unsaved,
+                    "next-step", "repeat the change when the file can be written");
+        }
+        return list();
+    }
+
+    private synchronized JsonObject list() {
+        JsonArray all = new JsonArray();
+        for (Allowance allowance : limits.values()) {
+            JsonObject json = allowance.limit().json();
+            json.addProperty("refused", allowance.refused());
+            all.add(json);
+        }
+        JsonObject answer = new JsonObject();
+        answer.add("limits", all);
+        if (unsaved != null) {
+            answer.addProperty("unsaved", unsaved);
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,72 @@
+package kv.member.call.limit;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import kv.member.log.Log;
+import kv.store.file.BrokenStore;
+import kv.store.file.FileAccess;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+
+/// The file `member/limits.json`, which exists while there are limits. One thread at a time.
+///
+/// @param files the disk
+/// @param path the file
+record LimitFile(FileAccess files, Path path) {
+
+    private static final Log LOG = Log.of(LimitFile.class);
+    private static final int MAX_BYTES = 8 << 20;
+
+    /// Reads the limits. A damaged file gives none, because a member serves better without its
+    /// limits than not at all.
+    List<Limit> read() {
+        if (!files.exists(path)) {
+            return List.of();
+        }
+        try (StoreFile file = files.open(path, OpenMode.READ)) {
+            ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.sizeBytes(), MAX_BYTES));
+            file.read(content, 0);
+            return JsonParser.parseString(StandardCharsets.UTF_8.decode(content.flip()).toString())
+                    .getAsJsonArray().asList().stream()
+                    .map(limit -> Limit.of(limit.getAsJsonObject())).toList();
+        } catch (IOException | RuntimeException unreadable) {
+            LOG.warn("ignoring the unreadable limits of clients", "path", path,
+                    "error", unreadable.getMessage(),
+                    "next-step", "set them again with \"kvsh limit set\"");
+            return List.of();
+        }
+    }
+
+    /// Replaces the limits atomically and durably.
+    ///
+    /// @throws IOException if the file may still have the former ones
+    void write(List<Limit> limits) throws IOException {
+        Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
+        try {
+            files.delete(unfinished);
+            if (limits.isEmpty()) {
+                files.delete(path);
+            } else {
+                create(unfinished, limits);
+                files.rename(unfinished, path);
+            }
+            files.syncDirectory(path.getParent());
+        } catch (BrokenStore failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+    }
+
+    private void create(Path target, List<Limit> limits) throws IOException {
+        JsonArray all = new JsonArray();
+        limits.forEach(limit -> all.add(limit.json()));
+        try (StoreFile file = files.open(target, OpenMode.CREATE_NEW)) {
+            file.write(StandardCharsets.UTF_8.encode(all + "\n"), 0);
+            file.syncAll();
+        }
+    }
+}

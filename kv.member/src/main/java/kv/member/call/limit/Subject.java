@@ -1,0 +1,79 @@
+package kv.member.call.limit;
+
+import com.google.gson.JsonObject;
+import java.net.InetAddress;
+import java.util.Locale;
+import kv.api.KvException;
+import kv.api.StatusCode;
+
+/// The clients to which a limit applies.
+///
+/// @param kind what the name is
+/// @param name a user's name, or an IP address in the one form that [#host(String)] returns
+record Subject(Kind kind, String name) {
+
+    private static final int MAX_NAME_LENGTH = 1024;
+
+    enum Kind {
+        USER, ADDRESS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// Reads the field `user` or `address`.
+    ///
+    /// @throws KvException unless there is exactly one, and it is valid
+    static Subject of(JsonObject json) {
+        if (json.has("user") == json.has("address")) {
+            throw invalid("a limit is for either a user or an address");
+        }
+        Kind kind = json.has("user") ? Kind.USER : Kind.ADDRESS;
+        String name = json.get(kind.toString()).getAsString();
+        if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+            throw invalid("the " + kind + " must have 1 to " + MAX_NAME_LENGTH + " characters");
+        }
+        return new Subject(kind, kind == Kind.USER ? name : literal(name));
+    }
+
+    private static String literal(String text) {
+        try {
+            String host = host(InetAddress.ofLiteral(text));
+            // Java reads "10.1" as 10.0.0.1.
+            if (host.equals(text) || text.contains(":")) {
+                return host;
+            }
+        } catch (IllegalArgumentException _) {
+            // refused below
+        }
+        throw invalid("\"" + text + "\" is not an IP address; give one without a port, as"
+                + " \"kvsh top --clients\" shows it");
+    }
+
+    /// The name under which the limit of a caller's address is found. An IPv6 address has many
+    /// spellings.
+    static String host(String address) {
+        return address.startsWith("[") ? host(InetAddress.ofLiteral(
+                withoutZone(address.substring(1, address.length() - 1)))) : address;
+    }
+
+    private static String host(InetAddress address) {
+        return withoutZone(address.getHostAddress());
+    }
+
+    private static String withoutZone(String address) {
+        int zone = address.indexOf('%');
+        return zone < 0 ? address : address.substring(0, zone);
+    }
+
+    static KvException invalid(String reason) {
+        return new KvException(StatusCode.INVALID_ARGUMENT, "kvd: " + reason);
+    }
+
+    @Override
+    public String toString() {
+        return kind + " " + name;
+    }
+}

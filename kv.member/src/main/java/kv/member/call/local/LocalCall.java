@@ -1,0 +1,64 @@
+package kv.member.call.local;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.function.Supplier;
+import kv.store.schema.MemberRow;
+
+/// One of kvd's own calls. A client may repeat it, so it must be idempotent.
+///
+/// @param name the path after `/kvd/`
+/// @param rights who may make it while authentication is on
+/// @param changes whether it changes something, so that it must be posted and is audited
+/// @param handler answers it
+public record LocalCall(String name, Rights rights, boolean changes, Handler handler) {
+
+    /// Who may make a call.
+    public enum Rights { ROOT, USER }
+
+    /// Answers a call, on a virtual thread of its own. It may block.
+    @FunctionalInterface
+    public interface Handler {
+        /// @param request the body, or the parameters of the query as strings
+        /// @param user the caller; empty while authentication is off
+        /// @throws kv.api.KvException to refuse the call
+        JsonObject answer(JsonObject request, String user);
+    }
+
+    /// A question that only root may ask.
+    public static LocalCall forRoot(String name, Handler handler) {
+        return new LocalCall(name, Rights.ROOT, false, handler);
+    }
+
+    /// A question that every user may ask.
+    public static LocalCall forUsers(String name, Handler handler) {
+        return new LocalCall(name, Rights.USER, false, handler);
+    }
+
+    /// A change that only root may make. The audit records its request, so that has no secrets.
+    public static LocalCall change(String name, Handler handler) {
+        return new LocalCall(name, Rights.ROOT, true, handler);
+    }
+
+    /// The list of members. etcd's needs a token, which nobody gets without a quorum.
+    public static LocalCall members(Supplier<List<MemberRow>> members) {
+        return forUsers("members", (_, _) -> json(members.get()));
+    }
+
+    private static JsonObject json(List<MemberRow> rows) {
+        var members = new JsonArray();
+        rows.forEach(row -> {
+            var urls = new JsonArray();
+            row.clientUrls().forEach(urls::add);
+            var json = new JsonObject();
+            json.addProperty("id", Long.toHexString(row.id()));
+            json.addProperty("name", row.name());
+            json.add("client_urls", urls);
+            members.add(json);
+        });
+        var json = new JsonObject();
+        json.add("members", members);
+        return json;
+    }
+}

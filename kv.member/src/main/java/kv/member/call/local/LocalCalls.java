@@ -1,0 +1,194 @@
+package kv.member.call.local;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.spi.authentication.Identity;
+import kv.api.spi.http.HttpExchange;
+import kv.api.spi.http.HttpHandler;
+import kv.member.log.Log;
+
+/// Serves `GET` and `POST /kvd/NAME`. The response is a JSON object. A refusal is a text, with its
+/// gRPC code in the header `Kvd-Status`. Any thread.
+public final class LocalCalls implements HttpHandler {
+    private static final Log LOG = Log.of(LocalCalls.class);
+    private static final String PATH = "/kvd";
+    private static final String JSON = "application/json";
+    private static final int MAX_REQUEST_BYTES = 64 << 10;
+    private static final int MAX_RUNNING = 32;
+
+    private final String memberId;
+    private final Access access;
+    private final Changes changes;
+    private final Executor threads;
+    private final Map<String, LocalCall> calls = new ConcurrentHashMap<>();
+    /// Separate for root, so that other users cannot keep it out.
+    private final Map<LocalCall.Rights, Semaphore> running = Map.of(
+            LocalCall.Rights.ROOT, new Semaphore(MAX_RUNNING),
+            LocalCall.Rights.USER, new Semaphore(MAX_RUNNING));
+
+    /// The member's users and their rights. Both methods refuse with a [KvException].
+    public interface Access {
+        /// Finds out who has sent a request. Called on its event loop.
+        CompletableFuture<Identity> identify(HttpExchange exchange);
+
+        /// Checks the rights of a caller.
+        void require(LocalCall.Rights rights, Identity caller);
+    }
+
+    /// Hears of every call that changes something, or has tried to.
+    @FunctionalInterface
+    public interface Changes {
+        /// @param refusal null if the change was made
+        void record(HttpExchange exchange, String user, KvException refusal);
+    }
+
+    /// @param threads runs the handlers
+    public LocalCalls(long memberId, Access access, Changes changes, Executor threads) {
+        this.memberId = Long.toHexString(memberId);
+        this.access = access;
+        this.changes = changes;
+        this.threads = threads;
+    }
+
+    /// Serves one more call from now on.
+    public void add(LocalCall call) {
+        if (calls.putIfAbsent(PATH + "/" + call.name(), call) != null) {
+            throw new IllegalArgumentException("two calls have the name " + call.name());
+        }
+    }
+
+    @Override
+    public Set<String> prefixes() {
+        return Set.of(PATH);
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) {
+        try {
+            LocalCall call = find(exchange);
+            access.identify(exchange).whenComplete((caller, failure) -> {
+                if (failure == null) {
+                    start(exchange, call, caller);
+                } else {
+                    refuse(exchange, refusal(failure));
+                }
+            });
+        } catch (KvException refusal) {
+            refuse(exchange, refusal);
+        }
+    }
+
+    private LocalCall find(HttpExchange exchange) {
+        LocalCall call = calls.get(exchange.path());
+        if (call == null) {
+            throw new KvException(StatusCode.UNIMPLEMENTED, "kvd: there is no such call");
+        }
+        // A member may advertise a URL, such as one with `localhost`, that leads to another.
+        if (!exchange.query().getOrDefault("member", List.of(memberId)).contains(memberId)) {
+            throw new KvException(
+                    StatusCode.UNAVAILABLE, "kvd: its URL leads to the member " + memberId);
+        }
+        // A form on another site cannot post this type in the name of a browser's certificate.
+        boolean posted = exchange.method().equals("POST")
+                && exchange.header("content-type").orElse("").startsWith(JSON);
+        if (!posted && (call.changes() || !exchange.method().equals("GET"))) {
+            throw invalid("use POST with Content-Type: " + JSON);
+        }
+        if (exchange.body().length > MAX_REQUEST_BYTES) {
+            throw new KvException(ErrorCode.REQUEST_TOO_LARGE);
+        }
+        return call;
+    }
+
+    private void start(HttpExchange exchange, LocalCall call, Identity caller) {
+        Semaphore permits = running.get(call.rights());
+        try {
+            access.require(call.rights(), caller);
+            if (!permits.tryAcquire()) {
+                throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+            }
+        } catch (KvException refusal) {
+            end(exchange, call, caller, null, refusal);
+            return;
+        }
+        CompletableFuture.supplyAsync(
+                () -> call.handler().answer(request(exchange), caller.user()), threads)
+                .whenComplete((answer, failure) -> {
+                    permits.release();
+                    end(exchange, call, caller, answer, failure == null ? null : refusal(failure));
+                });
+    }
+
+    private static JsonObject request(HttpExchange exchange) {
+        if (exchange.body().length > 0) {
+            JsonElement body =
+                    JsonParser.parseString(new String(exchange.body(), StandardCharsets.UTF_8));
+            return body.getAsJsonObject();
+        }
+        var request = new JsonObject();
+        exchange.query().forEach((name, values) -> request.addProperty(name, values.getFirst()));
+        return request;
+    }
+
+    private void end(HttpExchange exchange, LocalCall call, Identity caller, JsonObject answer,
+            KvException refusal) {
+        if (call.changes()) {
+            changes.record(exchange, caller.user(), refusal);
+        }
+        if (refusal == null) {
+            exchange.respond(200, Map.of("Content-Type", JSON, "Cache-Control", "no-store"),
+                    (answer + "\n").getBytes(StandardCharsets.UTF_8));
+        } else {
+            refuse(exchange, refusal);
+        }
+    }
+
+    /// Gson reports a missing or mistyped field with these exceptions.
+    private static KvException refusal(Throwable failure) {
+        return switch (failure instanceof CompletionException ? failure.getCause() : failure) {
+            case KvException refusal -> refusal;
+            case JsonParseException _, IllegalStateException _, UnsupportedOperationException _,
+                    NumberFormatException _, ClassCastException _, NullPointerException _ -> {
+                LOG.debug("a request to kvd's own calls is invalid", "error", failure);
+                yield invalid("the request is not a JSON object with the fields of this call");
+            }
+            case Throwable fault -> {
+                LOG.failure("a call has failed", fault);
+                yield new KvException(StatusCode.INTERNAL, "internal error: " + fault.getMessage());
+            }
+        };
+    }
+
+    private static KvException invalid(String reason) {
+        return new KvException(StatusCode.INVALID_ARGUMENT, "kvd: " + reason);
+    }
+
+    private static void refuse(HttpExchange exchange, KvException refusal) {
+        int status = switch (refusal.status()) {
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;
+            case UNAUTHENTICATED -> 401;
+            case PERMISSION_DENIED -> 403;
+            case UNIMPLEMENTED, NOT_FOUND -> 404;
+            case RESOURCE_EXHAUSTED -> 429;
+            case UNAVAILABLE -> 503;
+            default -> 500;
+        };
+        exchange.respond(status, Map.of("Content-Type", "text/plain; charset=utf-8",
+                "Kvd-Status", String.valueOf(refusal.status().number())),
+                (refusal.getMessage() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,55 @@
+package kv.member.call.traffic;
+
+import com.google.gson.JsonObject;
+
+/// Numbers by user, by address and by prefix. Not thread-safe.
+public final class Counts {
+    private final HeavyHitters users = new HeavyHitters(false);
+    private final HeavyHitters addresses = new HeavyHitters(false);
+    private final HeavyHitters prefixes = new HeavyHitters(true);
+    private final Tally amount = new Tally();
+
+    /// Adds watchers to a user and an address.
+    void addToClient(Source source, long count) {
+        amount.set(count, 0, 0, 0, false);
+        users.add(source.userId(), amount, source);
+        addresses.add(source.addressId(), amount, source);
+    }
+
+    /// Adds watchers to a prefix.
+    void addToPrefix(Source source, long count) {
+        amount.set(count, 0, 0, 0, false);
+        prefixes.add(source.prefixId(), amount, source);
+    }
+
+    void add(Source source, long count, long receivedBytes, long sentBytes, long busyNs,
+            boolean failed) {
+        amount.set(count, receivedBytes, sentBytes, busyNs, failed);
+        users.add(source.userId(), amount, source);
+        addresses.add(source.addressId(), amount, source);
+        if (source.prefixBytes() > 0) {
+            prefixes.add(source.prefixId(), amount, source);
+        }
+    }
+
+    /// Adds the numbers of another instance, and their error.
+    void addAll(Counts other) {
+        users.addAll(other.users);
+        addresses.addAll(other.addresses);
+        prefixes.addAll(other.prefixes);
+    }
+
+    void clear() {
+        users.clear();
+        addresses.clear();
+        prefixes.clear();
+    }
+
+    JsonObject json() {
+        var json = new JsonObject();
+        json.add("users", users.json());
+        json.add("addresses", addresses.json());
+        json.add("prefixes", prefixes.json());
+        return json;
+    }
+}

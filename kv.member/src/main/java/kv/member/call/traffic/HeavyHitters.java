@@ -1,0 +1,99 @@
+package kv.member.call.traffic;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.Arrays;
+
+/// The tallies of the names with the most load, by the algorithm of Misra and Gries. Not
+/// thread-safe.
+///
+/// When a new name finds the table full, the median weight is subtracted from all, and those with
+/// nothing left are dropped. So no tally is too high, and none lacks more load than [#error]. That
+/// is 0 up to [#CAPACITY] names, and never above 1/64 of all load, also after tables were merged.
+final class HeavyHitters {
+    static final int CAPACITY = 128;
+    private static final int SLOT_BITS = 8;
+
+    private final boolean ofPrefixes;
+    /// Those from [#size] on wait to be used again, or are null.
+    private final Tally[] tallies = new Tally[CAPACITY];
+    /// A hash table with linear probing.
+    private final Tally[] slots = new Tally[1 << SLOT_BITS];
+    private final long[] weights = new long[CAPACITY];
+    private int size;
+    private long error;
+
+    HeavyHitters(boolean ofPrefixes) {
+        this.ofPrefixes = ofPrefixes;
+    }
+
+    void add(long id, Tally amount, Source source) {
+        Tally tally = slots[slot(id)];
+        (tally == null ? insert(id, source) : tally).add(amount, source);
+    }
+
+    /// The slot of a name, or the free one where it belongs.
+    private int slot(long id) {
+        int slot = (int) (id >>> Long.SIZE - SLOT_BITS);
+        while (slots[slot] != null && slots[slot].id != id) {
+            slot = (slot + 1) % slots.length;
+        }
+        return slot;
+    }
+
+    private Tally insert(long id, Source source) {
+        if (size == CAPACITY) {
+            dropLighterHalf();
+        }
+        if (tallies[size] == null) {
+            tallies[size] = new Tally();
+        }
+        Tally tally = tallies[size++];
+        tally.reuse(id);
+        if (ofPrefixes) {
+            tally.namePrefix(source);
+        }
+        slots[slot(id)] = tally;
+        return tally;
+    }
+
+    private void dropLighterHalf() {
+        Arrays.setAll(weights, at -> tallies[at].weight);
+        Arrays.sort(weights);
+        long median = weights[CAPACITY / 2];
+        error += median;
+        Arrays.fill(slots, null);
+        size = 0;
+        for (int at = 0; at < CAPACITY; at++) {
+            Tally tally = tallies[at];
+            tally.weight -= median;
+            if (tally.weight > 0) {
+                tallies[at] = tallies[size];
+                tallies[size++] = tally;
+                slots[slot(tally.id)] = tally;
+            }
+        }
+    }
+
+    void addAll(HeavyHitters other) {
+        error += other.error;
+        for (int at = 0; at < other.size; at++) {
+            add(other.tallies[at].id, other.tallies[at], other.tallies[at].source());
+        }
+    }
+
+    void clear() {
+        Arrays.fill(slots, null);
+        size = 0;
+        error = 0;
+    }
+
+    JsonObject json() {
+        var rows = new JsonArray();
+        Arrays.stream(tallies, 0, size).forEach(tally -> rows.add(tally.json()));
+        var json = new JsonObject();
+        json.addProperty("error", error);
+        json.add("rows", rows);
+        return json;
+    }
+}

@@ -1,0 +1,91 @@
+package kv.member.call.traffic;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.service.CallContext;
+import kv.store.watch.WatchStream;
+
+/// The watch streams of clients. Their watchers are counted only for a report, on the event loops
+/// that own them. Any thread.
+public final class OpenWatches {
+    /// With more watchers on one event loop, their prefixes are estimated from a sample.
+    private static final int MAX_SAMPLE = 20_000;
+    private static final long WAIT_MS = 5_000;
+
+    /// Each loop's streams are a ring, which is confined to that loop.
+    private final Map<Executor, Link> rings = new ConcurrentHashMap<>();
+
+    private static final class Link {
+        private final Source source;
+        private final WatchStream stream;
+        private Link before = this;
+        private Link after = this;
+
+        Link(Source source, WatchStream stream) {
+            this.source = source;
+            this.stream = stream;
+        }
+    }
+
+    /// Adds a stream. Called on its event loop.
+    ///
+    /// @return must be run there when the stream has ended
+    public Runnable add(CallContext call, String user, WatchStream stream) {
+        Link head = rings.computeIfAbsent(call.loop(), _ -> new Link(null, null));
+        var link = new Link(Source.ofKey(user, call.peer(), ByteString.EMPTY), stream);
+        link.before = head;
+        link.after = head.after;
+        head.after.before = link;
+        head.after = link;
+        return () -> {
+            link.before.after = link.after;
+            link.after.before = link.before;
+        };
+    }
+
+    /// Counts the watchers. Blocks.
+    ///
+    /// @throws KvException if an event loop is too busy to answer
+    public Counts count() {
+        List<CompletableFuture<Counts>> asked = rings.entrySet().stream()
+                .map(ring -> CompletableFuture.supplyAsync(() -> count(ring.getValue()),
+                        ring.getKey()).completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS))
+                .toList();
+        var all = new Counts();
+        for (CompletableFuture<Counts> one : asked) {
+            if (one.join() == null) {
+                throw new KvException(StatusCode.UNAVAILABLE, "kvd: an event loop does not answer");
+            }
+            all.addAll(one.join());
+        }
+        return all;
+    }
+
+    private static Counts count(Link head) {
+        var counts = new Counts();
+        int watchers = 0;
+        for (Link link = head.after; link != head; link = link.after) {
+            if (link.stream.size() > 0) {
+                counts.addToClient(link.source, link.stream.size());
+                watchers += link.stream.size();
+            }
+        }
+        int step = Math.ceilDiv(watchers, MAX_SAMPLE);
+        int skip = 0;
+        for (Link link = head.after; link != head; link = link.after) {
+            Source client = link.source;
+            skip = link.stream.sample(skip, step, keys -> counts.addToPrefix(Source.ofKey(
+                    client.user(), client.peer(), UnsafeByteOperations.unsafeWrap(keys.from())),
+                    step));
+        }
+        return counts;
+    }
+}

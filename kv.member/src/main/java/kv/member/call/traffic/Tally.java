@@ -1,0 +1,83 @@
+package kv.member.call.traffic;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
+import kv.member.log.KeyText;
+
+/// The numbers of one user, address or prefix. Mutable, so that its table can use it again.
+final class Tally {
+    private static final int BYTES_PER_LOAD = 1 << 10;
+
+    long id;
+    /// The load, minus what the table has subtracted to make room.
+    long weight;
+    private long requests;
+    private long receivedBytes;
+    private long sentBytes;
+    private long busyNs;
+    private long errors;
+    private String user;
+    private String peer;
+    /// Null in the tables of users and addresses.
+    private byte[] prefix;
+    private int prefixBytes;
+
+    /// Makes this an amount that is to be added to tables. Its load is one for each request, and
+    /// one for each KiB that was begun.
+    void set(long count, long received, long sent, long tookNs, boolean failed) {
+        requests = count;
+        receivedBytes = received;
+        sentBytes = sent;
+        busyNs = tookNs;
+        errors = failed ? 1 : 0;
+        weight = count + Math.ceilDiv(received + sent, BYTES_PER_LOAD);
+    }
+
+    /// Starts at zero for another name.
+    void reuse(long newId) {
+        id = newId;
+        set(0, 0, 0, 0, false);
+    }
+
+    void namePrefix(Source source) {
+        if (prefix == null) {
+            prefix = new byte[Source.MAX_PREFIX_BYTES];
+        }
+        prefixBytes = source.prefixBytes();
+        for (int at = 0; at < prefixBytes; at++) {
+            prefix[at] = source.key().byteAt(at);
+        }
+    }
+
+    void add(Tally amount, Source latest) {
+        weight += amount.weight;
+        requests += amount.requests;
+        receivedBytes += amount.receivedBytes;
+        sentBytes += amount.sentBytes;
+        busyNs += amount.busyNs;
+        errors += amount.errors;
+        user = latest.user();
+        peer = latest.peer();
+    }
+
+    /// The source of the latest request.
+    Source source() {
+        return new Source(user, peer, prefix == null
+                ? ByteString.EMPTY : ByteString.copyFrom(prefix, 0, prefixBytes), prefixBytes);
+    }
+
+    JsonObject json() {
+        var json = new JsonObject();
+        json.addProperty("user", user);
+        json.addProperty("address", Source.host(peer));
+        if (prefix != null) {
+            json.addProperty("prefix", KeyText.of(source().key()));
+        }
+        json.addProperty("count", requests);
+        json.addProperty("received_bytes", receivedBytes);
+        json.addProperty("sent_bytes", sentBytes);
+        json.addProperty("busy_ns", busyNs);
+        json.addProperty("errors", errors);
+        return json;
+    }
+}

@@ -1,0 +1,137 @@
+package kv.member.cluster.peer;
+
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import kv.member.cluster.ClusterVersions;
+import kv.member.cluster.MemberPrograms;
+import kv.member.cluster.Membership;
+import kv.member.cluster.version.Program;
+import kv.member.cluster.version.Programs;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.PeerVersion;
+
+/// Asks the members which programs they run, and keeps their last responses. Any thread.
+public final class MemberSurvey {
+
+    private final long selfId;
+    private final Supplier<PeerVersion> own;
+    private final Supplier<Membership> membership;
+    private final Function<List<URI>, CompletableFuture<Optional<Program>>> remote;
+    private final LongUnaryOperator linkedSinceNs;
+    private final Map<Long, Response> responses = new ConcurrentHashMap<>();
+    private volatile Consumer<Programs> listener = _ -> { };
+
+    /// @param linkedSinceNs when the link to the member was established, as of the request
+    private record Response(Program program, long linkedSinceNs) {
+    }
+
+    /// @param own returns the version that this member reports
+    /// @param remote requests the program of the member at some URLs
+    /// @param linkedSinceNs see [PeerLinks#activeSinceNs(long)]
+    public MemberSurvey(long selfId, Supplier<PeerVersion> own, Supplier<Membership> membership,
+            Function<List<URI>, CompletableFuture<Optional<Program>>> remote,
+            LongUnaryOperator linkedSinceNs) {
+        this.selfId = selfId;
+        this.own = own;
+        this.membership = membership;
+        this.remote = remote;
+        this.linkedSinceNs = linkedSinceNs;
+    }
+
+    /// The version that this member reports, from which the cluster version is determined.
+    public PeerVersion own() {
+        return own.get();
+    }
+
+    /// Sets the receiver of the result of each [#ask()]. It is called on any thread.
+    public void onResponses(Consumer<Programs> receiver) {
+        listener = receiver;
+    }
+
+    /// Asks all members. Completes when each has responded or has run out of time.
+    public CompletableFuture<Programs> ask() {
+        return CompletableFuture.allOf(membership.get().members().stream()
+                .filter(member -> member.id() != selfId).map(this::ask)
+                .toArray(CompletableFuture[]::new)).thenApply(_ -> {
+                    Programs all = programs();
+                    listener.accept(all);
+                    return all;
+                });
+    }
+
+    /// Asks all members, and once more if one has not responded. On a busy machine, the first
+    /// request of a process can spend all its time on loading classes.
+    public CompletableFuture<Programs> askAgainIfIncomplete() {
+        return ask().thenCompose(
+                first -> first.complete() ? CompletableFuture.completedFuture(first) : ask());
+    }
+
+    /// Asks members that this one does not know from its log yet, twice if necessary.
+    ///
+    /// @return the programs of those that have responded, as if there were no others
+    public CompletableFuture<Programs> askNewPeers(List<MemberRow> peers) {
+        return CompletableFuture.allOf(peers.stream().map(peer -> ask(peer).thenCompose(
+                _ -> responses.containsKey(peer.id())
+                        ? CompletableFuture.completedFuture(null) : ask(peer)))
+                .toArray(CompletableFuture[]::new))
+                .thenApply(_ -> new Programs(responses.entrySet().stream().collect(
+                        Collectors.toMap(Map.Entry::getKey, one -> one.getValue().program())),
+                        true));
+    }
+
+    private CompletableFuture<Void> ask(MemberRow member) {
+        long sinceNs = linkedSinceNs.applyAsLong(member.id());
+        return remote.apply(member.peerUrls().stream().map(URI::create).toList())
+                .thenAccept(program -> program.ifPresentOrElse(
+                        known -> responses.put(member.id(), new Response(known, sinceNs)),
+                        () -> responses.remove(member.id())));
+    }
+
+    /// The programs of the members that responded when they were last asked.
+    public Programs programs() {
+        List<MemberRow> members = membership.get().members();
+        Map<Long, Program> known = new HashMap<>();
+        for (MemberRow member : members) {
+            Response response = responses.get(member.id());
+            if (member.id() == selfId) {
+                known.put(selfId, Program.own(own()));
+            } else if (response != null) {
+                known.put(member.id(), response.program());
+            }
+        }
+        return new Programs(known, !members.isEmpty() && known.size() == members.size());
+    }
+
+    /// The version that all members understand: that of the cluster or, while it has none, the
+    /// lowest of the members. Empty if neither is known.
+    public Optional<PeerVersion> oldest() {
+        return ClusterVersions.decided(membership.get().version()).or(() -> programs().lowest());
+    }
+
+    /// Whether the members run kvd or etcd. A response of kvd counts only while the link to that
+    /// member lasts, because a member that has stopped may come back as etcd.
+    public MemberPrograms kinds() {
+        boolean all = true;
+        for (MemberRow member : membership.get().members()) {
+            Response response = responses.get(member.id());
+            if (response != null && !response.program().kvd()) {
+                return MemberPrograms.MIXED;
+            }
+            all &= member.id() == selfId || response != null
+                    && response.linkedSinceNs() != PeerLinks.NEVER
+                    && response.linkedSinceNs() == linkedSinceNs.applyAsLong(member.id());
+        }
+        return all ? MemberPrograms.KVD_ALONE : MemberPrograms.UNKNOWN;
+    }
+}

@@ -1,0 +1,174 @@
+package kv.member.cluster.peer;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.cluster.Membership;
+import kv.member.consensus.RaftEvent;
+import kv.member.log.Log;
+import kv.raft.model.Message;
+import kv.raft.model.Ready;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerEvents;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.SnapshotSink;
+
+/// The links to the other members. Connects them according to the membership, sends the messages of
+/// kvd-raft, and passes received messages to it. Any thread.
+public final class Peers implements PeerEvents, AutoCloseable {
+
+    private static final Log LOG = Log.of(Peers.class);
+
+    private final Consumer<RaftEvent> raft;
+    private final Supplier<Membership> membership;
+    private final long self;
+    private final CompletableFuture<Void> expelled = new CompletableFuture<>();
+    private final MetricRegistry.Counter refused;
+    private final MetricRegistry.Counter losses;
+    private final Set<Long> connected = ConcurrentHashMap.newKeySet();
+    private PeerLinks links;
+    private Snapshots snapshots;
+
+    /// Sends and receives snapshots.
+    public interface Snapshots {
+
+        /// Sends a snapshot, and reports whether it arrived.
+        void send(Message.InstallSnapshot request);
+
+        /// Called when a member begins to send a snapshot.
+        ///
+        /// @throws IOException if the snapshot is refused
+        SnapshotSink receive(kv.api.pb.raftpb.Message header) throws IOException;
+    }
+
+    /// @param self id of this member
+    /// @param raft receives messages and events
+    /// @param membership returns the membership after the newest applied entry
+    public Peers(long self, Consumer<RaftEvent> raft, Supplier<Membership> membership,
+            MetricRegistry metrics) {
+        this.self = self;
+        this.raft = raft;
+        this.membership = membership;
+        this.refused = metrics.counter("kvd_network_peer_messages_refused_total",
+                "The total number of invalid raft messages from peers.",
+                Map.of());
+        this.losses = metrics.counter("kvd_network_peer_log_losses_total",
+                "The total number of times that a peer had lost log entries which it had"
+                        + " acknowledged to this member.", Map.of());
+    }
+
+    /// Sets the links. Called once, before any other method.
+    public void open(PeerLinks opened, Snapshots way) {
+        links = opened;
+        snapshots = way;
+    }
+
+    /// The links that [#open] has set.
+    public PeerLinks links() {
+        return links;
+    }
+
+    /// Connects to new members and to those whose addresses have changed, and disconnects removed
+    /// ones. Called at start, and on kvd-apply after each change of the membership.
+    public void follow(Membership now) {
+        connect(now.members());
+        for (long id : connected) {
+            if (now.wasRemoved(id)) {
+                connected.remove(id);
+                links.disconnect(id);
+            }
+        }
+        if (now.wasRemoved(self)) {
+            raft.accept(new RaftEvent.Removed(this::expelled));
+        }
+    }
+
+    /// Completes when this member was removed from the cluster and the other members know about the
+    /// removal, so that they no longer need its vote.
+    public CompletableFuture<Void> expulsion() {
+        return expelled;
+    }
+
+    /// Connects to members. They need not be in the applied membership yet.
+    public void connect(List<MemberRow> members) {
+        for (MemberRow member : members) {
+            connected.add(member.id());
+            links.connect(member.id(), member.peerUrls().stream().map(URI::create).toList());
+        }
+    }
+
+    /// Sends messages of the Raft core.
+    public void send(List<Message> messages) {
+        List<kv.api.pb.raftpb.Message> wire = new ArrayList<>(messages.size());
+        for (Message message : messages) {
+            if (message instanceof Message.InstallSnapshot snapshot) {
+                snapshots.send(snapshot);
+            } else {
+                wire.add(RaftMessageEncoder.of(message));
+            }
+        }
+        links.send(wire);
+    }
+
+    @Override
+    public SnapshotSink snapshot(kv.api.pb.raftpb.Message header) throws IOException {
+        if (header.getTo() != self || removed(header.getFrom())) {
+            throw new IOException("refused a snapshot from member "
+                    + Long.toHexString(header.getFrom()) + " to "
+                    + Long.toHexString(header.getTo()));
+        }
+        return snapshots.receive(header);
+    }
+
+    /// Logs that another member has lost entries that it had acknowledged.
+    public void tell(Ready.LogLoss loss) {
+        losses.increment();
+        LOG.error("a member has lost log entries that it had acknowledged, and counts as down;"
+                + " restore its data directory, or remove the member and add it again",
+                "remote-peer-id", Long.toHexString(loss.member()),
+                "acknowledged-index", loss.acknowledged(), "last-index", loss.last());
+    }
+
+    @Override
+    public void received(kv.api.pb.raftpb.Message message, Runnable taken) {
+        if (removed(message.getFrom())) {
+            taken.run();
+            return;
+        }
+        try {
+            raft.accept(new RaftEvent.Received(RaftMessageDecoder.of(message), taken));
+        } catch (BadMessage bad) {
+            refused.increment();
+            LOG.warn("rejected an invalid raft message of a peer", "reason", bad.getMessage());
+            taken.run();
+        }
+    }
+
+    @Override
+    public boolean removed(long id) {
+        return membership.get().wasRemoved(id);
+    }
+
+    @Override
+    public void unreachable(long id) {
+        raft.accept(new RaftEvent.Unreachable(id));
+    }
+
+    @Override
+    public void expelled() {
+        expelled.complete(null);
+    }
+
+    @Override
+    public void close() {
+        links.close();
+    }
+}

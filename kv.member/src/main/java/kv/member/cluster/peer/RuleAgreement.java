@@ -1,0 +1,122 @@
+package kv.member.cluster.peer;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.version.ApplyRules;
+import kv.member.cluster.version.Deviation;
+import kv.member.cluster.version.Programs;
+import kv.member.config.RefusedStart;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.Proposer;
+import kv.member.log.Log;
+import kv.store.schema.MemberRow;
+
+/// Keeps the [ApplyRules] in the log equal to those of the etcd members. Every kvd member proposes
+/// them, because the leader may be etcd. Any thread.
+///
+/// Only a start is refused because of another member's release. A member that runs stays in the
+/// quorum, and logs what should be updated. So does one that has converted a directory of etcd,
+/// because etcd no longer starts there either.
+public final class RuleAgreement {
+
+    private static final Log LOG = Log.of(RuleAgreement.class);
+
+    private final MemberSurvey survey;
+    private final Cluster cluster;
+    private final Supplier<Set<Deviation.Feature>> features;
+    private final BooleanSupplier converted;
+    private final Proposer proposer;
+    private final AtomicReference<String> warned = new AtomicReference<>("");
+    private volatile boolean begun;
+    private volatile boolean joining;
+
+    /// @param features returns the features that are on
+    /// @param converted returns whether this member has converted a directory of etcd
+    public RuleAgreement(MemberSurvey survey, Cluster cluster,
+            Supplier<Set<Deviation.Feature>> features, BooleanSupplier converted,
+            Proposer proposer) {
+        this.survey = survey;
+        this.cluster = cluster;
+        this.features = features;
+        this.converted = converted;
+        this.proposer = proposer;
+    }
+
+    /// Makes a member with an empty log apply the cluster's earlier entries as its etcd members
+    /// do. Waits for their responses. Called on the starting thread, before the loops run.
+    public void join(List<MemberRow> peers) {
+        joining = true;
+        cluster.assume(survey.askNewPeers(peers).join().rules(ApplyRules.CURRENT, ""));
+    }
+
+    /// Checks the stored state against the other members, and waits for their responses. Called on
+    /// the starting thread, before the loops run.
+    ///
+    /// @throws RefusedStart if this member could drop writes that another has acknowledged
+    public void requireCompatible() {
+        if (!features.get().isEmpty() && !converted.getAsBoolean()) {
+            requireCompatible(survey.askAgainIfIncomplete().join());
+        }
+    }
+
+    private void requireCompatible(Programs programs) {
+        // A joining member has only assumed that its peers always ran their present releases.
+        ApplyRules followed = joining ? ApplyRules.CURRENT : cluster.rules();
+        programs.refusal(features.get(), followed).ifPresent(reason -> {
+            throw RefusedStart.because("cannot run beside a member with this release of etcd",
+                    reason).advise("do that, and start this member again; see docs/upgrades.md");
+        });
+    }
+
+    /// Checks the state again after the log is replayed, and from then on follows the members.
+    ///
+    /// @return the command that must be applied before clients are served, if there is one; fails
+    ///     with a [RefusedStart] as [#requireCompatible()] does
+    public CompletableFuture<Optional<InternalRaftRequest.Builder>> begin() {
+        return survey.ask().thenApply(programs -> {
+            if (!converted.getAsBoolean()) {
+                requireCompatible(programs);
+            }
+            begun = true;
+            return change(programs);
+        });
+    }
+
+    /// Proposes the rules for these programs, if they are not in effect. A lost proposal is made
+    /// again at the next call.
+    void update(Programs programs) {
+        if (!begun) {
+            return;
+        }
+        String reason = programs.refusal(features.get(), ApplyRules.CURRENT).orElse("");
+        if (!warned.getAndSet(reason).equals(reason) && !reason.isEmpty()) {
+            LOG.warn("a member runs a release of etcd beside which no further kvd member can start",
+                    "reason", reason);
+        }
+        try {
+            change(programs).ifPresent(command ->
+                    proposer.proposeInternal(Runnable::run, command, PendingProposal.Waiter.NONE));
+        } catch (KvException busy) {
+            LOG.warn("could not propose the rules of apply", "reason", busy.getMessage());
+        }
+    }
+
+    private Optional<InternalRaftRequest.Builder> change(Programs programs) {
+        ApplyRules standing = cluster.rules();
+        ApplyRules wanted = programs.rules(standing, cluster.membership().version());
+        if (wanted.equals(standing)) {
+            return Optional.empty();
+        }
+        LOG.info("updating the deviations that members follow when they apply entries",
+                "from", standing.encode(), "to", wanted.encode());
+        return Optional.of(wanted.command());
+    }
+}

@@ -1,0 +1,106 @@
+package kv.member.cluster.version;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.LeaseCheckpointRequest;
+import kv.raft.model.InvariantError;
+import kv.store.auth.AccessCheck;
+import kv.transport.peer.PeerVersion;
+
+/// The deviations that kvd members follow when they apply entries, so that they decide as the etcd
+/// members do. They depend on the log alone: on the last entry that has set them or, if there is
+/// none or it has set [#ETCD_34], on the cluster version.
+///
+/// @param deviations the deviations from the rules of etcd 3.7.1
+public record ApplyRules(Set<Deviation> deviations) {
+
+    /// The rules of etcd 3.7.1, and of kvd at level 0.
+    public static final ApplyRules CURRENT = new ApplyRules(Set.of());
+
+    /// The rules of etcd 3.4.23, the release in Debian.
+    public static final ApplyRules ETCD_34 = of(Release.of("3.4.23"));
+
+    /// The level of kvd from which members follow deviations.
+    static final int LEVEL = 1;
+
+    /// The field of `InternalRaftRequest` that sets the rules, far above the numbers of etcd.
+    private static final int FIELD = 1_000_000;
+
+    /// Copies the set, so that the record is immutable.
+    public ApplyRules {
+        deviations = Set.copyOf(deviations);
+    }
+
+    /// The rules of a release of etcd.
+    static ApplyRules of(Release release) {
+        return new ApplyRules(Stream.of(Deviation.values())
+                .filter(deviation -> deviation.in(release)).collect(Collectors.toSet()));
+    }
+
+    /// The rules at a cluster version, as long as no entry has set any.
+    ///
+    /// @param clusterVersion empty if there is none
+    public static ApplyRules at(String clusterVersion) {
+        return PeerVersion.parse(clusterVersion).filter(EntryFields.ETCD_34::equals).isPresent()
+                ? ETCD_34 : CURRENT;
+    }
+
+    /// Decodes the result of [#encode()].
+    ///
+    /// @throws InvariantError if a newer release of kvd has written it
+    public static ApplyRules decode(String text) {
+        try {
+            return new ApplyRules(Stream.of(text.split(",")).filter(name -> !name.isEmpty())
+                    .map(Deviation::valueOf).collect(Collectors.toSet()));
+        } catch (IllegalArgumentException unknown) {
+            throw new InvariantError("the cluster applies entries by rules that this release does"
+                    + " not know: " + text + ". Next: start the release of kvd that the other"
+                    + " members run.");
+        }
+    }
+
+    /// The rules that a command sets, if it is one that [#command()] has created.
+    public static Optional<ApplyRules> setBy(InternalRaftRequest command) {
+        return command.getUnknownFields().getField(FIELD).getLengthDelimitedList().stream()
+                .findFirst().map(text -> decode(text.toStringUtf8()));
+    }
+
+    /// Creates the command that sets these rules. For etcd and for kvd at level 0, it is a
+    /// checkpoint of no lease with an unknown field, which has no effect.
+    public InternalRaftRequest.Builder command() {
+        return InternalRaftRequest.newBuilder()
+                .setLeaseCheckpoint(LeaseCheckpointRequest.getDefaultInstance())
+                .setUnknownFields(UnknownFieldSet.newBuilder().addField(FIELD,
+                        UnknownFieldSet.Field.newBuilder()
+                                .addLengthDelimited(ByteString.copyFromUtf8(encode())).build())
+                        .build());
+    }
+
+    /// The names of the deviations, separated by commas.
+    public String encode() {
+        return deviations.stream().sorted().map(Deviation::name).collect(Collectors.joining(","));
+    }
+
+    /// The value of the row with these rules in the table `cluster`.
+    public byte[] row() {
+        return encode().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /// Whether members follow this deviation.
+    public boolean has(Deviation deviation) {
+        return deviations.contains(deviation);
+    }
+
+    /// Returns a check of permissions that follows these rules.
+    public AccessCheck adapt(AccessCheck access) {
+        return deviations.isEmpty() ? access : access.with(new AccessCheck.Scope(
+                !has(Deviation.NESTED_TXN_UNCHECKED), !has(Deviation.TXN_PUT_KEY_ONLY),
+                has(Deviation.ROOT_LEASE_CHECKED)));
+    }
+}

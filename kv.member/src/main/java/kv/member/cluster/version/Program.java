@@ -1,0 +1,79 @@
+package kv.member.cluster.version;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import kv.transport.peer.PeerVersion;
+
+/// The program that a member runs, according to `/version` on its peer port.
+///
+/// @param release the release of etcd that it is, or that kvd reports
+/// @param level the level of kvd, which is 0 if it announces none; empty for etcd
+/// @param room its memory for data; empty for etcd and for releases of kvd without a limit
+public record Program(Release release, OptionalInt level, Optional<Room> room) {
+
+    /// The level of this release of kvd. A release that adds a kind of entry or a rule of apply
+    /// raises it, and uses the addition only when [Programs#allHave(int)] that level.
+    public static final int LEVEL = 1;
+
+    /// The heap that a member has for stored data.
+    ///
+    /// @param limitBytes how much it has planned
+    /// @param neededBytes how much its data needs now
+    public record Room(long limitBytes, long neededBytes) {
+    }
+
+    /// Creates a program that reports no room.
+    public Program(Release release, OptionalInt level) {
+        this(release, level, Optional.empty());
+    }
+
+    /// This release of kvd.
+    ///
+    /// @param reported the version of etcd that it reports
+    public static Program own(PeerVersion reported) {
+        return new Program(new Release(reported, 0), OptionalInt.of(LEVEL));
+    }
+
+    /// The version of etcd that it is compatible with.
+    public PeerVersion version() {
+        return release.version();
+    }
+
+    /// Whether it is kvd.
+    public boolean kvd() {
+        return level.isPresent();
+    }
+
+    /// Explains why kvd must not begin to run beside this program, and names the way out.
+    ///
+    /// The log does not say which patch release has applied its earlier entries. So kvd, which
+    /// applies them by the cluster version, may drop a write that this program has acknowledged.
+    /// That cannot happen with etcd 3.4, whose rules are those of its cluster version.
+    ///
+    /// @param on the features that are on
+    /// @return empty if there is no reason
+    public Optional<String> refusal(Set<Deviation.Feature> on) {
+        return refusal(on, ApplyRules.CURRENT);
+    }
+
+    /// @param followed the deviations that are no reason, because kvd follows them already
+    Optional<String> refusal(Set<Deviation.Feature> on, ApplyRules followed) {
+        if (kvd() || version().compareTo(EntryFields.ETCD_34) <= 0) {
+            return Optional.empty();
+        }
+        return Stream.of(Deviation.values())
+                .filter(deviation -> deviation.matters(on) && deviation.in(release)
+                        && !followed.has(deviation))
+                .max(Comparator.comparingInt(deviation -> fix(deviation).patch()))
+                .map(last -> "etcd " + release + " applies some transactions differently while "
+                        + last.feature().on() + "; update it to " + fix(last) + " or later, or "
+                        + last.feature().turnOff() + " until all members run kvd");
+    }
+
+    private Release fix(Deviation deviation) {
+        return deviation.fix(version()).orElseThrow();
+    }
+}

@@ -1,0 +1,81 @@
+package kv.member.cluster.version;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kv.transport.peer.PeerVersion;
+
+/// The programs that the members run, as far as they have responded.
+///
+/// @param known the program of each member that has responded, by its id
+/// @param complete whether all members have responded
+public record Programs(Map<Long, Program> known, boolean complete) {
+
+    /// Copies the map, so that the record is immutable.
+    public Programs {
+        known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
+    }
+
+    /// The lowest version of all members; empty if one has not responded.
+    public Optional<PeerVersion> lowest() {
+        return known.values().stream().map(Program::version).min(PeerVersion::compareTo)
+                .filter(_ -> complete);
+    }
+
+    /// Whether all members are known to run kvd.
+    public boolean onlyKvd() {
+        return complete && etcd().isEmpty();
+    }
+
+    /// Whether all members have responded, and those that run kvd have at least this level.
+    public boolean allHave(int level) {
+        return complete && !someBelow(level);
+    }
+
+    private boolean someBelow(int level) {
+        return known.values().stream().anyMatch(program -> program.level().orElse(level) < level);
+    }
+
+    private List<Release> etcd() {
+        return known.values().stream().filter(program -> !program.kvd()).map(Program::release)
+                .toList();
+    }
+
+    /// Returns the rules by which the members should apply entries: with every deviation of the
+    /// etcd members, or those of the cluster version if there are none.
+    ///
+    /// Once all have responded, the result does not depend on `standing`. So members that disagree,
+    /// because one has missed the entry with the rules, come to agree again.
+    ///
+    /// A silent member does not delay new deviations, or kvd would drop writes that etcd has
+    /// acknowledged. If it is kvd at level 0, it differs from etcd whatever the others do.
+    ///
+    /// @param standing the rules that they follow now
+    /// @param clusterVersion empty if there is none
+    public ApplyRules rules(ApplyRules standing, String clusterVersion) {
+        if (someBelow(ApplyRules.LEVEL)) {
+            return ApplyRules.CURRENT;
+        }
+        if (onlyKvd()) {
+            return ApplyRules.at(clusterVersion);
+        }
+        Stream<ApplyRules> kept = allHave(ApplyRules.LEVEL) ? Stream.empty() : Stream.of(standing);
+        return new ApplyRules(Stream.concat(kept, etcd().stream().map(ApplyRules::of))
+                .flatMap(rules -> rules.deviations().stream()).collect(Collectors.toSet()));
+    }
+
+    /// Returns [Program#refusal(Set)] of the first member that has one, with the member's id.
+    ///
+    /// @param followed the deviations that are no reason, because kvd follows them already
+    public Optional<String> refusal(Set<Deviation.Feature> on, ApplyRules followed) {
+        return known.entrySet().stream()
+                .flatMap(member -> member.getValue().refusal(on, followed).stream()
+                        .map(text -> "member " + Long.toHexString(member.getKey()) + ": " + text))
+                .findFirst();
+    }
+}

@@ -1,0 +1,213 @@
+package kv.member.consensus.apply;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.Table;
+import kv.member.cluster.ConfStates;
+import kv.member.loop.Loop;
+import kv.member.loop.Mailbox;
+import kv.member.loop.Wakeup;
+import kv.raft.model.ConfState;
+import kv.raft.model.SnapshotMeta;
+import kv.store.engine.EngineCommitter;
+import kv.store.schema.ConfStateRow;
+import kv.store.schema.MetaRows;
+
+/// Commits changes to the storage engine, on `kvd-engine`, the only thread that writes to it. Also
+/// deletes compacted history, and syncs the engine from time to time so that old log segments can
+/// be deleted.
+public final class EngineLoop implements Loop {
+
+    private static final long SIZE_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private EngineCommitter committer;
+    private final SyncPolicy policy;
+    private final LongSupplier durableLogIndex;
+    private final Consumer<SnapshotMeta> onSync;
+    private final Wakeup apply;
+    private final Mailbox<Runnable> tasks;
+    private final EngineMeter meter;
+    private Synced synced;
+    private long syncDueNs = Long.MAX_VALUE;
+    private long sizesNs;
+    private boolean measured = true;
+    private volatile StorageEngine.Sizes sizes;
+
+    /// The last sync: the index of the last entry that it contains, and its time.
+    private record Synced(long index, long atNs) {
+    }
+
+    /// When the engine is synced: after a number of log entries, a number of bytes or some time,
+    /// whichever comes first.
+    ///
+    /// @param entries number of log entries since the last sync
+    /// @param entriesAgeNs minimum time between two syncs because of `entries`
+    /// @param sizeBytes bytes written since the last sync
+    /// @param ageNs time since the oldest commit that is not synced
+    public record SyncPolicy(long entries, long entriesAgeNs, long sizeBytes, long ageNs) {
+    }
+
+    /// @param meter measures the engine
+    /// @param durableLogIndex index of the last log entry on disk; the engine never commits later
+    ///        ones
+    /// @param onSync receives the log position of each sync
+    /// @param apply wakes kvd-apply, which may be waiting for a commit
+    /// @param wakeup wakes this loop's thread
+    public EngineLoop(
+            EngineCommitter committer,
+            EngineMeter meter,
+            SyncPolicy policy,
+            LongSupplier durableLogIndex,
+            Consumer<SnapshotMeta> onSync,
+            Wakeup apply,
+            Wakeup wakeup) {
+        this.committer = committer;
+        this.meter = meter;
+        this.policy = policy;
+        this.durableLogIndex = durableLogIndex;
+        this.onSync = onSync;
+        this.apply = apply;
+        this.tasks = new Mailbox<>(wakeup);
+        this.synced = new Synced(engine().lastCommit().consistentIndex(), 0);
+        this.sizes = engine().sizes();
+    }
+
+    private StorageEngine engine() {
+        return committer.engine();
+    }
+
+    /// Runs a task on this loop's thread. Any thread.
+    public void run(Runnable task) {
+        tasks.put(task);
+    }
+
+    /// Releases the disk space of deleted and compacted data. Measures the engine's size again
+    /// before it calls `done`. Any thread.
+    ///
+    /// @param beside the executor that runs the defragmentation on another thread, so that commits
+    ///     continue
+    public void defragment(Consumer<Runnable> beside, Runnable done) {
+        run(() -> {
+            StorageEngine current = engine();
+            beside.accept(() -> {
+                meter.defragment(current);
+                run(() -> {
+                    measure();
+                    done.run();
+                });
+            });
+        });
+    }
+
+    /// The engine's size on disk, at most half a second old. Any thread.
+    public StorageEngine.Sizes sizes() {
+        return sizes;
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-engine";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        long startNs = meter.start();
+        int work = committer.doWork(durableLogIndex);
+        if (work > 0) {
+            meter.committed(startNs);
+        }
+        if (meter.compacted(committer, startNs)) {
+            sync(); // the engine releases the space after it has written the deletions
+        }
+        work += tasks.drain(1, Runnable::run);
+        if (work > 0) {
+            apply.wake();
+            syncIfDue(nowNs);
+            measured = false;
+        }
+        if (nowNs >= syncDueNs) {
+            syncByTime();
+        }
+        if (!measured && nowNs - sizesNs >= SIZE_AGE_NS) {
+            measure();
+            sizesNs = nowNs;
+        }
+        return work;
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        long sizesDueNs = measured ? Long.MAX_VALUE : sizesNs + SIZE_AGE_NS;
+        return Math.min(committer.nextDeadlineNs(), Math.min(syncDueNs, sizesDueNs));
+    }
+
+    /// Called when the member stops. Does not wait for a compaction, because the next start resumes
+    /// it.
+    @Override
+    public void onClose() {
+        committer.finishBatches(durableLogIndex);
+        sync();
+    }
+
+    private void syncIfDue(long nowNs) {
+        CommitPoint last = engine().lastCommit();
+        // The first commit is synced at once. With an empty engine, a member that has lost its log
+        // would look like a new one.
+        syncDueNs = last.sequence() == 1 ? nowNs : Math.min(syncDueNs, nowNs + policy.ageNs());
+        boolean many = last.consistentIndex() - synced.index() >= policy.entries()
+                && nowNs - synced.atNs() >= policy.entriesAgeNs();
+        if (many || committer.unsyncedBytes() >= policy.sizeBytes()) {
+            synced = new Synced(synced.index(), nowNs);
+            sync();
+        }
+    }
+
+    /// Limits what is lost if the log gets damaged. Releases no part of the log, which members that
+    /// are behind may still need.
+    private void syncByTime() {
+        syncDueNs = Long.MAX_VALUE;
+        engine().sync();
+        measured = false;
+    }
+
+    private void sync() {
+        syncDueNs = Long.MAX_VALUE;
+        long index = committer.sync();
+        if (index > synced.index()) {
+            synced = new Synced(index, synced.atNs());
+            onSync.accept(place(index));
+        }
+    }
+
+    /// Returns the log position up to which the engine is durable. Term and members are read from
+    /// the engine; they match the last sync, because only this thread commits.
+    private SnapshotMeta place(long index) {
+        long term = MetaRows.number(engine().get(Table.META, MetaRows.key(MetaRows.TERM)), 0);
+        ConfState members = Optional
+                .ofNullable(engine().get(Table.META, MetaRows.key(MetaRows.CONF_STATE)))
+                .map(row -> ConfStates.of(ConfStateRow.decode(row))).orElse(ConfState.EMPTY);
+        return new SnapshotMeta(index, term, members);
+    }
+
+    /// Switches to another engine, which contains a snapshot and is synced. Called on this loop's
+    /// thread.
+    ///
+    /// @param change makes the other engine the member's current one, after the last commit to the
+    ///         old one
+    public void replaceBy(EngineCommitter other, Runnable change) {
+        committer.finishBatches(durableLogIndex);
+        change.run();
+        committer = other;
+        synced = new Synced(engine().lastCommit().consistentIndex(), synced.atNs());
+        sizes = engine().sizes();
+    }
+
+    private void measure() {
+        sizes = engine().sizes();
+        measured = true;
+    }
+}

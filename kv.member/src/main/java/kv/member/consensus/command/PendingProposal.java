@@ -1,0 +1,214 @@
+package kv.member.consensus.command;
+
+import com.google.protobuf.MessageLite;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import kv.api.KvException;
+import kv.api.service.CallContext;
+import kv.member.call.Call;
+import kv.member.call.audit.LeaseKeys;
+import kv.member.call.traffic.Stage;
+import kv.store.range.ReadBudget;
+
+/// A command and the callback for its result. Exactly one party completes it: kvd-apply, the
+/// timeout, or the shutdown. That party
+///
+/// 1. claims it with [#claim()],
+/// 2. sets the result with [#succeed] or [#refuse],
+/// 3. runs the proposal on its [#loop()], which calls the callback.
+public final class PendingProposal implements Runnable {
+
+    private final long id;
+    private final CommandPayload payload;
+    private final long startNs;
+    private final long deadlineNs;
+    private final Executor loop;
+    private final Waiter waiter;
+    private final AtomicBoolean answered = new AtomicBoolean();
+    private long leaderTerm;
+    private long handedTerm;
+    /// The response, or a [KvException].
+    private Object result;
+    /// Null unless a client waits.
+    private Call call;
+    /// Null unless the command was applied.
+    private ApplyTurn turn;
+
+    /// @param id the request id in the command's header
+    /// @param startNs the time when the request arrived, from [kv.member.loop.Clock#nowNs]
+    /// @param deadlineNs the time when the proposal times out, from the same clock
+    /// @param loop runs the callback
+    /// @param waiter the callback
+    public PendingProposal(
+            long id,
+            CommandPayload payload,
+            long startNs,
+            long deadlineNs,
+            Executor loop,
+            Waiter waiter) {
+        this.id = id;
+        this.payload = payload;
+        this.startNs = startNs;
+        this.deadlineNs = deadlineNs;
+        this.loop = loop;
+        this.waiter = waiter;
+    }
+
+    /// Names the call that waits for the proposal, and adds the proposal's time to it. Called
+    /// before the proposal is passed on.
+    public void madeBy(CallContext client) {
+        call = Call.of(client);
+        call.stages().enter(Stage.CONSENSUS, startNs);
+    }
+
+    /// The address of the client; null for a command of the member itself.
+    public String client() {
+        return call == null ? null : call.peer();
+    }
+
+    /// Whether the client has given up its call.
+    public boolean cancelled() {
+        return call != null && call.cancelled();
+    }
+
+    /// Makes the proposal valid only while this member leads in the given term. Called before the
+    /// proposal is passed on.
+    public void bindTo(long term) {
+        leaderTerm = term;
+    }
+
+    /// The only term in which the proposal is valid, 0 for any.
+    public long leaderTerm() {
+        return leaderTerm;
+    }
+
+    /// Records the term in which the raft core has accepted the proposal. Called on kvd-raft.
+    public void handOver(long term) {
+        handedTerm = term;
+    }
+
+    /// The term in which the raft core has accepted the proposal, 0 while it waits for a leader.
+    /// Called on kvd-raft.
+    public long handedTerm() {
+        return handedTerm;
+    }
+
+    /// The request id in the command's header.
+    public long id() {
+        return id;
+    }
+
+    /// The content of the log entry.
+    public CommandPayload payload() {
+        return payload;
+    }
+
+    /// The time when the request arrived.
+    public long startNs() {
+        return startNs;
+    }
+
+    /// The time when the proposal times out.
+    public long deadlineNs() {
+        return deadlineNs;
+    }
+
+    /// The event loop that runs the callback.
+    public Executor loop() {
+        return loop;
+    }
+
+    /// See [Waiter#responseBudget].
+    public ReadBudget responseBudget() {
+        return waiter.responseBudget();
+    }
+
+    /// Notes the turn that applies the command. Called on kvd-apply.
+    public void appliedIn(ApplyTurn current) {
+        turn = current;
+    }
+
+    /// See [Waiter#revoking].
+    public void revoking(LeaseKeys keys) {
+        waiter.revoking(keys);
+    }
+
+    /// Sets the result of an applied command.
+    public void succeed(Object outcome) {
+        result = outcome;
+    }
+
+    /// Sets the error of an applied command whose response is too large. For the audit it has
+    /// succeeded.
+    public void succeedUnsent(MessageLite response, KvException reason) {
+        if (call != null) {
+            call.done(response);
+        }
+        result = reason;
+    }
+
+    /// Sets the error of a refused command.
+    public void refuse(KvException reason) {
+        result = reason;
+    }
+
+    @Override
+    public void run() {
+        if (turn != null && call != null) {
+            turn.addTo(call.stages());
+        }
+        if (result instanceof KvException refusal) {
+            waiter.refused(refusal);
+        } else {
+            waiter.applied(result);
+        }
+    }
+
+    /// Claims the right to complete the proposal.
+    ///
+    /// @return true for the first caller only
+    public boolean claim() {
+        return answered.compareAndSet(false, true);
+    }
+
+    /// Whether the proposal has been claimed.
+    public boolean answered() {
+        return answered.get();
+    }
+
+    /// The callback for the result. It runs on the proposal's event loop.
+    public interface Waiter {
+
+        /// Ignores the result.
+        Waiter NONE = new Waiter() {
+            @Override
+            public void applied(Object result) {
+                // the result is not needed
+            }
+
+            @Override
+            public void refused(KvException refusal) {
+                // the result is not needed
+            }
+        };
+
+        /// The memory that was reserved for the rows of the response; null if it has none.
+        default ReadBudget responseBudget() {
+            return null;
+        }
+
+        /// Called on kvd-apply just before a command revokes a lease.
+        default void revoking(LeaseKeys keys) {
+            // only the audit needs them
+        }
+
+        /// Called when the command has been applied.
+        ///
+        /// @param result the response, whose type depends on the command, see `CommandKind`
+        void applied(Object result);
+
+        /// Called when the command was refused, or when its outcome is unknown after a timeout or a
+        /// change of the leader.
+        void refused(KvException refusal);
+    }
+}

@@ -1,0 +1,150 @@
+package kv.member.consensus.command;
+
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.RequestHeader;
+import kv.api.service.CallContext;
+import kv.api.spi.authentication.Identity;
+import kv.member.call.Callers;
+import kv.member.loop.Clock;
+
+/// Passes commands to consensus. Any thread.
+///
+/// Refuses a client's command with `too many requests` when more than [#MAX_BACKLOG] entries are
+/// committed and not yet applied, or when [ProposalBudget] has no bytes left.
+public final class Proposer {
+
+    /// etcd's limit of entries that are committed and not yet applied.
+    public static final long MAX_BACKLOG = 5_000;
+
+    private final RequestIds ids;
+    private final ProposalBudget budget;
+    private final ProposalRegistry registry;
+    private final Consumer<PendingProposal> raft;
+    private final Clock clock;
+    private final Callers callers;
+    private final Limits limits;
+
+    /// Limits and timeout of proposals.
+    ///
+    /// @param backlog returns the number of entries that are committed and not yet applied
+    /// @param maxRequestBytes maximum size of a client's command. Commands of the member itself
+    ///     have no limit, because a checkpoint of many leases may be larger
+    /// @param timeoutNs time from the request until `etcdserver: request timed out`
+    /// @param check keeps entries out of the log that another member would misread
+    public record Limits(LongSupplier backlog, int maxRequestBytes, long timeoutNs,
+            ProposalCheck check) {
+    }
+
+    /// @param callers identifies the user, whose name is stored in the command's header
+    /// @param raft receives the proposals, after they were added to the registry
+    public Proposer(
+            RequestIds ids,
+            ProposalRegistry registry,
+            Consumer<PendingProposal> raft,
+            Clock clock,
+            Callers callers,
+            Limits limits) {
+        this.ids = ids;
+        this.budget = registry.budget();
+        this.registry = registry;
+        this.raft = raft;
+        this.clock = clock;
+        this.callers = callers;
+        this.limits = limits;
+    }
+
+    /// Proposes a client's command.
+    ///
+    /// @param call the client's call; its loop runs the callback
+    /// @throws KvException if the command is too large, another member would misread it, or this
+    ///     member is overloaded
+    public void propose(CallContext call, InternalRaftRequest.Builder command,
+            PendingProposal.Waiter waiter) {
+        if (limits.backlog().getAsLong() > MAX_BACKLOG) {
+            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        }
+        long id = ids.next();
+        CommandPayload payload = encode(id, callers.of(call), command);
+        if (payload.sizeBytes() > limits.maxRequestBytes()) {
+            throw new KvException(ErrorCode.REQUEST_TOO_LARGE);
+        }
+        if (!budget.admit(payload.sizeBytes())) {
+            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        }
+        PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
+        proposal.madeBy(call);
+        raft.accept(proposal);
+    }
+
+    /// Proposes a command of the member itself, which may use the reserved memory.
+    ///
+    /// @throws KvException if even the memory reserved for such commands is in use
+    public void proposeInternal(Executor loop, InternalRaftRequest.Builder command,
+            PendingProposal.Waiter waiter) {
+        proposeAsLeader(0, loop, command, waiter);
+    }
+
+    /// Proposes a command that only the leader of a term may propose, such as a lease revocation.
+    /// It is refused with `leader changed` if this member no longer leads in that term.
+    ///
+    /// @param term the only term in which the command is valid; 0 for any term
+    /// @throws KvException if even the memory reserved for such commands is in use
+    public void proposeAsLeader(long term, Executor loop, InternalRaftRequest.Builder command,
+            PendingProposal.Waiter waiter) {
+        long id = ids.next();
+        CommandPayload payload = encode(id, callers.itself(), command);
+        if (!budget.admitInternal(payload.sizeBytes())) {
+            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        }
+        raft.accept(enter(id, payload, term, loop, waiter));
+    }
+
+    /// Registers a membership change, which the caller itself passes to kvd-raft. It may use the
+    /// reserved memory.
+    ///
+    /// @param content creates the log entry's content for a request id
+    /// @throws KvException if even the memory reserved for such commands is in use
+    public PendingProposal register(
+            Executor loop, LongFunction<CommandPayload> content, PendingProposal.Waiter waiter) {
+        long id = ids.next();
+        CommandPayload payload = content.apply(id);
+        if (!budget.admitInternal(payload.sizeBytes())) {
+            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        }
+        return enter(id, payload, 0, loop, waiter);
+    }
+
+    /// The check that all commands pass, for callers of [#register].
+    public ProposalCheck check() {
+        return limits.check();
+    }
+
+    /// Generates an id for a lease whose client leaves the choice to the server.
+    public long nextLeaseId() {
+        return ids.nextLease();
+    }
+
+    private CommandPayload encode(
+            long id, Identity caller, InternalRaftRequest.Builder command) {
+        command.setHeader(RequestHeader.newBuilder().setID(id)
+                .setUsername(caller.user()).setAuthRevision(caller.authRevision()));
+        limits.check().admit(command);
+        return CommandPayload.of(command.build());
+    }
+
+    private PendingProposal enter(long id, CommandPayload payload, long term, Executor loop,
+            PendingProposal.Waiter waiter) {
+        long nowNs = clock.nowNs();
+        PendingProposal proposal =
+                new PendingProposal(id, payload, nowNs, nowNs + limits.timeoutNs(), loop, waiter);
+        proposal.bindTo(term);
+        registry.add(proposal);
+        return proposal;
+    }
+}

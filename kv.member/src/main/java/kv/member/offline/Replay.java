@@ -1,0 +1,117 @@
+package kv.member.offline;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import kv.api.spi.storage.StorageEngine;
+import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.version.ApplyRules;
+import kv.member.loop.LoopThread;
+import kv.member.service.Headers;
+import kv.store.bolt.BoltFile;
+import kv.store.bolt.EngineLoader;
+import kv.store.memory.Share;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.wal.EncodedEntry;
+
+/// Applies any number of entries to the state in an engine, with the memory of a member that has
+/// this state. Used by one thread; see [#onLargeStack].
+///
+/// A compaction scans all rows, so running each one would take quadratic time. They are collected
+/// until the key index has doubled or exceeds its share, and then run as one.
+public final class Replay {
+
+    private final MvccStore store;
+    private final long shareBytes;
+    private LogReplay log;
+    private long compactedBytes;
+
+    /// @param engine has the state to which entries are applied; closed by the caller
+    public Replay(StorageEngine engine, MvccOptions options) {
+        store = MvccStore.open(engine, options, Headers.REVISION_ONLY);
+        shareBytes = options.memory().bytes(Share.DATA);
+        compactedBytes = store.footprint().neededBytes();
+        use(options.minLeaseTtlSeconds(), 1, ApplyRules.CURRENT);
+    }
+
+    /// Copies all tables of a snapshot into an empty engine.
+    ///
+    /// @param index the last entry that the snapshot contains
+    /// @param progress receives the number of loaded bytes
+    public static void load(
+            BoltFile snapshot, StorageEngine engine, long index, LongConsumer progress) {
+        EngineLoader.load(
+                snapshot, engine, new EngineLoader.Contents(Set.of(), List.of(), index), progress);
+    }
+
+    /// Runs a replay on a thread like `kvd-apply`, because commands may be nested too deeply for an
+    /// ordinary stack. Waits for the result, and throws what the task throws.
+    public static <T> T onLargeStack(Supplier<T> task) {
+        Executor deep = work -> Thread.ofPlatform().name("kvd-apply")
+                .stackSize(LoopThread.STACK_BYTES).start(work);
+        try {
+            return CompletableFuture.supplyAsync(task, deep).join();
+        } catch (CompletionException failed) {
+            switch (failed.getCause()) {
+                case Error error -> throw error;
+                case RuntimeException exception -> throw exception;
+                default -> throw failed;
+            }
+        }
+    }
+
+    /// Applies the next entries with these settings of a member. No other setting and no other
+    /// state of a member can change the result of an entry.
+    ///
+    /// @param minLeaseTtlSeconds the shortest lease, which follows from the election timeout
+    /// @param maxLearners the limit for learners that an etcd member adds
+    /// @param assumed the rules for entries from before the first kvd member
+    public void use(long minLeaseTtlSeconds, int maxLearners, ApplyRules assumed) {
+        store.lessor().setMinTtlSeconds(minLeaseTtlSeconds);
+        log = new LogReplay(store, new LearnerLimit(maxLearners), assumed);
+    }
+
+    /// Applies the entries that follow those applied so far, up to the one that makes a revision.
+    ///
+    /// @param lastRevision [Long#MAX_VALUE] to apply all
+    /// @return false if that revision is reached
+    /// @throws kv.raft.model.InvariantError if this version cannot apply an entry
+    public boolean apply(List<EncodedEntry> entries, long lastRevision) {
+        int done = 0;
+        while (done < entries.size() && revision() < lastRevision) {
+            // An entry makes at most one revision.
+            int count = (int) Math.min(lastRevision - revision(),
+                    Math.min(entries.size() - done, LogReplay.BATCH_ENTRIES));
+            log.apply(entries.subList(done, done + count));
+            done += count;
+            if (store.footprint().neededBytes() >= Math.min(2 * compactedBytes, shareBytes)) {
+                finish();
+            }
+        }
+        return revision() < lastRevision;
+    }
+
+    /// Runs the collected compactions. The engine then has the rows of a member at [#index()] whose
+    /// compactions have finished.
+    public void finish() {
+        if (!store.compactions().isDone()) {
+            store.finishCompactions();
+            compactedBytes = store.footprint().neededBytes();
+        }
+    }
+
+    /// The last applied entry.
+    public long index() {
+        return store.appliedIndex();
+    }
+
+    /// The revision after that entry.
+    public long revision() {
+        return store.view().revision();
+    }
+}

@@ -1,0 +1,62 @@
+package kv.member.service.auth.plugin;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import kv.member.loop.Clock;
+
+/// The open streams whose token a plugin has checked. While there are any, they are looked at once
+/// a second, and those whose token has ended are ended too. Any thread.
+final class OpenStreams {
+
+    private static final long PERIOD_MS = 1_000;
+
+    private final Clock clock;
+    private final Predicate<String> valid;
+    /// Maps the action that ends a stream to the stream's token.
+    private final Map<Runnable, String> tokens = new ConcurrentHashMap<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    /// @param valid whether a token is still valid
+    OpenStreams(Clock clock, Predicate<String> valid) {
+        this.clock = clock;
+        this.valid = valid;
+    }
+
+    /// @param end ends the stream, and stands for it
+    void add(String token, Runnable end) {
+        tokens.put(end, token);
+        schedule();
+    }
+
+    void remove(Runnable end) {
+        tokens.remove(end);
+    }
+
+    /// The tokens of the streams that are open now.
+    Set<String> tokens() {
+        return new HashSet<>(tokens.values());
+    }
+
+    private void schedule() {
+        if (!tokens.isEmpty() && scheduled.compareAndSet(false, true)) {
+            clock.after(PERIOD_MS, this::endInvalid);
+        }
+    }
+
+    private void endInvalid() {
+        try {
+            tokens.forEach((end, token) -> {
+                if (!valid.test(token) && tokens.remove(end) != null) {
+                    end.run();
+                }
+            });
+        } finally {
+            scheduled.set(false);
+            schedule();
+        }
+    }
+}

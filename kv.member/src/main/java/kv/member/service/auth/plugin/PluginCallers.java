@@ -1,0 +1,145 @@
+package kv.member.service.auth.plugin;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.service.CallContext;
+import kv.api.spi.authentication.Credential;
+import kv.api.spi.authentication.Identity;
+import kv.api.spi.authentication.Verdict;
+import kv.member.call.Call;
+import kv.member.call.Callers;
+import kv.member.loop.Clock;
+import kv.member.service.auth.token.Tokens;
+import kv.store.auth.Account;
+import kv.store.auth.AuthState;
+
+/// Identifies callers by the tokens of plugins, and all others as a member without plugins does.
+/// Any thread.
+///
+/// Such a caller is its user at the current auth revision, like one with a simple token. So its
+/// log entries are ordinary ones, which etcd and members without the plugin apply alike.
+public final class PluginCallers implements Callers {
+
+    private final List<PluginChecks> plugins;
+    private final Callers others;
+    private final Tokens ownTokens;
+    private final Supplier<AuthState> users;
+    private final ValidTokens valid;
+    private final OpenStreams streams;
+
+    /// @param plugins the first one that handles a credential checks it
+    /// @param others identifies the other callers
+    /// @param ownTokens the cluster's own tokens, which no plugin gets to see while they are valid
+    /// @param users returns the latest users
+    public PluginCallers(List<PluginChecks> plugins, Callers others, Tokens ownTokens,
+            Supplier<AuthState> users, Clock clock) {
+        this.plugins = plugins;
+        this.others = others;
+        this.ownTokens = ownTokens;
+        this.users = users;
+        streams = new OpenStreams(clock, token -> {
+            AuthState now = users.get();
+            return !now.enabled() || user(token, now).isPresent();
+        });
+        valid = new ValidTokens(clock, streams::tokens);
+    }
+
+    /// The token that decides who calls; empty if none does.
+    private static Optional<String> token(CallContext call, AuthState now) {
+        return now.enabled() && !call.internal() ? Callers.token(call) : Optional.empty();
+    }
+
+    private Optional<String> user(String token, AuthState now) {
+        return valid.user(token).filter(user -> now.account(user).isPresent());
+    }
+
+    @Override
+    public Identity of(CallContext call) {
+        AuthState now = users.get();
+        Identity known = Call.of(call).callerAmong(now);
+        if (known != null) {
+            return known;
+        }
+        return token(call, now).flatMap(token -> user(token, now))
+                .map(user -> new Identity(user, now.revision())).orElseGet(() -> others.of(call));
+    }
+
+    @Override
+    public boolean knowsLogin(CallContext call) {
+        Optional<String> token = token(call, users.get());
+        return token.filter(valid::recent).flatMap(valid::user).isPresent()
+                || others.knowsLogin(call) && token.flatMap(this::pluginOfToken).isEmpty();
+    }
+
+    @Override
+    public Optional<CompletableFuture<?>> askPlugin(CallContext call, int requestBytes) {
+        return Callers.token(call).filter(_ -> others.knowsLogin(call)).flatMap(token ->
+                pluginOfToken(token).map(plugin -> valid.check(plugin, token, requestBytes)));
+    }
+
+    private Optional<PluginChecks> pluginOfToken(String token) {
+        return token.length() > Credential.MAX_BYTES
+                || ownTokens.find(token, Tokens.Accounts.of(users.get())).isPresent()
+                ? Optional.empty() : pluginOf(new Credential.Token(token));
+    }
+
+    private Optional<PluginChecks> pluginOf(Credential credential) {
+        return plugins.stream().filter(plugin -> plugin.handles(credential)).findFirst();
+    }
+
+    @Override
+    public Runnable endWithToken(CallContext call, Consumer<KvException> revoked, Runnable ended) {
+        // A refused token counts too: it could become valid while the stream is open.
+        Optional<String> token = token(call, users.get())
+                .filter(text -> valid.user(text).isPresent() || pluginOfToken(text).isPresent());
+        if (token.isEmpty()) {
+            return ended;
+        }
+        Runnable end = () -> call.loop().execute(
+                () -> revoked.accept(new KvException(ErrorCode.INVALID_AUTH_TOKEN)));
+        streams.add(token.get(), end);
+        return () -> {
+            streams.remove(end);
+            ended.run();
+        };
+    }
+
+    @Override
+    public Identity itself() {
+        return others.itself();
+    }
+
+    /// Finds the plugin that is responsible for a login. None is for `root`, who can therefore log
+    /// in whatever a plugin does.
+    ///
+    /// With a token as its password, a login must name the token's user, or else the plugin: the
+    /// names of many users contain a colon, at which clients split `NAME:PASSWORD`.
+    public Optional<PluginLogin> login(AuthenticateRequest request) {
+        String name = request.getName();
+        if (name.equals(Account.ROOT) || request.getNameBytes().size() > Credential.MAX_BYTES
+                || request.getPasswordBytes().size() > Credential.MAX_BYTES) {
+            return Optional.empty();
+        }
+        String secret = request.getPassword();
+        var password = new Credential.Password(name, secret);
+        return pluginOf(new Credential.Token(secret))
+                .map(plugin -> new PluginLogin(Optional.of(secret), () -> check(plugin, secret)
+                        .thenApply(user -> user.filter(
+                                found -> name.equals(found) || name.equals(plugin.name())))))
+                .or(() -> pluginOf(password).map(plugin -> new PluginLogin(Optional.empty(),
+                        () -> plugin.check(password, 0)
+                                .thenApply(verdict -> verdict.map(Verdict.Valid::user)))));
+    }
+
+    private CompletableFuture<Optional<String>> check(PluginChecks plugin, String token) {
+        Optional<String> known = valid.recent(token) ? user(token, users.get()) : Optional.empty();
+        return known.isPresent()
+                ? CompletableFuture.completedFuture(known) : valid.check(plugin, token, 0);
+    }
+}

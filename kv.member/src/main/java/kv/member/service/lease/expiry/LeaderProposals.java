@@ -1,0 +1,63 @@
+package kv.member.service.lease.expiry;
+
+import com.google.protobuf.MessageLite;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.member.call.audit.Audit;
+import kv.member.call.audit.LeaseKeys;
+import kv.member.cluster.MemberPrograms;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.Proposer;
+
+/// Proposes the changes of leases for the lease loop, and tells the audit of expired ones.
+///
+/// @param members returns what the members run
+public record LeaderProposals(Proposer proposer, Supplier<MemberPrograms> members, Audit audit)
+        implements LeaderGate {
+
+    @Override
+    public void propose(long term, Executor loop, InternalRaftRequest.Builder command,
+            PendingProposal.Waiter waiter) {
+        proposer.proposeAsLeader(term, loop, command,
+                command.hasLeaseRevoke() ? new Expiry(command.getLeaseRevoke(), audit, waiter)
+                        : waiter);
+    }
+
+    @Override
+    public MemberPrograms programs() {
+        return members.get();
+    }
+
+    private static final class Expiry implements PendingProposal.Waiter {
+
+        private final LeaseRevokeRequest request;
+        private final Audit audit;
+        private final PendingProposal.Waiter waiter;
+        private LeaseKeys keys = LeaseKeys.NONE;
+
+        Expiry(LeaseRevokeRequest request, Audit audit, PendingProposal.Waiter waiter) {
+            this.request = request;
+            this.audit = audit;
+            this.waiter = waiter;
+        }
+
+        @Override
+        public void revoking(LeaseKeys attached) {
+            keys = attached;
+        }
+
+        @Override
+        public void applied(Object result) {
+            audit.expired(request, (MessageLite) result, keys);
+            waiter.applied(result);
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            waiter.refused(refusal);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package kv.member.storage.growth;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.consensus.command.ProposalCheck;
+import kv.store.lease.Lessor;
+
+/// Refuses proposals for whose data a member has no room. Any thread.
+///
+/// @param next the check that follows
+/// @param inFlight returns the number of this member's proposals that are not applied yet
+/// @param inFlightBytes returns their size
+/// @param leases returns the number of leases
+/// @param alarmed whether the alarm `NOSPACE` is raised
+public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntSupplier inFlight,
+        LongSupplier inFlightBytes, IntSupplier leases, BooleanSupplier alarmed)
+        implements ProposalCheck {
+
+    /// Up to one part in this many of the limit, proposals in flight are judged by their number.
+    private static final int IN_FLIGHT_SHARE = 8;
+
+    @Override
+    public void admit(InternalRaftRequest.Builder command) {
+        long bytes = cost.of(command);
+        if (bytes > 0) {
+            long neededBytes = room.neededBytes() + bytes + growthInFlight(command, bytes);
+            if (command.hasLeaseGrant()) {
+                // The rows of leases are never freed, so they must leave room for keys.
+                neededBytes = Math.max(
+                        neededBytes, (long) leases.getAsInt() * Lessor.LEASE_BYTES / 3 * 4);
+            }
+            if (neededBytes > room.limitBytes()) {
+                throw refusal(neededBytes);
+            }
+        }
+        next.admit(command);
+    }
+
+    /// The proposals in flight are not counted yet, and are probably like this one. If that would
+    /// be much, their size must agree, because many small ones may precede a large one.
+    private long growthInFlight(InternalRaftRequest.Builder command, long bytes) {
+        long byNumber = bytes * inFlight.getAsInt();
+        long plausible = room.limitBytes() / IN_FLIGHT_SHARE;
+        if (byNumber <= plausible) {
+            return byNumber;
+        }
+        long bySize = bytes * (inFlightBytes.getAsLong() / command.build().getSerializedSize());
+        return Math.clamp(bySize, plausible, byNumber);
+    }
+
+    /// etcd's Go client recognises an error only by its exact text, so that is kept for the alarm.
+    private KvException refusal(long neededBytes) {
+        return alarmed.getAsBoolean() ? new KvException(ErrorCode.NO_SPACE)
+                : new KvException(ErrorCode.NO_SPACE.status(), room.refusal(neededBytes));
+    }
+
+    @Override
+    public void admitLearner() {
+        next.admitLearner();
+    }
+}

@@ -1,0 +1,12 @@
+package kv.member.storage.snapshot;
+
+import java.util.function.Consumer;
+import kv.api.KvException;
+
+/// Runs tasks on the threads `kvd-read`.
+@FunctionalInterface
+public interface Readers {
+
+    /// Runs `task`. If no thread is available, calls `refusal` with an error.
+    void run(Runnable task, Consumer<KvException> refusal);
+}

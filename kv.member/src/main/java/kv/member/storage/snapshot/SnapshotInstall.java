@@ -1,0 +1,194 @@
+package kv.member.storage.snapshot;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageException;
+import kv.member.cluster.Membership;
+import kv.member.cluster.peer.BadMessage;
+import kv.member.cluster.peer.RaftMessageDecoder;
+import kv.member.cluster.version.ApplyRules;
+import kv.member.consensus.RaftEvent;
+import kv.member.consensus.apply.ApplyLoop;
+import kv.member.consensus.apply.EngineLoop;
+import kv.member.log.Log;
+import kv.member.storage.DirectoryEngines;
+import kv.member.storage.Engines;
+import kv.member.storage.LoadedSnapshot;
+import kv.raft.model.Message;
+import kv.raft.model.SnapshotMeta;
+import kv.store.auth.AuthState;
+import kv.store.engine.EngineCommitter;
+import kv.store.file.BrokenStore;
+import kv.store.file.FileAccess;
+import kv.store.mvcc.EngineState;
+import kv.store.mvcc.MvccStore;
+import kv.store.wal.WalPosition;
+import kv.transport.peer.SnapshotSink;
+
+/// Installs snapshots from other members, one at a time. The package documentation lists the steps;
+/// each runs on the thread that owns the state which it changes.
+public final class SnapshotInstall {
+
+    private static final Log LOG = Log.of(SnapshotInstall.class);
+
+    private final Parts parts;
+    private final AtomicReference<Incoming> incoming = new AtomicReference<>();
+    private volatile boolean applying;
+
+    /// The parts of the member that an installation needs.
+    ///
+    /// @param files access to the disk
+    /// @param directory directory for received files
+    /// @param engines creates and replaces storage engines
+    /// @param store the store whose state is replaced
+    /// @param apply the loop kvd-apply
+    /// @param engine the loop kvd-engine
+    /// @param retired closes replaced engines when their readers have finished
+    /// @param raft receives the events of the installation
+    /// @param rules provides the rules of apply for a snapshot that contains none
+    public record Parts(FileAccess files, Path directory, Engines engines, MvccStore store,
+            ApplyLoop apply, EngineLoop engine, RetiredEngines retired,
+            Consumer<RaftEvent> raft, Supplier<ApplyRules> rules) {
+    }
+
+    public SnapshotInstall(Parts parts) {
+        this.parts = parts;
+    }
+
+    /// A snapshot that is being received or installed.
+    private static final class Incoming {
+
+        private final Message.InstallSnapshot message;
+        private final WalPosition at;
+        private volatile MvccStore.Prepared state;
+
+        Incoming(Message.InstallSnapshot message) {
+            this.message = message;
+            at = new WalPosition(message.snapshot().index(), message.snapshot().term());
+        }
+    }
+
+    /// Whether a snapshot is replacing the state now. Any thread.
+    public boolean applying() {
+        return applying;
+    }
+
+    /// Called when a member begins to send a snapshot. Any thread.
+    ///
+    /// @return the receiver of the file
+    /// @throws IOException if another snapshot is in progress, or the message is invalid
+    public SnapshotSink receive(kv.api.pb.raftpb.Message header) throws IOException {
+        Incoming one;
+        try {
+            one = new Incoming(RaftMessageDecoder.snapshot(header));
+        } catch (BadMessage bad) {
+            throw new IOException(bad.getMessage(), bad);
+        }
+        if (one.at.index() <= parts.store().view().appliedIndex()) {
+            return new UnneededSnapshot(() -> parts.raft().accept(
+                    new RaftEvent.Received(one.message, () -> { })));
+        }
+        Optional<Membership> members =
+                SnapshotMembers.of(header, one.message.snapshot().confState());
+        if (!incoming.compareAndSet(null, one)) {
+            throw new IOException("another snapshot is being installed");
+        }
+        LOG.info("receiving database snapshot", "remote-member-id",
+                Long.toHexString(header.getFrom()), "incoming-snapshot-index", one.at.index());
+        try {
+            return new ReceivedFile(parts.files(), parts.directory(), one.at,
+                    file -> load(one, members, file), () -> incoming.set(null));
+        } catch (IOException failed) {
+            incoming.set(null);
+            throw failed;
+        }
+    }
+
+    /// Loads the file into a new engine (step 2 in the package documentation). Runs on the thread
+    /// that receives the snapshot.
+    private void load(Incoming one, Optional<Membership> members, Path file) throws IOException {
+        SnapshotMeta meta = one.message.snapshot();
+        try {
+            StorageEngine engine =
+                    parts.engines().prepare(one.at, empty -> fill(empty, file, meta, members));
+            one.state = parts.store().prepare(engine);
+            if (parts.engines().durable()) {
+                // Deleting the file marks the engine as completely loaded, see DirectoryEngines.
+                parts.files().delete(file);
+                parts.files().syncDirectory(parts.directory());
+            }
+        } catch (UncheckedIOException damaged) {
+            throw damaged.getCause();
+        } catch (StorageException | IllegalArgumentException failed) {
+            parts.engines().discard(one.at);
+            throw new IOException(failed.getMessage(), failed);
+        }
+        LOG.info("received and loaded database snapshot", "incoming-snapshot-index", meta.index());
+        parts.raft().accept(new RaftEvent.Received(one.message, () -> { }));
+    }
+
+    private void fill(
+            StorageEngine empty, Path file, SnapshotMeta meta, Optional<Membership> members) {
+        try {
+            LoadedSnapshot.load(parts.files(), file, empty, meta, members, parts.rules().get());
+        } catch (IOException damaged) {
+            throw new UncheckedIOException(damaged);
+        }
+    }
+
+    /// Discards a snapshot that the Raft core did not accept. Any thread.
+    public void ignore(SnapshotMeta snapshot) {
+        Incoming one = incoming.get();
+        if (one != null && one.message.snapshot().equals(snapshot)) {
+            parts.engine().run(() -> {
+                parts.engines().discard(one.at);
+                delete(parts.directory().resolve(DirectoryEngines.fileName(one.at)));
+                incoming.set(null);
+            });
+        }
+    }
+
+    private void delete(Path file) {
+        try {
+            parts.files().delete(file);
+        } catch (IOException failed) {
+            throw BrokenStore.naming(file, failed);
+        }
+    }
+
+    /// Makes the new engine the member's current one (step 4 in the package documentation). Called
+    /// after step 3, when all earlier entries are applied. Any thread.
+    public void install(SnapshotMeta snapshot) {
+        Incoming one = incoming.get();
+        applying = true;
+        parts.apply().afterAll(() -> show(one));
+    }
+
+    /// The log has the record of the snapshot, so its state may be shown before its engine is the
+    /// member's: a start would complete the replacement.
+    private void show(Incoming one) {
+        parts.store().seal();
+        AuthState before = parts.store().view().users();
+        EngineState old = parts.store().replaceBy(one.state);
+        parts.apply().reload(before);
+        EngineCommitter next = parts.store().committer();
+        parts.engine().run(() -> replaceEngine(one, next, old));
+    }
+
+    private void replaceEngine(Incoming one, EngineCommitter next, EngineState old) {
+        parts.engine().replaceBy(next, () -> parts.engines().adopt(one.at));
+        LOG.info("applySnapshot: opened snapshot backend");
+        parts.retired().add(old);
+        incoming.set(null);
+        applying = false;
+        LOG.info("applied snapshot", "incoming-snapshot-index", one.at.index(),
+                "current-revision", parts.store().view().revision());
+        parts.raft().accept(new RaftEvent.Installed(one.message.snapshot()));
+    }
+}

@@ -1,0 +1,60 @@
+package kv.member.storage.snapshot;
+
+import com.google.gson.JsonParseException;
+import java.io.IOException;
+import java.util.Optional;
+import kv.api.pb.raftpb.Message;
+import kv.member.cluster.Membership;
+import kv.member.cluster.UnlistedMember;
+import kv.member.log.Log;
+import kv.raft.model.ConfState;
+import kv.store.schema.V2Cluster;
+
+/// Reads the members from the message that precedes a snapshot. Every version of etcd and kvd puts
+/// the list that it works with there, as a document of the v2 store. Stateless.
+final class SnapshotMembers {
+
+    private static final Log LOG = Log.of(SnapshotMembers.class);
+    private static final String V2_KEYS =
+            "the cluster has keys of etcd's v2 API, which kvd cannot keep";
+    private static final String COPY_THEM =
+            "copy these keys to the v3 API and delete them, while etcd members are left";
+
+    private SnapshotMembers() {
+    }
+
+    /// Returns the members, in the roles that they have in the configuration; empty if the message
+    /// has no list.
+    ///
+    /// @throws IOException if the snapshot must be refused
+    static Optional<Membership> of(Message header, ConfState configuration) throws IOException {
+        if (header.getSnapshot().getData().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            V2Cluster cluster = V2Cluster.decode(header.getSnapshot().getData().toByteArray());
+            if (cluster.keys()) {
+                reportV2Keys(configuration.learners().contains(header.getTo()));
+            }
+            return Optional.of(Membership
+                    .of(cluster.members(), cluster.removed(), cluster.version())
+                    .reconciled(configuration));
+        } catch (JsonParseException | UnlistedMember unusable) {
+            throw refusal(unusable.getMessage(), "make another member the leader");
+        }
+    }
+
+    /// A learner refuses the snapshot, so it cannot be promoted before the keys are safe. A voter
+    /// must accept it, because the cluster may need its vote.
+    private static void reportV2Keys(boolean learner) throws IOException {
+        if (learner) {
+            throw refusal(V2_KEYS, COPY_THEM);
+        }
+        LOG.error(V2_KEYS, "next-step", COPY_THEM);
+    }
+
+    private static IOException refusal(String reason, String nextStep) {
+        LOG.error("refused a snapshot", "error", reason, "next-step", nextStep);
+        return new IOException(reason + "; " + nextStep);
+    }
+}

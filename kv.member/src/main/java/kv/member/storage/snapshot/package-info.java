@@ -1,0 +1,23 @@
+/// Snapshots for clients, and for members that are new or far behind.
+///
+/// [SnapshotStreams] manages those for `Maintenance.Snapshot` and cancels stalled ones;
+/// [SnapshotSending] sends a single one.
+///
+/// [SnapshotSender] sends the current state to a member as a database file when the Raft core
+/// requests it. [SnapshotInstall] installs one in these steps, each durable before the next:
+///
+/// ```
+///   1  file received, synced and verified            kvd-snapshot-receive
+///   2  loaded into a new engine                      kvd-snapshot-receive
+///      the Raft core accepts it                      kvd-raft
+///   3  snapshot record in the log                    kvd-wal
+///   4  its state and engine become the member's      kvd-apply, then kvd-engine
+///   5  log reset, and acknowledged                   kvd-raft
+/// ```
+///
+/// After a crash before step 3 is complete, the member starts with the old state; after a later
+/// one, with the new state (kv.member.storage completes the replacement at start). Damaged,
+/// incomplete and unneeded files are deleted; the leader sends another snapshot if necessary.
+///
+/// Not here: the connection (kv.transport.peer), the file format (kv.store.bolt).
+package kv.member.storage.snapshot;

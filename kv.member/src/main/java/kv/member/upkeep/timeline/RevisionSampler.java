@@ -1,0 +1,192 @@
+package kv.member.upkeep.timeline;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import kv.member.consensus.LeaderContact;
+import kv.member.consensus.LeaderContact.Heard;
+import kv.member.loop.Clock;
+import kv.member.loop.Loop;
+import kv.member.service.Reads;
+import kv.member.upkeep.timeline.Timeline.Content;
+import kv.member.upkeep.timeline.Timeline.Span;
+import kv.store.mvcc.ReadView;
+
+/// Finds between which two times each revision was made. It looks at the member whenever its thread
+/// wakes for other work, so requests and an idle member pay nothing for it.
+///
+/// A revision was made before it is seen here. It was made after the last time at which the member
+/// had everything that the cluster had committed. That time stands still while the member is
+/// stopped, cut off or behind, so entries that it replays or catches up on get a long span.
+public final class RevisionSampler implements Loop {
+
+    private static final long SAVE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Observed member;
+    private final TimelineFile file;
+    private final Clock clock;
+    private final Timeline timeline = new Timeline();
+    /// The period of contact in which a linearizable read has shown that the member is current.
+    private long confirmed;
+    /// That read while it runs, or null.
+    private CompletableFuture<Void> read;
+    /// The contact whose entries must be applied, or whose read must end.
+    private Heard awaited = new Heard(0, 0, 0);
+    private boolean unsaved;
+    private long nextSaveNs;
+
+    /// What is observed of a member. Any thread.
+    public interface Observed {
+
+        /// The last applied entry. The revision that is read afterwards includes it.
+        long appliedIndex();
+
+        /// The newest applied revision.
+        long revision();
+
+        /// What the member has last heard of the cluster.
+        Heard contact();
+
+        /// Starts a linearizable read.
+        CompletableFuture<Void> linearizableRead();
+    }
+
+    private record Running(Supplier<ReadView> view, LeaderContact leader, Reads reads)
+            implements Observed {
+
+        @Override
+        public long appliedIndex() {
+            return view.get().appliedIndex();
+        }
+
+        @Override
+        public long revision() {
+            return view.get().revision();
+        }
+
+        @Override
+        public Heard contact() {
+            return leader.latest();
+        }
+
+        @Override
+        public CompletableFuture<Void> linearizableRead() {
+            return reads.catchUp();
+        }
+    }
+
+    /// Creates the sampler of a running member.
+    ///
+    /// @param view returns the latest published state
+    public static RevisionSampler of(Supplier<ReadView> view, LeaderContact leader, Reads reads,
+            TimelineFile file, Clock clock) {
+        return new RevisionSampler(new Running(view, leader, reads), file, clock);
+    }
+
+    /// Reads the times of the member's earlier runs.
+    public RevisionSampler(Observed member, TimelineFile file, Clock clock) {
+        this.member = member;
+        this.file = file;
+        this.clock = clock;
+        file.read().ifPresent(timeline::restore);
+        nextSaveNs = clock.nowNs();
+    }
+
+    @Override
+    public String roleName() {
+        return "kvd-timeline";
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        // The revision is read last, so that it covers what these two have shown.
+        boolean answered = read != null && read.isDone();
+        long applied = member.appliedIndex();
+        if (answered && !read.isCompletedExceptionally() && confirmed == 0) {
+            timeline.endAt(member.revision());
+        }
+        unsaved |= timeline.seen(member.revision(), clock.unixMs());
+        if (answered) {
+            confirm();
+        }
+        if (read == null) {
+            follow(applied);
+        }
+        if (unsaved && nowNs - nextSaveNs >= 0) {
+            file.write(timeline.content());
+            unsaved = false;
+            nextSaveNs = nowNs + SAVE_NS;
+        }
+        return 0;
+    }
+
+    private void confirm() {
+        if (!read.isCompletedExceptionally()) {
+            confirmed = awaited.period();
+            completeAt(awaited);
+        }
+        read = null;
+    }
+
+    private void follow(long applied) {
+        Heard heard = member.contact();
+        if (heard.period() != confirmed) {
+            if (!heard.equals(awaited)) {
+                awaited = heard;
+                read = member.linearizableRead();
+            }
+        } else if (applied >= heard.commit()) {
+            completeAt(heard);
+            awaited = heard;
+        } else if (applied >= awaited.commit()) { // under load, the newest commit is always ahead
+            completeAt(awaited);
+            awaited = heard;
+        }
+    }
+
+    private void completeAt(Heard heard) {
+        if (heard.period() != 0) {
+            long ageMs = TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - heard.atNs());
+            timeline.completeAt(clock.unixMs() - ageMs);
+        }
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return unsaved ? nextSaveNs : Long.MAX_VALUE;
+    }
+
+    @Override
+    public void onClose() {
+        timeline.seen(member.revision(), clock.unixMs());
+        file.write(timeline.content());
+    }
+
+    /// The answer to clients: the member's time `now`, `spans` of three numbers as in [Span], and
+    /// the time `complete`, before which no later revision was made. Any thread.
+    public JsonObject report() {
+        Content content = timeline.content();
+        long revision = member.revision();
+        long nowMs = clock.unixMs();
+        JsonArray spans = new JsonArray();
+        content.spans().forEach(span -> spans.add(numbers(span)));
+        if (content.spans().isEmpty() || content.spans().getLast().revision() < revision) {
+            spans.add(numbers(new Span(revision, Math.min(content.notBeforeMs(), nowMs), nowMs)));
+        }
+        JsonObject report = new JsonObject();
+        report.addProperty("now", nowMs);
+        report.addProperty("complete", Math.min(content.notBeforeMs(), nowMs));
+        report.add("spans", spans);
+        return report;
+    }
+
+    private static JsonArray numbers(Span span) {
+        JsonArray numbers = new JsonArray();
+        numbers.add(span.revision());
+        numbers.add(span.earliestMs());
+        numbers.add(span.latestMs());
+        return numbers;
+    }
+}

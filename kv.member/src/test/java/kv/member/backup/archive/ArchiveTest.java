@@ -1,0 +1,169 @@
+package kv.member.backup.archive;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import kv.store.wal.EncodedEntry;
+import kv.tck.backup.MemoryTarget;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+class ArchiveTest {
+
+    private final MemoryTarget target = new MemoryTarget();
+    private final Archive archive = new Archive(target);
+    private final Samples samples = new Samples(archive, "h", Samples.origin(1), "a", 1000);
+
+    private History history() throws IOException {
+        return archive.histories().getFirst();
+    }
+
+    private List<EncodedEntry> readAfter(Piece snapshot) throws IOException {
+        EntryChain chain = archive.entriesAfter(history(), snapshot);
+        List<EncodedEntry> read = new ArrayList<>();
+        for (Optional<LogPiece> next = chain.next(); next.isPresent(); next = chain.next()) {
+            read.addAll(next.get().entries());
+        }
+        return read;
+    }
+
+    private static void assertDamage(String text, Executable read) {
+        String message = assertThrows(DamagedPiece.class, read).getMessage();
+        assertTrue(message.contains(text), message);
+    }
+
+    @Test
+    void readsOverlappingPiecesOnceAndReplacesADamagedOne() throws IOException {
+        samples.log(1, 5);
+        samples.log(6, 9);
+        final Piece longest = samples.log(6, 12);
+        samples.log(10, 15);
+        samples.log(16, 15);
+        Piece snapshot = samples.snapshot(3);
+        target.write("histories/h/README", new byte[1]);
+        assertEquals(samples.entries(4, 15), readAfter(snapshot));
+
+        target.write(longest.name(), new byte[99]);
+        assertEquals(samples.entries(4, 15), readAfter(snapshot));
+        assertEquals(List.of(new History.Span(samples.moment(3), samples.moment(15))),
+                history().spans());
+    }
+
+    @Test
+    void refusesPiecesOfTwoClustersWhetherTheyMeetOrOverlap() throws IOException {
+        Samples copy = new Samples(archive, "h", samples.origin(), "b", 1000);
+        samples.log(1, 6);
+        Piece snapshot = samples.snapshot(3);
+        Piece foreign = copy.log(7, 9);
+        assertDamage("differ at index 6", () -> readAfter(snapshot));
+        samples.log(7, 12);
+        assertDamage("differ at index 9", () -> readAfter(snapshot));
+        archive.delete(foreign);
+        assertDamage("differ at index 9", () -> readAfter(copy.snapshot(9)));
+    }
+
+    @Test
+    void namesMissingEntriesAndGoesOnAtTheNextSnapshot() throws IOException {
+        samples.log(1, 5);
+        samples.log(10, 15);
+        final Piece early = samples.snapshot(3);
+        final Piece late = samples.snapshot(12);
+        samples.snapshot(20);
+
+        assertEquals(List.of(new History.Gap(6, 9, Optional.of(samples.moment(5))),
+                new History.Gap(16, 20, Optional.of(samples.moment(15)))), history().gaps());
+        assertDamage("entries 6 to 9", () -> readAfter(early));
+        assertDamage("entries 16 to 20", () -> readAfter(late));
+        assertDamage("entries 6 to 9", () -> archive.momentAt(history(), 7000));
+        assertEquals(Optional.of(samples.moment(5)), archive.momentAt(history(), 5000));
+        assertEquals(Optional.of(samples.moment(13)), archive.momentAt(history(), 13_500));
+    }
+
+    @Test
+    void aTimeGivesTheNewestMomentThatIsNotLater() throws IOException {
+        samples.log(1, 5);
+        samples.log(6, 9);
+        samples.snapshot(3);
+
+        assertEquals(Optional.empty(), archive.momentAt(history(), 2999));
+        for (long timeMs = 3000; timeMs < 12_000; timeMs += 500) {
+            assertEquals(Optional.of(samples.moment(Math.min(9, timeMs / 1000))),
+                    archive.momentAt(history(), timeMs));
+        }
+    }
+
+    @Test
+    void refusesARenamedPieceAndALaterFormat() throws IOException {
+        Piece one = samples.log(1, 5);
+        Piece other = samples.log(6, 9);
+        target.write(other.name(), target.objects().get(one.name()));
+
+        assertDamage("has the content of", () -> archive.readLog(other));
+        assertDamage("has format 2", () -> HeaderJson.decode(one, "{'format':2,'release':'9'}"));
+    }
+
+    /// A changed piece is refused, unless the change is in bytes without a meaning.
+    @Test
+    void noDamageChangesWhatIsRead() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        for (Piece piece : List.of(samples.log(1, 40), samples.snapshot(3))) {
+            byte[] intact = target.objects().get(piece.name());
+            Object[] expected = content(piece);
+            int refused = 0;
+            for (int i = 0; i < 1000; i++) {
+                target.write(piece.name(), damage(intact, random));
+                try {
+                    assertArrayEquals(expected, content(piece));
+                } catch (DamagedPiece e) {
+                    refused++;
+                }
+            }
+            assertTrue(refused > 950, piece + ": " + refused);
+        }
+    }
+
+    @Test
+    void anyHeaderIsReadOrRefused() throws IOException {
+        Piece piece = samples.log(1, 3);
+        String intact = HeaderJson.encode(piece, archive.header(piece));
+        SplittableRandom random = new SplittableRandom(2);
+        String alphabet = "{}[],:\"-0 e.";
+        for (int i = 0; i < 1000; i++) {
+            int at = random.nextInt(intact.length());
+            String text = intact.substring(0, at) + alphabet.charAt(random.nextInt(12))
+                    + intact.substring(Math.min(intact.length(), at + random.nextInt(9)));
+            try {
+                assertTrue(HeaderJson.decode(piece, text).moments().getLast().index() <= 3);
+            } catch (DamagedPiece e) {
+                assertTrue(e.getMessage().startsWith(piece.name()));
+            }
+        }
+    }
+
+    private Object[] content(Piece piece) throws IOException {
+        if (piece.kind() != Piece.Kind.SNAPSHOT) {
+            return new Object[] {archive.readLog(piece)};
+        }
+        var file = new ByteArrayOutputStream();
+        archive.readSnapshot(piece, file);
+        return new Object[] {file.toByteArray()};
+    }
+
+    private static byte[] damage(byte[] intact, SplittableRandom random) {
+        if (random.nextInt(4) == 0) {
+            return Arrays.copyOf(intact, random.nextInt(intact.length + 20));
+        }
+        byte[] changed = intact.clone();
+        changed[random.nextInt(changed.length)] ^= (byte) random.nextInt(1, 256);
+        return changed;
+    }
+}

@@ -1,0 +1,112 @@
+package kv.member.cluster.peer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import kv.member.cluster.MemberPrograms;
+import kv.member.cluster.Membership;
+import kv.member.cluster.version.Program;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.PeerVersion;
+import org.junit.jupiter.api.Test;
+
+class MemberSurveyTest {
+
+    private static final String ETCD = "{\"etcdserver\":\"3.4.23\"}";
+    private static final String LEVEL_0 = "{\"etcdserver\":\"3.7.1\",\"kvd\":\"0.1.0\"}";
+    private static final String LEVEL_2 = "{\"etcdserver\":\"3.7.1\",\"kvd\":\"1\",\"kvdLevel\":2}";
+
+    private Membership members = Membership.of(List.of(member(1), member(2)), List.of(), "");
+    private String response = LEVEL_0;
+    private long linkedSinceNs = 5;
+    private final MemberSurvey survey = new MemberSurvey(1, () -> new PeerVersion(3, 7),
+            () -> members, _ -> CompletableFuture.completedFuture(RemoteCluster.program(response)),
+            _ -> linkedSinceNs);
+
+    private static MemberRow member(long id) {
+        return new MemberRow(id, List.of("http://127.0.0.1:" + id), false, "", List.of());
+    }
+
+    private static OptionalInt level(String response) {
+        return RemoteCluster.program(response).map(Program::level).orElseThrow();
+    }
+
+    @Test
+    void passesOnTheRoomOfMembersThatReportOne() {
+        List<Optional<Program.Room>> rooms = new ArrayList<>();
+        survey.onResponses(programs -> rooms.add(programs.known().get(2L).room()));
+        survey.ask().join();
+        response = LEVEL_2.replace("}", ",\"kvdDataLimit\":9,\"kvdDataNeeded\":4}");
+        survey.ask().join();
+        assertEquals(List.of(Optional.empty(), Optional.of(new Program.Room(9, 4))), rooms);
+    }
+
+    @Test
+    void aKvdMemberThatAnnouncesNoLevelHasLevel0() {
+        assertEquals(OptionalInt.of(0), level(LEVEL_0));
+        assertEquals(OptionalInt.of(2), level(LEVEL_2));
+        assertEquals(OptionalInt.empty(), level(ETCD));
+    }
+
+    @Test
+    void aDamagedResponseThrowsNothing() {
+        Random random = new Random(1);
+        String alphabet = "{}[]\":,.-+09ae";
+        int read = 0;
+        for (int i = 0; i < 2_000; i++) {
+            char[] text = LEVEL_2.toCharArray();
+            text[random.nextInt(text.length)] = alphabet.charAt(random.nextInt(alphabet.length()));
+            read += RemoteCluster.program(new String(text)).isPresent() ? 1 : 0;
+        }
+        assertEquals(true, read > 0 && read < 2_000);
+    }
+
+    @Test
+    void withoutAClusterVersionTheOldestIsKnownOnlyWhenAllRespond() {
+        members = members.withVersion("3.0.0");
+        assertEquals(Optional.empty(), survey.oldest());
+        response = ETCD;
+        survey.ask();
+        assertEquals(Optional.of(new PeerVersion(3, 4)), survey.oldest());
+        members = members.with(member(3));
+        assertEquals(Optional.empty(), survey.oldest());
+        members = members.withVersion("3.5.0");
+        assertEquals(Optional.of(new PeerVersion(3, 5)), survey.oldest());
+    }
+
+    @Test
+    void aMemberThatHasRunOutOfTimeCanBeAskedAgain() {
+        var responses = List.of(Optional.<Program>empty(), RemoteCluster.program(ETCD)).iterator();
+        MemberSurvey slow = new MemberSurvey(1, () -> new PeerVersion(3, 7), () -> members,
+                _ -> CompletableFuture.completedFuture(responses.next()), _ -> linkedSinceNs);
+        assertEquals(Optional.of(new PeerVersion(3, 4)),
+                slow.askAgainIfIncomplete().join().lowest());
+    }
+
+    @Test
+    void aMemberThatHasStoppedNoLongerCountsAsKvd() {
+        survey.ask();
+        assertEquals(MemberPrograms.KVD_ALONE, survey.kinds());
+        linkedSinceNs = PeerLinks.NEVER;
+        assertEquals(MemberPrograms.UNKNOWN, survey.kinds());
+        linkedSinceNs = 9;
+        assertEquals(MemberPrograms.UNKNOWN, survey.kinds(), "it may be back as etcd");
+        response = ETCD;
+        survey.ask();
+        assertEquals(MemberPrograms.MIXED, survey.kinds());
+    }
+
+    @Test
+    void aMemberThatDoesNotRespondNoLongerCountsAsKvd() {
+        survey.ask();
+        response = "";
+        survey.ask();
+        assertEquals(MemberPrograms.UNKNOWN, survey.kinds());
+    }
+}

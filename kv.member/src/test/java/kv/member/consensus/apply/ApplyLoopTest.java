@@ -1,0 +1,135 @@
+package kv.member.consensus.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestHeader;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.ClientCall;
+import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.call.Call;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.LearnerLimit;
+import kv.member.consensus.command.CommandPayload;
+import kv.member.consensus.command.KeyCounts;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.ProposalBudget;
+import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.RequestMeters;
+import kv.member.consensus.command.SlowRequests;
+import kv.member.loop.Clock;
+import kv.member.loop.Wakeup;
+import kv.member.service.auth.token.SimpleTokens;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryKind;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.range.ReadBudget;
+import org.junit.jupiter.api.Test;
+
+class ApplyLoopTest {
+
+    private static final int ENTRIES = 100;
+
+    private final MetricRegistry metrics = MetricRegistry.none();
+    private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
+            MvccOptions.defaults().withBatchBytes(16L << 20),
+            revision -> ResponseHeader.getDefaultInstance());
+    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1));
+    private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
+            new Cluster(store.view().tables(), new LearnerLimit(1)),
+            new Alarms(store.view().tables()),
+            new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0),
+            registry,
+            new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
+                    new SlowRequests(metrics, Long.MAX_VALUE)))),
+            event -> { }, Wakeup.NONE, Wakeup.NONE);
+
+    /// The first entry stores 1 MiB. Each other one has a few bytes, and stores that value again.
+    private static Entry put(long index) {
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"));
+        if (index == 1) {
+            put.setValue(ByteString.copyFrom(new byte[1 << 20]));
+        } else {
+            put.setIgnoreValue(true);
+        }
+        return new Entry(1, index, EntryKind.NORMAL,
+                CommandPayload.of(InternalRaftRequest.newBuilder().setPut(put).build()));
+    }
+
+    private void applyAllThatIsPossible() {
+        int work;
+        do {
+            work = apply.doWork(1);
+        } while (work > 0);
+    }
+
+    @Test
+    void waitsForTheEngineInTheMiddleOfAListOfEntries() {
+        apply.apply(LongStream.rangeClosed(1, ENTRIES).mapToObj(ApplyLoopTest::put).toList());
+        applyAllThatIsPossible();
+        assertEquals(48, store.appliedIndex(), "two batches of 16 MiB wait, and a third is full");
+
+        for (int commit = 0; commit < ENTRIES; commit++) {
+            store.committer().doWork(() -> ENTRIES);
+            applyAllThatIsPossible();
+        }
+        assertEquals(ENTRIES, store.view().appliedIndex());
+    }
+
+    @Test
+    void theAuditHearsOfADeletionWhoseResponseIsTooLarge() {
+        var command = InternalRaftRequest.newBuilder()
+                .setHeader(RequestHeader.newBuilder().setID(7));
+        command.getTxnBuilder().addSuccessBuilder().getRequestDeleteRangeBuilder()
+                .setKey(ByteString.copyFromUtf8("a")).setRangeEnd(ByteString.copyFromUtf8("b"))
+                .setPrevKv(true);
+        CommandPayload deletion = CommandPayload.of(command.build());
+        List<Object> heard = new ArrayList<>();
+        var proposal = new PendingProposal(7, deletion, 0, 1, Runnable::run, new Poor(heard));
+        proposal.madeBy(new Call(ClientCall.unlimited()) {
+            @Override
+            public void done(MessageLite response) {
+                heard.add(((TxnResponse) response).getResponses(0).getResponseDeleteRange()
+                        .getDeleted());
+            }
+        });
+        registry.add(proposal);
+        apply.apply(List.of(put(1), new Entry(1, 2, EntryKind.NORMAL, deletion)));
+        applyAllThatIsPossible();
+
+        assertEquals(List.of(1L, StatusCode.RESOURCE_EXHAUSTED), heard);
+    }
+
+    /// A waiter with next to no memory for its response.
+    private record Poor(List<Object> heard) implements PendingProposal.Waiter {
+
+        @Override
+        public ReadBudget responseBudget() {
+            return ReadBudget.of(new MemoryBudget(1 << 10));
+        }
+
+        @Override
+        public void applied(Object result) {
+            heard.add(result);
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            heard.add(refusal.status());
+        }
+    }
+}

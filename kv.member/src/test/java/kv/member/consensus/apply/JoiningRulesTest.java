@@ -1,0 +1,47 @@
+package kv.member.consensus.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import kv.member.cluster.Cluster;
+import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.version.ApplyRules;
+import kv.member.cluster.version.Deviation;
+import kv.store.schema.MemberRow;
+import org.junit.jupiter.api.Test;
+
+/// A member with an empty log replays entries that only etcd members have applied before.
+class JoiningRulesTest {
+
+    private final MixedCluster world = new MixedCluster(0);
+
+    private void join(String release) {
+        world.others = release;
+        world.versions.agreement().join(
+                List.of(new MemberRow(2, List.of("http://127.0.0.1:2"), false, "", List.of())));
+    }
+
+    @Test
+    void appliesThemAsItsPeersDoAlsoAfterARestart() {
+        join("3.5.16");
+        assertTrue(world.cluster.lastingRules().has(Deviation.NESTED_TXN_UNCHECKED));
+        world.setVersion("3.0.0");
+        world.setVersion("3.4.0");
+        assertEquals(ApplyRules.ETCD_34, world.cluster.rules());
+
+        world.setVersion("3.5.0");
+        ApplyRules rules = world.cluster.rules();
+        assertTrue(rules.has(Deviation.NESTED_TXN_UNCHECKED));
+        assertFalse(rules.has(Deviation.EMPTY_PASSWORD_VALID));
+        assertEquals(rules, new Cluster(world.store.view().tables(), new LearnerLimit(1)).rules());
+    }
+
+    @Test
+    void hasNoDeviationBesideACurrentRelease() {
+        join("3.5.33");
+        world.setVersion("3.5.0");
+        assertEquals(ApplyRules.CURRENT, world.cluster.rules());
+    }
+}

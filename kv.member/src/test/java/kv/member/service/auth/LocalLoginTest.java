@@ -1,0 +1,63 @@
+package kv.member.service.auth;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Optional;
+import kv.api.service.CallContext;
+import kv.api.spi.authentication.Identity;
+import kv.api.spi.http.HttpExchange;
+import kv.member.call.Access;
+import kv.member.call.Callers;
+import org.junit.jupiter.api.Test;
+
+/// Whose request it is, on a connection with root's certificate.
+class LocalLoginTest {
+
+    /// A token is the name of its user.
+    private static final Callers CALLERS = new Callers() {
+        @Override
+        public Identity of(CallContext call) {
+            return new Identity(Callers.token(call).or(call::commonName).orElseThrow(), 1);
+        }
+
+        @Override
+        public boolean knowsLogin(CallContext call) {
+            return true;
+        }
+
+        @Override
+        public Identity itself() {
+            return Identity.NONE;
+        }
+    };
+
+    private static String user(Map<String, String> headers) {
+        var exchange = (HttpExchange) Proxy.newProxyInstance(HttpExchange.class.getClassLoader(),
+                new Class<?>[] {HttpExchange.class}, (self, method, arguments) ->
+                        switch (method.getName()) {
+                            case "header" -> Optional.ofNullable(headers.get(arguments[0]));
+                            case "commonName" -> Optional.of("root");
+                            case "caller" -> InvocationHandler.invokeDefault(self, method);
+                            default -> null;
+                        });
+        return new LocalLogin(new Access(CALLERS, null, null), null, null)
+                .identify(exchange).join().user();
+    }
+
+    @Test
+    void aCertificateNamesItsHolder() {
+        assertEquals("root", user(Map.of()));
+    }
+
+    @Test
+    void theCertificateOfAProxyOrABrowserGivesNoRightsToThoseWhoSendThroughIt() {
+        assertEquals("", user(Map.of("x-forwarded-for", "10.0.0.7")));
+        assertEquals("", user(Map.of("forwarded", "for=10.0.0.7")));
+        assertEquals("", user(Map.of("origin", "https://example.org")));
+        assertEquals("alice",
+                user(Map.of("x-forwarded-for", "10.0.0.7", "authorization", "Bearer alice")));
+    }
+}
