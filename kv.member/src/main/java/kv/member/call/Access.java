@@ -4,8 +4,26 @@ import com.google.protobuf.MessageLite;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.KvException;
+import kv.api.method.MaintenanceMethods;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmRequest.AlarmAction;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.DowngradeRequest;
+import kv.api.pb.etcdserverpb.HashKVRequest;
+import kv.api.pb.etcdserverpb.HashRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseLeasesRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberPromoteRequest;
+import kv.api.pb.etcdserverpb.MemberRemoveRequest;
+import kv.api.pb.etcdserverpb.MoveLeaderRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.CallContext;
 import kv.member.log.Log;
+import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
 import kv.store.mvcc.ReadView;
 
@@ -63,11 +81,11 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
             refuse.accept(refusal);
         } catch (RuntimeException fault) {
             LOG.failure("a call has failed", fault);
-            refuse.accept(Call.refusal(fault));
+            refuse.accept(TrackedCall.refusal(fault));
         }
     }
 
-    void identify(Call call) {
+    void identify(TrackedCall call) {
         AuthState users = view.get().users();
         if (users.enabled()) {
             try {
@@ -78,16 +96,49 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
         }
     }
 
-    /// @throws KvException if the caller lacks a right that [CallRules] demands
-    void check(Call call) {
+    /// @throws KvException if the caller lacks the user or role that the call requires
+    void check(TrackedCall call) {
         ReadView now = view.get();
         if (now.users().enabled()) {
-            CallRules.check(call.method(), call.request(), () -> now.access(callers.of(call)));
+            require(call, () -> now.access(callers.of(call)));
+        }
+    }
+
+    /// The calls that require a user or the role `root` regardless of the keys they touch. Other
+    /// calls pass even with an invalid token.
+    ///
+    /// Adding and updating members is not listed: etcd validates their URLs before it checks the
+    /// caller, so the cluster service does both.
+    private static void require(TrackedCall call, Supplier<AccessCheck> access) {
+        switch (call.request()) {
+            case CompactionRequest _, DefragmentRequest _, HashRequest _, HashKVRequest _,
+                    MoveLeaderRequest _, DowngradeRequest _, MemberRemoveRequest _,
+                    MemberPromoteRequest _ -> access.get().root();
+            case AlarmRequest alarm when alarm.getAction() != AlarmAction.GET ->
+                    access.get().root();
+            case AlarmRequest _, StatusRequest _, MemberListRequest _, LeaseGrantRequest _,
+                    LeaseRevokeRequest _ -> access.get().identified();
+            case LeaseTimeToLiveRequest lease -> {
+                access.get().identified();
+                if (lease.getKeys()) {
+                    access.get().leaseKeysReadable(lease.getID());
+                }
+            }
+            case LeaseLeasesRequest _ -> {
+                access.get().identified();
+                access.get().leasesReadable();
+            }
+            case null -> {
+                if (call.method().equals(MaintenanceMethods.SNAPSHOT.fullName())) {
+                    access.get().root();
+                }
+            }
+            default -> { }
         }
     }
 
     /// See [Callers#endWithToken].
-    Runnable endWithToken(Call call, Consumer<KvException> revoked, Runnable ended) {
+    Runnable endWithToken(TrackedCall call, Consumer<KvException> revoked, Runnable ended) {
         return callers.endWithToken(call, revoked, ended);
     }
 }

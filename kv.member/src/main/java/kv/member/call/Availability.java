@@ -42,7 +42,7 @@ public final class Availability implements Loop {
     }
 
     /// @throws KvException if this member cannot serve the call
-    void check(Call call) {
+    void check(TrackedCall call) {
         if (learner.getAsBoolean() && !servedByLearner(call)) {
             throw new KvException(ErrorCode.NOT_SUPPORTED_FOR_LEARNER);
         }
@@ -51,7 +51,7 @@ public final class Availability implements Loop {
         }
     }
 
-    private static boolean servedByLearner(Call call) {
+    private static boolean servedByLearner(TrackedCall call) {
         return switch (call.request()) {
             case StatusRequest _ -> true;
             case RangeRequest range -> range.getSerializable();

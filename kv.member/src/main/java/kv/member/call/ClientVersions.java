@@ -36,7 +36,7 @@ public final class ClientVersions {
     }
 
     /// @throws KvException if the version is not text
-    void count(Call call) {
+    void count(TrackedCall call) {
         String type = call.request() == null ? "stream" : "unary";
         Map<String, MetricRegistry.Counter> known = call.request() == null ? streams : unary;
         String version = call.metadata(VERSION).orElse(UNKNOWN);

@@ -16,13 +16,13 @@ record Entrance(Gate gate, CallOrigin origin) implements CallGate {
     @Override
     public <R extends MessageLite> void serve(CallContext context, String method,
             MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
-        new UnaryCall<>(this, context, method, request, reply, service).begin();
+        new TrackedUnary<>(this, context, method, request, reply, service).begin();
     }
 
     @Override
     public <R extends MessageLite> AdmittedStream<R> open(CallContext context, String method,
             ReplyStream<R> reply, Consumer<KvException> revoked) {
-        return new StreamingCall<>(this, context, method, reply).open(revoked);
+        return new TrackedStream<>(this, context, method, reply).open(revoked);
     }
 
     @Override
@@ -48,8 +48,8 @@ record Entrance(Gate gate, CallOrigin origin) implements CallGate {
     }
 
     /// Checks a call that a plugin only asks about. Nothing is served, so nothing is counted.
-    private Call ask(CallContext context, String method, MessageLite request) {
-        var call = new Call(context, origin, method, request, gate.clock(), Trace.NONE);
+    private TrackedCall ask(CallContext context, String method, MessageLite request) {
+        var call = new TrackedCall(context, origin, method, request, gate.clock(), Trace.NONE);
         if (call.external()) {
             gate.availability().check(call);
         }

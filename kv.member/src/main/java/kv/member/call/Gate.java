@@ -27,7 +27,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
     /// service. Their order is that of the refusals, which is etcd's.
     ///
     /// @throws KvException if the call is refused
-    void admit(Call call) {
+    void admit(TrackedCall call) {
         access.identify(call);
         if (call.origin() == CallOrigin.CLIENT) {
             versions.count(call);
@@ -44,11 +44,11 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
     /// The observers of a call that has ended.
     ///
     /// @param refusal null if the call has succeeded; then the audit already has its record
-    void ended(Call call, KvException refusal) {
+    void ended(TrackedCall call, KvException refusal) {
         if (refusal != null) {
             record(call, null, refusal);
         }
-        if (call instanceof UnaryCall<?> unary && requestTimes.covers(unary)) {
+        if (call instanceof TrackedUnary<?> unary && requestTimes.covers(unary)) {
             requestTimes.observe(unary);
             slowLog.observe(unary);
         }
@@ -62,7 +62,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
     ///
     /// @param response null if the call was refused, or is a stream
     /// @param refusal null if the call has succeeded
-    void record(Call call, MessageLite response, KvException refusal) {
+    void record(TrackedCall call, MessageLite response, KvException refusal) {
         MessageLite request = call.takeUnrecorded();
         if (request == null || !audit.covers(request)) {
             return;
@@ -80,7 +80,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
     ///
     /// @param revoked ends the stream, on its event loop
     /// @return must be run when the stream has ended
-    Runnable supervise(Call call, Consumer<KvException> revoked) {
+    Runnable supervise(TrackedCall call, Consumer<KvException> revoked) {
         return access.endWithToken(call, revoked,
                 call.external() ? availability.endWithLeader(call, revoked) : () -> { });
     }

@@ -44,13 +44,13 @@ public final class RequestTimes {
     }
 
     /// Whether a call is measured. As in etcd, one that the gate has refused is not.
-    boolean covers(UnaryCall<?> call) {
+    boolean covers(TrackedUnary<?> call) {
         return call.origin() == CallOrigin.CLIENT && call.admitted()
                 && times.containsKey(call.method());
     }
 
     /// Adds the time of a call that is [covered][#covers].
-    void observe(UnaryCall<?> call) {
+    void observe(TrackedUnary<?> call) {
         boolean reads = call.request() instanceof TxnRequest txn && RequestChecks.readOnly(txn);
         (reads ? readOnlyTxn : times.get(call.method())).observe(call.responded(), call.tookNs());
     }

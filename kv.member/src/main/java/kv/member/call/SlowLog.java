@@ -33,14 +33,14 @@ public final class SlowLog {
         this.limitNs = limitNs;
     }
 
-    void observe(UnaryCall<?> call) {
+    void observe(TrackedUnary<?> call) {
         boolean slow = call.tookNs() > limitNs;
         if (LOG.debugs() || slow && lines.takes(call.stages().sinceNs())) {
             write(slow ? Level.WARNING : Level.DEBUG, call);
         }
     }
 
-    private void write(Level level, UnaryCall<?> call) {
+    private void write(Level level, TrackedUnary<?> call) {
         MessageLite request = call.request();
         long ageMs = TimeUnit.NANOSECONDS.toMillis(call.stages().totalNs());
         LOG.write(level, "request stats",

@@ -1,11 +1,11 @@
 /// What happens to a call between its protocol and its service, whatever its entrance.
 ///
-/// Read [Gate] first: one method lists the steps of a call, and one its observers. A [Call] is the
-/// one object that follows it from its arrival to its end, with its caller and its clock.
+/// Read [Gate] first: one method lists the steps of a call, and one its observers. A
+/// [TrackedCall] follows it from its arrival to its end, with its caller and its one clock.
 ///
 /// | Step | |
 /// |---|---|
-/// | [Access] | waits for the login, identifies the caller and checks the [CallRules] |
+/// | [Access] | waits for the login, identifies the caller and checks its rights |
 /// | [ClientVersions] | counts calls by the version of their client |
 /// | [Availability] | refuses what a learner or a member without a leader cannot serve |
 /// | `limit` | refuses users and addresses that have used up their limits |

@@ -10,7 +10,7 @@ import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.call.traffic.Stage;
 import kv.member.loop.StallCheck;
 import kv.store.range.ReadBudget;
@@ -98,7 +98,7 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
             send(budget);
         }
         if (!ended) {
-            Call.of(call).stages().enter(Stage.SENDING);
+            TrackedCall.of(call).stages().enter(Stage.SENDING);
             producing.set(false);
             resume();
         }

@@ -8,7 +8,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.consensus.command.PendingProposal;
 import kv.store.mvcc.WriteTxn;
 import kv.store.range.Pins;
@@ -45,7 +45,7 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
     @Override
     public void applied(Object result) {
         if (result instanceof WriteTxn.LargeDeletion deletion) {
-            Call.of(call).done(deletion.response());
+            TrackedCall.of(call).done(deletion.response());
             ReadLane lane = ReadLane.of(RangeSize.of(deletion.response().getDeleted()));
             context.pool().run(call, lane, () -> send(deletion), refusal -> {
                 deletion.before().close();

@@ -10,7 +10,7 @@ import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageException;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.member.loop.SmallCalls;
 import kv.member.loop.StallCheck;
@@ -105,7 +105,7 @@ public final class ReadPool {
             // The engine was closed because a snapshot has replaced it.
             refusal.accept(new KvException(StatusCode.UNAVAILABLE, closed.getMessage()));
         } catch (RuntimeException fault) {
-            refusal.accept(Call.refusal(fault));
+            refusal.accept(TrackedCall.refusal(fault));
             throw fault;
         }
     }

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.member.call.Access;
-import kv.member.call.Call;
 import kv.member.call.OwnCall;
+import kv.member.call.TrackedCall;
 import kv.member.call.traffic.Stage;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.ReadRequest;
@@ -35,7 +35,7 @@ public final class Reads implements Access.Linearizer {
     @Override
     public void linearizable(CallContext call, Runnable read, Consumer<KvException> refuse) {
         long nowNs = clock.nowNs();
-        Call.of(call).stages().enter(Stage.CONSENSUS, nowNs);
+        TrackedCall.of(call).stages().enter(Stage.CONSENSUS, nowNs);
         Waiting waiting = new Waiting(call, nowNs + timeoutNs, read, refuse);
         if (raft.state().alone(nowNs)) {
             // The raft loop would say the same, but its thread may be in a sync of the log.
@@ -62,7 +62,7 @@ public final class Reads implements Access.Linearizer {
 
         @Override
         public void run() {
-            Call.of(call).stages().enter(Stage.READ);
+            TrackedCall.of(call).stages().enter(Stage.READ);
             read.run();
         }
 

@@ -20,7 +20,7 @@ import kv.api.service.CallContext;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.consensus.apply.GrowthCost;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.RequestMeters;
@@ -236,7 +236,7 @@ public final class ReplicatedKv implements KvService {
                         WriteTxn.Compaction accepted = (WriteTxn.Compaction) result;
                         if (request.getPhysical()) {
                             // The history is gone now, even if the member stops before it responds.
-                            Call.of(call).done(accepted.response());
+                            TrackedCall.of(call).done(accepted.response());
                             accepted.finished().thenRunAsync(
                                     () -> reply.complete(accepted.response()), call.loop());
                         } else {

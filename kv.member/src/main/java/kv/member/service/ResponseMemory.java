@@ -9,7 +9,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.call.traffic.Stage;
 import kv.store.range.ReadBudget;
 
@@ -91,9 +91,9 @@ public final class ResponseMemory {
     }
 
     private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
-        Call.of(call.call).stages().enter(Stage.WAITING);
+        TrackedCall.of(call.call).stages().enter(Stage.WAITING);
         pool.run(call.call, lane, () -> {
-            Call.of(call.call).stages().enter(Stage.READ);
+            TrackedCall.of(call.call).stages().enter(Stage.READ);
             try {
                 read.accept(call.budget);
                 if (call.budget.mustClose()) {
@@ -130,7 +130,7 @@ public final class ResponseMemory {
     }
 
     private void await(Waiting call, Executor loop, Runnable next) {
-        Call.of(call.call).stages().enter(Stage.WAITING);
+        TrackedCall.of(call.call).stages().enter(Stage.WAITING);
         List<Waiting> cancelled = add(call);
         call.budget.await(loop, () -> {
             remove(call);

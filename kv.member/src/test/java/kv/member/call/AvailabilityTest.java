@@ -36,12 +36,13 @@ class AvailabilityTest {
     }
 
     private Runnable open(ClientCall call, String method) {
-        gate.check(new Call(call, CallOrigin.CLIENT, method, null, Clock.SYSTEM, Trace.NONE));
+        gate.check(
+                new TrackedCall(call, CallOrigin.CLIENT, method, null, Clock.SYSTEM, Trace.NONE));
         return gate.endWithLeader(call, refusal -> ended.add(refusal.code()));
     }
 
     private void admit(ClientCall call, MessageLite request) {
-        gate.check(new Call(call, CallOrigin.CLIENT, "", request, Clock.SYSTEM, Trace.NONE));
+        gate.check(new TrackedCall(call, CallOrigin.CLIENT, "", request, Clock.SYSTEM, Trace.NONE));
     }
 
     private void elections(int count, long fromNs) {

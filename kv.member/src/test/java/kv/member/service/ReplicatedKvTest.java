@@ -21,8 +21,8 @@ import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
-import kv.member.call.Call;
 import kv.member.call.Callers;
+import kv.member.call.TrackedCall;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
@@ -83,7 +83,7 @@ class ReplicatedKvTest {
     @Test
     void tellsTheAuditOfAPhysicalCompactionBeforeItHasFinished() {
         List<String> heard = new ArrayList<>();
-        var call = new Call(ClientCall.unlimited()) {
+        var call = new TrackedCall(ClientCall.unlimited()) {
             @Override
             public void done(MessageLite response) {
                 heard.add("done");

@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.KvException;
 import kv.api.service.CallContext;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.call.audit.LeaseKeys;
 import kv.member.call.traffic.Stage;
 import kv.store.range.ReadBudget;
@@ -30,7 +30,7 @@ public final class PendingProposal implements Runnable {
     /// The response, or a [KvException].
     private Object result;
     /// Null unless a client waits.
-    private Call call;
+    private TrackedCall call;
     /// Null unless the command was applied.
     private ApplyTurn turn;
 
@@ -57,7 +57,7 @@ public final class PendingProposal implements Runnable {
     /// Names the call that waits for the proposal, and adds the proposal's time to it. Called
     /// before the proposal is passed on.
     public void madeBy(CallContext client) {
-        call = Call.of(client);
+        call = TrackedCall.of(client);
         call.stages().enter(Stage.CONSENSUS, startNs);
     }
 

@@ -4,7 +4,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.service.CallContext;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.log.RequestText;
 import kv.member.loop.Clock;
 
@@ -31,7 +31,7 @@ public record RequestMeters(Clock clock, KeyCounts counts, SlowRequests slow) {
     /// @param keys number of keys in the response
     public void range(CallContext call, RangeRequest request, long keys) {
         counts.range();
-        long startNs = Call.of(call).stages().startNs();
+        long startNs = TrackedCall.of(call).stages().startNs();
         long tookNs = clock.nowNs() - startNs;
         if (slow.tells(startNs, tookNs)) {
             slow.tell(tookNs, "read-only range ", RequestText.of(request),

@@ -11,7 +11,7 @@ import kv.api.pb.etcdserverpb.InternalAuthenticateRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.log.Log;
 import kv.member.service.ServiceContext;
@@ -54,7 +54,7 @@ public final class Logins {
     }
 
     void logIn(CallContext call, AuthenticateRequest request, Reply<AuthenticateResponse> reply) {
-        CallContext unnamed = Call.of(call).anonymize();
+        CallContext unnamed = TrackedCall.of(call).anonymize();
         Credentials credentials = Credentials.of(request);
         Optional<PluginLogin> login = plugins.flatMap(callers -> callers.login(request));
         context.reads().linearizable(call, () -> login.ifPresentOrElse(

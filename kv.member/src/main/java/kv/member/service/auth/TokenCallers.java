@@ -6,8 +6,8 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
-import kv.member.call.Call;
 import kv.member.call.Callers;
+import kv.member.call.TrackedCall;
 import kv.member.service.auth.token.Tokens;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
@@ -41,7 +41,7 @@ public final class TokenCallers implements Callers {
         if (!users.enabled()) {
             return Identity.NONE;
         }
-        Identity known = Call.of(call).callerAmong(users);
+        Identity known = TrackedCall.of(call).callerAmong(users);
         if (known != null) {
             return known;
         }

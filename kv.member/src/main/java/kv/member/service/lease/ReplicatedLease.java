@@ -17,7 +17,7 @@ import kv.api.service.LeaseService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.call.audit.LeaseKeys;
 import kv.member.consensus.apply.GrowthCost;
 import kv.member.consensus.command.PendingProposal;
@@ -71,7 +71,7 @@ public final class ReplicatedLease implements LeaseService {
             implements PendingProposal.Waiter {
         @Override
         public void revoking(LeaseKeys keys) {
-            Call.of(call).revoking(keys);
+            TrackedCall.of(call).revoking(keys);
         }
 
         @Override

@@ -18,7 +18,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.service.ClientCall;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.call.Call;
+import kv.member.call.TrackedCall;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.consensus.command.CommandPayload;
@@ -100,7 +100,7 @@ class ApplyLoopTest {
         CommandPayload deletion = CommandPayload.of(command.build());
         List<Object> heard = new ArrayList<>();
         var proposal = new PendingProposal(7, deletion, 0, 1, Runnable::run, new Poor(heard));
-        proposal.madeBy(new Call(ClientCall.unlimited()) {
+        proposal.madeBy(new TrackedCall(ClientCall.unlimited()) {
             @Override
             public void done(MessageLite response) {
                 heard.add(((TxnResponse) response).getResponses(0).getResponseDeleteRange()

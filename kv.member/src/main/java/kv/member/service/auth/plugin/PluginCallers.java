@@ -12,8 +12,8 @@ import kv.api.service.CallContext;
 import kv.api.spi.authentication.Credential;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.authentication.Verdict;
-import kv.member.call.Call;
 import kv.member.call.Callers;
+import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.member.service.auth.token.Tokens;
 import kv.store.auth.Account;
@@ -62,7 +62,7 @@ public final class PluginCallers implements Callers {
     @Override
     public Identity of(CallContext call) {
         AuthState now = users.get();
-        Identity known = Call.of(call).callerAmong(now);
+        Identity known = TrackedCall.of(call).callerAmong(now);
         if (known != null) {
             return known;
         }

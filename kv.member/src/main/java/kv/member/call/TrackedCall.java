@@ -18,7 +18,7 @@ import kv.store.auth.AuthState;
 
 /// One call from its arrival to its end: who makes it, and where its time goes. The [Gate] creates
 /// it, and the service gets it as its context. One thread at a time has it.
-public class Call implements CallContext, ClientLimits.Use {
+public class TrackedCall implements CallContext, ClientLimits.Use {
 
     private final CallContext context;
     private final CallOrigin origin;
@@ -34,8 +34,8 @@ public class Call implements CallContext, ClientLimits.Use {
     private LeaseKeys leaseKeys = LeaseKeys.NONE;
     private boolean recorded;
 
-    Call(CallContext context, CallOrigin origin, String method, MessageLite request, Clock clock,
-            Trace trace) {
+    TrackedCall(CallContext context, CallOrigin origin, String method, MessageLite request,
+            Clock clock, Trace trace) {
         this.context = context;
         this.origin = origin;
         this.method = method;
@@ -45,14 +45,14 @@ public class Call implements CallContext, ClientLimits.Use {
     }
 
     /// A call that has passed no gate, so that nobody reads its notes.
-    protected Call(CallContext context) {
+    protected TrackedCall(CallContext context) {
         this(context, CallOrigin.PROCESS, "", null, Clock.SYSTEM, Trace.NONE);
     }
 
     /// The call that a service has as its context. Only the member's own tasks pass another
     /// context.
-    public static Call of(CallContext context) {
-        return context instanceof Call call ? call : new Call(context);
+    public static TrackedCall of(CallContext context) {
+        return context instanceof TrackedCall call ? call : new TrackedCall(context);
     }
 
     /// What a client gets for an exception: a refusal as it is, any other as an internal error.
@@ -72,7 +72,7 @@ public class Call implements CallContext, ClientLimits.Use {
     }
 
     /// Makes further checks ignore the call's token and certificate.
-    public final Call anonymize() {
+    public final TrackedCall anonymize() {
         anonymous = true;
         return this;
     }

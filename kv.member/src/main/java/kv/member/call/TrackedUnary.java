@@ -15,7 +15,7 @@ import kv.member.call.traffic.Traffic;
 /// A call with one response.
 ///
 /// @param <R> the response message
-final class UnaryCall<R extends MessageLite> extends Call implements Reply<R> {
+final class TrackedUnary<R extends MessageLite> extends TrackedCall implements Reply<R> {
 
     /// A smaller response is sent too quickly to be worth a look at the clock.
     private static final int TIMED_BYTES = 16 << 10;
@@ -34,7 +34,7 @@ final class UnaryCall<R extends MessageLite> extends Call implements Reply<R> {
     private long responseKeys;
     private long tookNs;
 
-    UnaryCall(Entrance entrance, CallContext context, String method, MessageLite request,
+    TrackedUnary(Entrance entrance, CallContext context, String method, MessageLite request,
             Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
         super(context, entrance.origin(), method, request, entrance.gate().clock(),
                 entrance.trace(context, method, false));

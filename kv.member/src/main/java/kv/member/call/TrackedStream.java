@@ -16,7 +16,7 @@ import kv.member.call.traffic.Traffic;
 /// for the prefix of the latest request with a key.
 ///
 /// @param <R> the response message
-final class StreamingCall<R extends MessageLite> extends Call implements ReplyStream<R> {
+final class TrackedStream<R extends MessageLite> extends TrackedCall implements ReplyStream<R> {
 
     /// Responses are counted in portions of this size, because one event may go to many streams.
     private static final int PORTION_BYTES = 4 << 10;
@@ -35,7 +35,7 @@ final class StreamingCall<R extends MessageLite> extends Call implements ReplySt
     /// Confined to the thread that sends.
     private long uncountedBytes;
 
-    StreamingCall(Entrance entrance, CallContext context, String method, ReplyStream<R> reply) {
+    TrackedStream(Entrance entrance, CallContext context, String method, ReplyStream<R> reply) {
         super(context, entrance.origin(), method, null, entrance.gate().clock(),
                 entrance.trace(context, method, true));
         this.gate = entrance.gate();
