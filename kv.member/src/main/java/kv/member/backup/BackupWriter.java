@@ -93,11 +93,6 @@ public final class BackupWriter implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-backup";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         final int work = parts.jobs().turn();
         nextNs = nowNs + STEP_NS;

@@ -75,11 +75,6 @@ public final class Availability implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-gate";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         if (nextCheckNs == 0) {
             nextCheckNs = nowNs + electionNs;

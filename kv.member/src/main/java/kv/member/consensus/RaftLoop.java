@@ -135,11 +135,6 @@ public final class RaftLoop implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-raft";
-    }
-
-    @Override
     public void onStart() {
         if (timing.campaignAtStart()) {
             node.campaign();

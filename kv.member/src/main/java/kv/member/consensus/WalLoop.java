@@ -124,11 +124,6 @@ public final class WalLoop implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-wal";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         int taken = tasks.drain(MAX_WRITES, this::take);
         if (taken > 0) {

@@ -1,11 +1,8 @@
 package kv.member.loop;
 
-/// An event loop that owns some state. A thread calls [#doWork] repeatedly. All methods except
-/// [#roleName()] run on that thread, so the state needs no locks.
+/// An event loop that owns some state. A thread calls [#doWork] repeatedly. All methods run on that
+/// thread, so the state needs no locks.
 public interface Loop {
-
-    /// Name of the loop's role, such as `kvd-raft`; part of the thread's name.
-    String roleName();
 
     /// Called once before the first [#doWork].
     default void onStart() {

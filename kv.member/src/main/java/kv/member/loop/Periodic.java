@@ -35,11 +35,6 @@ public final class Periodic implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-periodic";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         if (nextNs == Long.MAX_VALUE) {
             nextNs = nowNs + delayNs;

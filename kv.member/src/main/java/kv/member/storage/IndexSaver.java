@@ -75,11 +75,6 @@ public final class IndexSaver implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-index";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         deadlineNs = Long.MAX_VALUE;
         if (attempt == null) {

@@ -50,11 +50,6 @@ public final class AutoCompactor implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-compactor";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         int work = outcomes.drain(1, Runnable::run);
         if (!started) {

@@ -61,11 +61,6 @@ public final class FileVerification implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-verification";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         boolean first = nextStepNs == Long.MAX_VALUE;
         if (!first && nextStepNs - nowNs > 0) {

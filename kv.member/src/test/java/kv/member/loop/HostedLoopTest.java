@@ -104,11 +104,6 @@ class HostedLoopTest {
         }
 
         @Override
-        public String roleName() {
-            return "tasks";
-        }
-
-        @Override
         public int doWork(long nowNs) {
             if (nowNs >= deadlineNs) {
                 deadlineNs = Long.MAX_VALUE;

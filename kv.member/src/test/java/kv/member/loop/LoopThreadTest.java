@@ -30,11 +30,6 @@ class LoopThreadTest {
         }
 
         @Override
-        public String roleName() {
-            return "telling";
-        }
-
-        @Override
         public void onStart() {
             starts.incrementAndGet();
         }

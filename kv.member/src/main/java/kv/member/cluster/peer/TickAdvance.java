@@ -32,11 +32,6 @@ public final class TickAdvance implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-tick-advance";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         if (endNs == 0) {
             endNs = nowNs + PATIENCE_NS;

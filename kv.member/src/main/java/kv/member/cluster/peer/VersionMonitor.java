@@ -49,11 +49,6 @@ public final class VersionMonitor implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-version";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         long leading = leadingTerm.getAsLong();
         if (leading != term || nowNs - askedNs >= INTERVAL_NS) {

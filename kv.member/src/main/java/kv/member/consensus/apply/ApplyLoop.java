@@ -141,11 +141,6 @@ public final class ApplyLoop implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-apply";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         int work = applyEntries(nowNs);
         work += confirmed.drain(Integer.MAX_VALUE, waiting::add);

@@ -109,11 +109,6 @@ public final class EngineLoop implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-engine";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         long startNs = meter.start();
         int work = committer.doWork(durableLogIndex);

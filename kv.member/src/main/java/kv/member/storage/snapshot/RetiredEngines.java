@@ -41,11 +41,6 @@ public final class RetiredEngines implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-engine-retired";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         int work = added.drain(1, state -> waiting.add(new Retired(state, nowNs)));
         while (!waiting.isEmpty() && over(waiting.peek(), nowNs)) {

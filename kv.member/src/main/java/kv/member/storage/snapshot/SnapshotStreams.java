@@ -97,11 +97,6 @@ public final class SnapshotStreams implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-engine-snapshots";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         if (watched.isEmpty() || nowNs < nextLookNs) {
             return 0;

@@ -95,11 +95,6 @@ public final class RevisionSampler implements Loop {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-timeline";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         // The revision is read last, so that it covers what these two have shown.
         boolean answered = read != null && read.isDone();

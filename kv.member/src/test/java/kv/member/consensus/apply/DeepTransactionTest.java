@@ -104,11 +104,6 @@ class DeepTransactionTest {
             Callable<Object> task) implements Loop {
 
         @Override
-        public String roleName() {
-            return "once";
-        }
-
-        @Override
         public int doWork(long nowNs) {
             if (done.isDone()) {
                 return 0;

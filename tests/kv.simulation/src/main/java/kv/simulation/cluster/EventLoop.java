@@ -21,11 +21,6 @@ final class EventLoop implements Loop, Executor {
     }
 
     @Override
-    public String roleName() {
-        return "event-loop";
-    }
-
-    @Override
     public int doWork(long nowNs) {
         int work = tasks.size();
         for (int n = 0; n < work; n++) {

@@ -140,11 +140,6 @@ public final class LeaseLoop implements Loop, LeaseListener {
     }
 
     @Override
-    public String roleName() {
-        return "kvd-lease";
-    }
-
-    @Override
     public int doWork(long turnNs) {
         nowNs = turnNs - timing.originNs();
         if (timers.firstExpiryNs() != DeadlineQueue.NEVER) {
