@@ -26,6 +26,8 @@ final class RequestsTrial {
     private static final int CLIENTS = 100;
     private static final int CONNECTIONS = 12;
     private static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
+    /// The keys that are read. They are fewer, because all are written first.
+    private static final KeySpace READ = new KeySpace(10_000, 64, 256);
 
     @Option(names = "--idle", description = "Measured seconds of the idle cluster, after as many"
             + " others.", defaultValue = "10")
@@ -118,7 +120,7 @@ final class RequestsTrial {
 
     private static void fill(Site site, ServerCluster cluster) {
         try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
-            new BulkLoad(clients, site.turn().progress()).keys(KEYS);
+            new BulkLoad(clients, site.turn().progress()).keys(READ);
         }
     }
 
@@ -129,8 +131,9 @@ final class RequestsTrial {
 
     private Site.Spent load(
             Site site, ServerCluster cluster, Operation operation, int perSecond, Duration warmup) {
+        KeySpace space = operation == Operation.PUT ? KEYS : READ;
         LoadPlan plan = new LoadPlan(
-                operation, KEYS, CLIENTS, perSecond, warmup, Duration.ofSeconds(durationS));
+                operation, space, CLIENTS, perSecond, warmup, Duration.ofSeconds(durationS));
         double[] before = new double[1];
         try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
             LoadResult result = LoadRun.of(clients, plan, () -> before[0] = cluster.cpuSeconds());
