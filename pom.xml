@@ -54,9 +54,10 @@
     <module>tests/kv.simulation</module>
     <module>bench</module>
     <module>jlink</module>
+    <module>tests/kv.harness</module>
+    <module>tests/kv.promises</module>
     <module>tests/kv.house</module>
     <module>tests/kv.integration</module>
-    <module>tests/kv.promises</module>
   </modules>
 
   <properties>
@@ -233,7 +234,7 @@
       <dependency><groupId>kvd</groupId><artifactId>kv.simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kvd-image</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>kvd</groupId><artifactId>kv.integration</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.harness</artifactId><version>${project.version}</version></dependency>
 
       <dependency>
         <groupId>com.google.protobuf</groupId>

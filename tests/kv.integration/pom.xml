@@ -25,6 +25,11 @@
       <artifactId>kvd-image</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.harness</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Built after all other modules, so that the servers of these tests have the machine alone. -->
     <dependency>
       <groupId>kvd</groupId>
@@ -109,18 +114,6 @@
 
   <build>
     <plugins>
-      <!-- kv.promises also uses the classes that start and call the image's programs. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

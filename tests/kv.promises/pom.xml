@@ -23,8 +23,7 @@
     <!-- Starts and calls the programs of the image. -->
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.integration</artifactId>
-      <type>test-jar</type>
+      <artifactId>kv.harness</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Modules whose exported packages are compared. -->
@@ -80,16 +79,6 @@
       <artifactId>gson</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -98,7 +87,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>3</forkCount>
+          <!-- The tests of kv.integration run at the same time. -->
+          <forkCount>2</forkCount>
           <environmentVariables>
             <KVD_JVM_OPTS>${kvd.test.compiler}</KVD_JVM_OPTS>
             <KVSH_JVM_OPTS>${kvd.test.compiler}</KVSH_JVM_OPTS>

@@ -26,13 +26,14 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.Thread", "stop", "not supported by the JVM: stop a loop through its own"
                     + " flag"),
             ban("java.lang.System", "exit", "only the main programs may exit: throw an exception",
-                    "kv.daemon.*", "kv.shell.Main*", "kv.bench.*", "kv.simulation.*"),
+                    "kv.daemon.*", "kv.shell.Main*", "kv.bench.*", "kv.simulation.*",
+                    "kv.harness.SuccessiveServers"),
             ban("java.lang.Runtime", "exit", "only the main programs may exit: throw an exception"),
             ban("java.lang.Runtime", "halt", "skips the orderly stop: throw an exception",
                     "kv.tck.CrashingWriter"),
             ban("java.lang.System", "out", "only command-line programs print: log through"
                     + " System.Logger",
-                    "kv.daemon.*", "kv.simulation.*", "kv.tck.*"),
+                    "kv.daemon.*", "kv.simulation.*", "kv.tck.*", "kv.harness.SuccessiveServers"),
             ban("java.lang.System", "err", "only command-line programs print: log through"
                     + " System.Logger",
                     "kv.daemon.*", "kv.shell.*",
@@ -43,7 +44,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "*Clock$*"),
             ban("java.lang.System", "nanoTime", "use an injected Clock, so that tests control time",
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*",
-                    "kv.tck.PauseCheck", "kv.shell.*",
+                    "kv.tck.PauseCheck", "kv.shell.*", "kv.harness.Await",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),
             ban("java.lang.Throwable", "printStackTrace", "log through System.Logger, and say what"
                     + " failed", "kv.member.log.RecordHandler", "kv.junit.MemberLog"),
@@ -64,9 +65,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "use an injected random generator, so that tests can seed it"),
             ban("java.util.concurrent.Executors", "newCachedThreadPool", "creates unlimited"
                     + " threads: use a fixed number, or virtual threads for blocking calls"),
-            ban("java.net.URI", "getHost", URLS, "kv.simulation.*", "kv.bench.*"),
-            ban("java.net.URI", "getPort", URLS, "kv.bench.*"),
-            ban("java.net.URI", "get*Authority", URLS, "kv.bench.*"),
+            ban("java.net.URI", "getHost", URLS, "kv.simulation.*", "kv.bench.*", "kv.harness.*"),
+            ban("java.net.URI", "getPort", URLS, "kv.bench.*", "kv.harness.*"),
+            ban("java.net.URI", "get*Authority", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*UserInfo", URLS),
             ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemNames"),
             ban("java.net.InetAddress", "get*HostName", NAMES, "kv.net.dns.SystemNames"),

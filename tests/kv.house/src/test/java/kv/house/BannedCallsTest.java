@@ -6,6 +6,7 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,8 @@ class BannedCallsTest {
 
     /// A reference from the class `user` to a method or field of the type `owner`.
     private record Use(String user, String owner, String member, String descriptor) { }
+
+    private static final Pattern LAUNCH = Pattern.compile("ProcessBuilder|getRuntime\\(\\)\\.exec");
 
     private static final List<Use> USES = Repository.modules().stream()
             .flatMap(module -> module.classes().stream())
@@ -75,6 +78,19 @@ class BannedCallsTest {
                         References.name(model) + " calls " + call));
             }
         }
+        findings.assertNone();
+    }
+
+    /// Reads the sources, because these modules are compiled after this one.
+    @Test
+    void onlyTheHarnessStartsProcessesForTestsOfTheImage() {
+        Findings findings = new Findings("start a program with kv.harness.Command, and a server"
+                + " with kv.harness.Member");
+        Source.ALL.stream()
+                .filter(source -> source.module().name().matches("tests/kv.(integration|promises)"))
+                .forEach(source -> findings.addIf(
+                        Repository.lines(source.file()).stream().anyMatch(LAUNCH.asPredicate()),
+                        Repository.name(source.file())));
         findings.assertNone();
     }
 

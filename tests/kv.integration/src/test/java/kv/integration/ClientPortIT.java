@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import kv.integration.program.RunningServer;
+import kv.harness.Member;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,14 +27,16 @@ class ClientPortIT {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final int CONNECTIONS = 200;
 
-    private RunningServer server;
+    private Member server;
+    private URI url;
     private RawConnection client;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        server = RunningServer.start(folder,
+        server = Member.kvd(folder).start(
                 "--listen-client-urls", "http://127.0.0.1:0,http://[::1]:0",
                 "--advertise-client-urls", "http://127.0.0.1:0");
+        url = server.process().listeners("client").getFirst();
         client = connect();
         assertOthersAreServed();
     }
@@ -48,7 +50,7 @@ class ClientPortIT {
     }
 
     private RawConnection connect() throws IOException {
-        return new RawConnection(server.clientUrl());
+        return new RawConnection(url);
     }
 
     private void assertOthersAreServed() throws IOException {
@@ -134,7 +136,7 @@ class ClientPortIT {
 
     @Test
     void alsoListensOnIpv6() throws IOException {
-        URI six = server.clientUrls().getLast();
+        URI six = server.process().listeners("client").getLast();
         assertEquals("[::1]", six.getHost());
         try (RawConnection connection = new RawConnection(six)) {
             String answer = connection.send(VERSION).readResponse();

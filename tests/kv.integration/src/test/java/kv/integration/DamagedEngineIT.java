@@ -3,17 +3,14 @@ package kv.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.Stream;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Member;
+import kv.harness.Outcome;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,20 +26,16 @@ class DamagedEngineIT {
     void isReportedAndNotServed(String engine, String ending, @TempDir Path directory)
             throws IOException {
         String flag = "--storage-engine=" + engine;
-        try (RunningServer server = RunningServer.start(directory, flag);
-                Rpc rpc = new Rpc(server.clientUrl())) {
+        try (Member server = Member.kvd(directory).start(flag)) {
             byte[] value = new byte[VALUE_BYTES];
             new Random(1).nextBytes(value);
-            rpc.unary("etcdserverpb.KV/Put", PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("key"))
-                    .setValue(ByteString.copyFrom(value))
-                    .build(), PutResponse.getDefaultInstance());
+            server.rpc().put("key", value);
         }
         Path damaged = longest(directory.resolve("member").resolve(engine), ending);
         byte[] bytes = Files.readAllBytes(damaged);
         bytes[bytes.length / 2] ^= 4;
         Files.write(damaged, bytes);
-        FailedStart start = FailedStart.of(directory, flag);
+        Outcome start = Member.kvd(directory).run(flag);
         assertEquals(1, start.exitCode(), start.output());
         assertTrue(start.output().contains(damaged.toString()), start.output());
     }

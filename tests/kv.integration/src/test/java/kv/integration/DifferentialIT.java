@@ -19,12 +19,11 @@ import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
-import kv.integration.program.RealEtcd;
-import kv.integration.program.RunningServer;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import kv.integration.wire.Differences;
 import kv.integration.wire.RandomRequests;
 import kv.integration.wire.RandomRequests.Asked;
-import kv.integration.wire.Rpc;
 import kv.integration.wire.Saved;
 import kv.integration.wire.WatchedPair;
 import org.junit.jupiter.api.Test;
@@ -58,10 +57,10 @@ class DifferentialIT {
         int told = 0;
         for (int episode = 0; episode < EPISODES; episode++) {
             Path folder = Files.createDirectory(directory.resolve("episode" + episode));
-            try (RealEtcd etcd = RealEtcd.start(folder.resolve("etcd"));
-                    RunningServer kvd = RunningServer.start(folder.resolve("kvd"));
-                    Rpc theirs = new Rpc(etcd.clientUrl());
-                    Rpc ours = new Rpc(kvd.clientUrl())) {
+            try (Member etcd = Member.etcd(folder.resolve("etcd")).start();
+                    Member kvd = Member.kvd(folder.resolve("kvd")).start()) {
+                Rpc theirs = etcd.rpc();
+                Rpc ours = kvd.rpc();
                 WatchedPair watched = new WatchedPair(
                         new SplittableRandom(seed + episode), isOld(), theirs, ours);
                 play(new RandomRequests(seed + episode, isOld()), watched, theirs, ours)

@@ -11,7 +11,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import kv.integration.program.RunningServer;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,10 +25,10 @@ class DroppedPluginIT {
 
     @Test
     void servesTheClientPort(@TempDir Path folder) throws Exception {
-        Path image = RunningServer.copyOfImage(folder.resolve("elsewhere"));
+        Image image = Image.BUILT.copyTo(folder.resolve("elsewhere"));
         Path plugin = Files.createDirectories(image.resolve("plugins/echo"));
         Files.copy(jar(), plugin.resolve("echo.jar"));
-        try (RunningServer server = RunningServer.startFrom(image, folder.resolve("data"));
+        try (Member server = Member.of(Program.kvd(image), folder.resolve("data")).start();
                 HttpClient http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1).build()) {
             URI echo = server.clientUrl().resolve("/echo/there?answer=42");
@@ -36,13 +38,9 @@ class DroppedPluginIT {
                     HttpResponse.BodyHandlers.ofString());
             assertEquals(200, answer.statusCode());
             assertEquals("POST /echo/there\nanswer=42\n\nhello", answer.body());
-            assertTrue(plan(server).contains("sample-echo"), plan(server));
+            String plan = server.process().awaitLine("\"start-up plan\"");
+            assertTrue(plan.contains("sample-echo"), plan);
         }
-    }
-
-    private static String plan(RunningServer server) {
-        return server.log().stream().filter(line -> line.contains("\"start-up plan\""))
-                .findFirst().orElseThrow();
     }
 
     private static Path jar() throws IOException {

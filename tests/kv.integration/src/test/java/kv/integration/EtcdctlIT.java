@@ -5,17 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.ExternalProgram;
-import kv.integration.program.RunningServer;
-import org.junit.jupiter.api.AfterAll;
+import kv.harness.Command;
+import kv.harness.Member;
+import kv.harness.Outcome;
+import kv.harness.Program;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -29,20 +27,14 @@ class EtcdctlIT {
 
     @TempDir
     private static Path directory;
-    private static RunningServer server;
-    private static Path etcdctl;
+    @AutoClose
+    private static Member server;
+    private static Command etcdctl;
 
     @BeforeAll
     static void start() throws IOException {
-        etcdctl = ExternalProgram.require("etcdctl", "etcd-client");
-        server = RunningServer.start(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (server != null) {
-            server.close();
-        }
+        server = Member.kvd(directory).start();
+        etcdctl = Program.etcdctl(server.clientUrl().getAuthority());
     }
 
     @Test
@@ -92,7 +84,7 @@ class EtcdctlIT {
     @Order(5)
     void compacts() throws IOException {
         assertEquals("compacted revision 5\n", run("compaction", "5", "--physical"));
-        Outcome old = outcome("", "get", "foo", "--rev=3");
+        Outcome old = etcdctl.run("get", "foo", "--rev=3");
         assertEquals(1, old.exitCode());
         assertTrue(old.err().contains("required revision has been compacted"), old.err());
     }
@@ -101,8 +93,8 @@ class EtcdctlIT {
     @Order(6)
     void reportsItsStatus() throws IOException {
         assertTrue(run("endpoint", "status").contains(", 3.7.1, "));
-        Outcome health = outcome("", "endpoint", "health");
-        assertTrue((health.out() + health.err()).contains("is healthy"), health.toString());
+        Outcome health = etcdctl.run("endpoint", "health");
+        assertTrue(health.output().contains("is healthy"), health.toString());
         assertTrue(run("endpoint", "hashkv").startsWith(
                 server.clientUrl().getAuthority() + ", "));
         assertTrue(run("member", "list").contains(", started, default, "));
@@ -146,7 +138,7 @@ class EtcdctlIT {
     void watchesFromARevision() throws IOException {
         String first = run("put", "seen", "first", "-w", "json");
         run("put", "seen", "second");
-        Outcome outcome = outcome("", "watch", "seen", "--prev-kv",
+        Outcome outcome = etcdctl.run("watch", "seen", "--prev-kv",
                 "--rev=" + first.replaceAll(".*\"revision\":(\\d+).*\\s", "$1"), "--", "sh", "-c",
                 "test \"$ETCD_WATCH_VALUE\" != '\"second\"'");
         assertTrue(outcome.out().startsWith("PUT\nseen\nfirst\n"), outcome.toString());
@@ -157,12 +149,11 @@ class EtcdctlIT {
     @Order(10)
     void servesUnixSockets(@TempDir Path directory) throws IOException {
         Path socket = directory.resolve("kvd.sock");
-        try (RunningServer other = RunningServer.start(directory.resolve("data"),
-                "--listen-client-urls=http://127.0.0.1:0,unix://" + socket)) {
-            Etcdctl through = new Etcdctl(URI.create("unix://" + socket));
-            assertEquals(new Etcdctl.Outcome(0, "OK\n"), through.run("put", "socket", "file"));
-            assertEquals(new Etcdctl.Outcome(0, "socket\nfile\n"),
-                    new Etcdctl(other.clientUrl()).run("get", "socket"));
+        try (Member other = Member.kvd(directory.resolve("data"))) {
+            other.start("--listen-client-urls=" + other.clientUrl() + ",unix://" + socket);
+            Command through = Program.etcdctl("unix://" + socket);
+            assertEquals(new Outcome(0, "OK\n", ""), through.run("put", "socket", "file"));
+            assertEquals("socket\nfile\n", other.etcdctl().succeed("get", "socket"));
         }
         assertFalse(Files.exists(socket));
     }
@@ -172,26 +163,8 @@ class EtcdctlIT {
     }
 
     private static String runWith(String input, String... arguments) throws IOException {
-        Outcome outcome = outcome(input, arguments);
+        Outcome outcome = etcdctl.reading(input).run(List.of(arguments));
         assertEquals(0, outcome.exitCode(), outcome.toString());
         return outcome.out();
-    }
-
-    private static Outcome outcome(String input, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(etcdctl.toString(),
-                "--endpoints=" + server.clientUrl().getAuthority(), "--command-timeout=20s"));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("ETCDCTL_API", "3");
-        Process process = builder.start();
-        try (var stdin = process.outputWriter()) {
-            stdin.write(input);
-        }
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Outcome(process.onExit().join().exitValue(), out, err);
-    }
-
-    private record Outcome(int exitCode, String out, String err) {
     }
 }

@@ -6,7 +6,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,11 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import kv.integration.program.ServerHost;
+import kv.harness.HostedMember;
 import kv.integration.wire.Differences;
 import kv.integration.wire.Replay;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,20 +36,8 @@ class GoldenReplayIT {
     private static final long PACE_MS = 1_800;
     private static final int ATTEMPTS = 5;
 
-    private static ServerHost host;
-
     @TempDir
     private Path directory;
-
-    @BeforeAll
-    static void startHost(@TempDir Path logs) throws IOException {
-        host = ServerHost.start(logs.resolve("servers.log"));
-    }
-
-    @AfterAll
-    static void stopHost() {
-        host.close();
-    }
 
     /// The recordings to repeat. Those of random requests run only in the long profile, because
     /// [DifferentialIT] always sends random requests.
@@ -114,8 +99,9 @@ class GoldenReplayIT {
         int compared = 0;
         long pauseMs = 0;
         long tookNs;
-        URI server = host.startServer(directory.resolve("run-" + attempt), flags(head, engine));
-        try (var replay = new Replay(server)) {
+        try (var server = HostedMember.start(directory.resolve("run-" + attempt),
+                        "--storage-engine=" + engine, flags(head));
+                var replay = new Replay(server.clientUrl())) {
             long startNs = System.nanoTime();
             Differences differences = Differences.of(scenario, head, replay.saved());
             for (String line : lines.subList(1, lines.size())) {
@@ -136,19 +122,15 @@ class GoldenReplayIT {
                 }
             }
             tookNs = System.nanoTime() - startNs;
-        } finally {
-            host.stopServer();
         }
         intended.keySet().forEach(step -> unexpected.add("there is no step " + step));
         return new Run(compared, unexpected, pauseMs, TimeUnit.NANOSECONDS.toMillis(tookNs));
     }
 
-    /// Returns the flags of the recorded server, without the default name, and adds the one for the
-    /// storage engine.
-    private static String[] flags(JsonObject head, String engine) {
-        return Stream.concat(Stream.of("--storage-engine=" + engine),
-                head.getAsJsonArray("flags").asList().stream().map(JsonElement::getAsString)
-                        .filter(flag -> !flag.startsWith("--name="))).toArray(String[]::new);
+    /// Returns the flags of the recorded server, without the default name.
+    private static List<String> flags(JsonObject head) {
+        return head.getAsJsonArray("flags").asList().stream().map(JsonElement::getAsString)
+                .filter(flag -> !flag.startsWith("--name=")).toList();
     }
 
     /// Reads the steps with an intended difference, and the reason for each.

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -13,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Outcome;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,7 @@ class ImageIT {
     @ParameterizedTest
     @ValueSource(strings = {"kvd", "kvsh"})
     void startsWithTheAotCache(String program) throws Exception {
-        assertTrue(Files.size(RunningServer.image().resolve("lib/" + program + ".aot")) > 0);
+        assertTrue(Files.size(Image.BUILT.resolve("lib/" + program + ".aot")) > 0);
         assertFalse(version(program, "-Xmx300m").isEmpty());
     }
 
@@ -95,7 +96,7 @@ class ImageIT {
         List<String> output = lines(Map.of("ETCD_MEMORY_LIMIT", variable == null ? "" : variable,
                 "KVD_JVM_OPTS", "-XX:MaxRAM=2g -XshowSettings:properties -Xlog:gc+init:stdout:none"
                         + " --dry-run"),
-                "sh", "-c", "\"$0\" $1 2>&1", RunningServer.image().resolve("bin/kvd").toString(),
+                "sh", "-c", "\"$0\" $1 2>&1", Image.BUILT.resolve("bin/kvd"),
                 flags.replace("FILE", file.toString())).stream().map(String::strip).toList();
         assertTrue(output.contains("kvd.memory.megabytes = " + memory), output::toString);
         assertTrue(output.contains("Heap Max Capacity: " + (heap < 1024 ? heap + "M" : "1G")),
@@ -105,8 +106,8 @@ class ImageIT {
     @Test
     void runsThroughASymbolicLink() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("shell"),
-                RunningServer.image().resolve("bin/kvsh"));
-        assertEquals(VERSIONS.get("kvsh"), lines(Map.of(), link.toString(), "version"));
+                Image.BUILT.resolve("bin/kvsh"));
+        assertEquals(VERSIONS.get("kvsh"), lines(Map.of(), link, "version"));
     }
 
     /// Relative paths depend on it. root may list every folder, unless it gives that right up.
@@ -118,8 +119,8 @@ class ImageIT {
         String limited = Files.isReadable(folder)
                 ? "setpriv --bounding-set=-dac_override,-dac_read_search" : "";
         List<String> output = lines(Map.of("JDK_JAVA_OPTIONS", "-XshowSettings:properties"),
-                "sh", "-c", "cd \"$0\" && " + limited + " \"$1\" $2 2>&1", folder.toString(),
-                RunningServer.image().resolve("bin/" + program).toString(), argument);
+                "sh", "-c", "cd \"$0\" && " + limited + " \"$1\" $2 2>&1", folder,
+                Image.BUILT.resolve("bin/" + program), argument);
         assertEquals(List.of("user.dir = " + folder.toRealPath()), output.stream()
                 .map(String::strip).filter(line -> line.startsWith("user.dir")).toList());
     }
@@ -130,25 +131,25 @@ class ImageIT {
         for (String locale : List.of("C", "xx_YY.UTF-8", "de_DE.ISO-8859-1")) {
             assertEquals(VERSIONS.get("kvsh"), lines(Map.of("LC_ALL", locale), "sh", "-c",
                     "\"$0\" version --cacert \"$(printf 'gr\\303\\274n')\"",
-                    RunningServer.image().resolve("bin/kvsh").toString()));
+                    Image.BUILT.resolve("bin/kvsh")));
         }
     }
 
     @Test
     void containsOneNativeLibraryOfRocksDb() throws IOException {
-        try (Stream<Path> files = Files.walk(RunningServer.image().resolve("lib"))) {
+        try (Stream<Path> files = Files.walk(Image.BUILT.resolve("lib"))) {
             assertEquals(1, files.filter(file -> file.toString().contains("rocksdbjni")).count());
         }
     }
 
     @Test
     void containsALicenceForEachLibrary() throws IOException {
-        Path legal = RunningServer.image().resolve("legal");
+        Path legal = Image.BUILT.resolve("legal");
         try (Stream<Path> parts = Files.list(legal)) {
             List<Path> without = parts.filter(part -> !hasFile(part)).toList();
             assertEquals(List.of(), without);
         }
-        assertTrue(Files.readString(RunningServer.image().resolve("LICENSE"))
+        assertTrue(Files.readString(Image.BUILT.resolve("LICENSE"))
                 .contains("Apache License"));
     }
 
@@ -164,19 +165,15 @@ class ImageIT {
     private static List<String> version(String program, String options) throws Exception {
         String variable = program.equals("kvd") ? "KVD_JVM_OPTS" : "KVSH_JVM_OPTS";
         return lines(Map.of(variable, options),
-                RunningServer.image().resolve("bin/" + program).toString(),
+                Image.BUILT.resolve("bin/" + program),
                 program.equals("kvd") ? "--version" : "version");
     }
 
-    /// Runs a program and returns the lines of its standard output.
-    private static List<String> lines(Map<String, String> environment, String... command)
-            throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().putAll(environment);
-        Process process = builder.start();
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), out);
-        return out.lines().toList();
+    /// Runs a program, which must succeed, and returns the lines of its standard output.
+    private static List<String> lines(Map<String, String> environment, Object... command)
+            throws IOException {
+        Outcome outcome = Command.of(command).set(environment).run();
+        outcome.succeeded();
+        return outcome.out().lines().toList();
     }
 }

@@ -3,27 +3,21 @@ package kv.integration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Await;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,12 +43,12 @@ class KillIT {
         System.out.println("KillIT: " + engine + ", seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < rounds; round++) {
-            try (RunningServer server = RunningServer.start(directory, flag)) {
+            try (Member server = Member.kvd(directory).start(flag)) {
                 check(server, "seed " + seed + ", round " + round);
                 loadAndKill(server, round, random.nextInt(MAX_LIFE_MS));
             }
         }
-        try (RunningServer server = RunningServer.start(directory, flag)) {
+        try (Member server = Member.kvd(directory).start(flag)) {
             check(server, "seed " + seed + ", at the end");
         }
         assertTrue(acknowledged.size() > rounds, "too few writes were acknowledged");
@@ -62,16 +56,14 @@ class KillIT {
                 + " writes were acknowledged in " + rounds + " server starts");
     }
 
-    private void loadAndKill(RunningServer server, int round, int lifeMs) throws IOException {
-        try (Rpc rpc = new Rpc(server.clientUrl());
-                ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+    private void loadAndKill(Member server, int round, int lifeMs) {
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int client = 0; client < CLIENTS; client++) {
                 String prefix = round + "/" + client + "/";
-                clients.execute(() -> putUntilRefused(rpc, prefix));
+                clients.execute(() -> putUntilRefused(server.rpc(), prefix));
             }
-            CompletableFuture.delayedExecutor(lifeMs, TimeUnit.MILLISECONDS)
-                    .execute(() -> server.process().destroyForcibly());
-            server.process().onExit().join();
+            Await.pause(lifeMs);
+            server.kill();
         }
     }
 
@@ -80,19 +72,17 @@ class KillIT {
             String key = prefix + n;
             sent.add(key);
             try {
-                PutResponse answer = rpc.unary("etcdserverpb.KV/Put", PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8("value of " + key))
-                        .build(), PutResponse.getDefaultInstance());
-                acknowledged.put(key, answer.getHeader().getRevision());
+                acknowledged.put(key, rpc.put(key, "value of " + key));
             } catch (StatusRuntimeException killed) {
                 return;
             }
         }
     }
 
-    private void check(RunningServer server, String when) throws IOException {
-        List<KeyValue> history = history(server);
+    private void check(Member server, String when) {
+        List<KeyValue> history = server.rpc().range(Rpc.allKeys()
+                .setSortTarget(RangeRequest.SortTarget.MOD)
+                .setSortOrder(RangeRequest.SortOrder.ASCEND)).getKvsList();
         for (int i = 0; i < history.size(); i++) {
             KeyValue kv = history.get(i);
             String key = kv.getKey().toStringUtf8();
@@ -105,17 +95,5 @@ class KillIT {
             assertTrue(revision - 2 < history.size(), when + ": lost " + key);
             assertEquals(key, history.get((int) (revision - 2)).getKey().toStringUtf8(), when);
         });
-    }
-
-    private static List<KeyValue> history(RunningServer server) throws IOException {
-        try (Rpc rpc = new Rpc(server.clientUrl())) {
-            RangeResponse all = rpc.unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFrom(new byte[1]))
-                    .setRangeEnd(ByteString.copyFrom(new byte[1]))
-                    .setSortTarget(RangeRequest.SortTarget.MOD)
-                    .setSortOrder(RangeRequest.SortOrder.ASCEND)
-                    .build(), RangeResponse.getDefaultInstance());
-            return new ArrayList<>(all.getKvsList());
-        }
     }
 }

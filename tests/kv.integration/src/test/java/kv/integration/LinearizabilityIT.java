@@ -10,13 +10,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import kv.integration.program.RunningServer;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import kv.integration.wire.Changes;
 import kv.integration.wire.History;
 import kv.integration.wire.History.Change;
 import kv.integration.wire.ObservedEvents;
 import kv.integration.wire.RecordingClient;
-import kv.integration.wire.Rpc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// it. So must the events of another watcher, which continued after each kill and must have
 /// received every event once and in order. `-Dkvd.lives=N` sets the number of server starts,
 /// `-Dkvd.seed=N` repeats the random choices.
+@Tag("long")
 @Timeout(600)
 class LinearizabilityIT {
 
@@ -45,11 +47,11 @@ class LinearizabilityIT {
         System.out.println("LinearizabilityIT: seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int life = 0; life < LIVES; life++) {
-            try (RunningServer server = RunningServer.start(directory)) {
+            try (Member server = Member.kvd(directory).start()) {
                 loadAndKill(server, random);
             }
         }
-        try (RunningServer server = RunningServer.start(directory)) {
+        try (Member server = Member.kvd(directory).start()) {
             List<Change> changes = Changes.of(server.clientUrl());
             List<String> contradictions = history.violations(changes);
             contradictions.addAll(told.violations(changes));
@@ -59,19 +61,18 @@ class LinearizabilityIT {
         }
     }
 
-    private void loadAndKill(RunningServer server, SplittableRandom random)
+    private void loadAndKill(Member server, SplittableRandom random)
             throws IOException, InterruptedException {
         life = new CountDownLatch(random.nextInt(MIN_ANSWERS, MAX_ANSWERS));
-        try (Rpc rpc = new Rpc(server.clientUrl());
-                ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+        Rpc rpc = server.rpc();
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             told.goOn(rpc);
             for (int client = 0; client < CLIENTS; client++) {
                 SplittableRandom choices = random.split();
                 clients.execute(() -> askUntilRefused(rpc, choices));
             }
             life.await();
-            server.process().destroyForcibly();
-            server.process().onExit().join();
+            server.kill();
         }
     }
 

@@ -14,11 +14,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import kv.integration.program.RunningServer;
-import org.junit.jupiter.api.AfterAll;
+import kv.harness.Image;
+import kv.harness.Member;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,13 +29,15 @@ class TlsIT {
     @TempDir
     private static Path directory;
 
-    private static RunningServer server;
+    @AutoClose
+    private static Member server;
+    private static URI url;
     private static Path certificate;
 
     @BeforeAll
     static void startServer() throws IOException {
         Path data = directory.resolve("data");
-        server = RunningServer.start(data,
+        server = Member.kvd(data).start(
                 "--listen-client-urls=https://127.0.0.1:0",
                 "--advertise-client-urls=https://127.0.0.1:0",
                 "--auto-tls",
@@ -43,17 +45,12 @@ class TlsIT {
                 "--initial-advertise-peer-urls=https://127.0.0.1:0",
                 "--initial-cluster=default=https://127.0.0.1:0",
                 "--peer-auto-tls");
+        url = server.process().listeners("client").getFirst();
         certificate = data.resolve("fixtures/client/cert.pem");
-    }
-
-    @AfterAll
-    static void stopServer() {
-        server.close();
     }
 
     @Test
     void servesHttp() throws Exception {
-        URI url = server.clientUrl();
         assertEquals("https", url.getScheme());
         try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .sslContext(trust()).build()) {
@@ -85,14 +82,8 @@ class TlsIT {
         assertTrue(refusal.contains("(Issuer), which is not among the authorities"), refusal);
     }
 
-    private static String kvsh(String... arguments) throws Exception {
-        List<String> command = new java.util.ArrayList<>(List.of(
-                RunningServer.image().resolve("bin/kvsh").toString(),
-                "--endpoints=" + server.clientUrl(), "--command-timeout=30s"));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes()).strip();
-        process.waitFor();
-        return output;
+    private static String kvsh(Object... arguments) throws IOException {
+        return Image.BUILT.kvsh().with("--endpoints", url, "--command-timeout=30s").run(arguments)
+                .output().strip();
     }
 }

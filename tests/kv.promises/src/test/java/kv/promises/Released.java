@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
-import kv.integration.program.RunningServer;
+import kv.harness.Member;
 
 /// Reads the record of the released versions in `tests/golden/released`, and compares with it.
 /// With `-Dkvd.record=true`, a comparison first records what it has found. Stateless.
@@ -98,11 +98,10 @@ final class Released {
     /// Restores a data directory as `data` in the folder, and starts a server on it.
     ///
     /// @param name the directory's name, in the form `data/RELEASE/ENGINE-CASE`
-    static RunningServer start(String name, Path folder, String... flags) throws IOException {
+    static Member start(String name, Path folder, String... flags) throws IOException {
         String engine = name.substring(name.lastIndexOf('/') + 1, name.indexOf('-'));
-        return RunningServer.start(unpack(name, folder.resolve("data")),
-                Stream.concat(Stream.of("--storage-engine", engine), Arrays.stream(flags))
-                        .toArray(String[]::new));
+        return Member.kvd(unpack(name, folder.resolve("data")))
+                .start("--storage-engine", engine, List.of(flags));
     }
 
     /// Unpacks a data directory or a backup.

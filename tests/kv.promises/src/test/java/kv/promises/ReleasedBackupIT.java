@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Image;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,30 +39,21 @@ class ReleasedBackupIT {
             throws IOException {
         List<String> backup = new ArrayList<>(access);
         backup.add(Released.unpack(name, folder.resolve("backup")).toUri().toString());
-        run("verify", backup);
-        try (RunningServer server = restore(backup, "end")) {
+        Image.BUILT.kvd().succeed("backup", "verify", backup);
+        try (Member server = restore(backup, "end")) {
             Served.assertWhole(name, server);
         }
         backup.add(earlier);
-        try (RunningServer server = restore(backup, "earlier");
-                Rpc client = new Rpc(server.clientUrl())) {
+        try (Member server = restore(backup, "earlier")) {
             assertEquals(Served.recorded(name).old(),
-                    Served.keys(client).stream().map(Served.Row::of).toList());
+                    Served.keys(server.rpc()).stream().map(Served.Row::of).toList());
         }
     }
 
-    private RunningServer restore(List<String> backup, String directory) throws IOException {
+    private Member restore(List<String> backup, String directory) throws IOException {
         Path data = folder.resolve(directory);
-        run("restore", backup, "--data-dir=" + data, "--bump-revision=0");
-        return RunningServer.start(data);
-    }
-
-    private static void run(String command, List<String> backup, String... more)
-            throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("backup", command));
-        arguments.addAll(backup);
-        arguments.addAll(List.of(more));
-        Program kvd = Program.run("kvd", Map.of(), "", arguments);
-        assertEquals(0, kvd.exitCode(), kvd.output());
+        Image.BUILT.kvd()
+                .succeed("backup", "restore", backup, "--data-dir=" + data, "--bump-revision=0");
+        return Member.kvd(data).start();
     }
 }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
-import kv.integration.program.Await;
-import kv.integration.program.RunningServer;
+import kv.harness.Await;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,11 +29,12 @@ class ReleasedCallsIT {
     @Test
     void callsAreAnsweredAuditedAndCounted() throws Exception {
         Path backup = Files.createDirectory(folder.resolve("backup"));
-        try (RunningServer server = RunningServer.start(folder.resolve("data"),
+        Member member = Member.kvd(folder.resolve("data"));
+        try (Member server = member.start(
                 "--bcrypt-cost=4", "--enable-v2", "--audit-writes", "--metrics=extensive",
                 "--backup-url=" + backup.toUri(), "--verify-files-interval=1h",
                 "--warning-unary-request-duration=1ns",
-                "--auto-tls", "--listen-client-urls=http://127.0.0.1:0,https://localhost:0");
+                "--auto-tls", "--listen-client-urls", member.clientUrl() + ",https://localhost:0");
                 Script script = new Script(server.clientUrl())) {
             List<String> outcomes = script.play();
             Await.until("the last lease has expired",
@@ -51,7 +52,7 @@ class ReleasedCallsIT {
 
     @Test
     void ordinaryWritesAreNotAuditedByDefault() throws Exception {
-        try (RunningServer server = RunningServer.start(folder.resolve("data"),
+        try (Member server = Member.kvd(folder.resolve("data")).start(
                 "--bcrypt-cost=4", "--enable-v2");
                 Script script = new Script(server.clientUrl())) {
             script.play();
@@ -67,7 +68,7 @@ class ReleasedCallsIT {
                 .toList();
     }
 
-    private static List<String> counts(RunningServer server) throws Exception {
+    private static List<String> counts(Member server) throws Exception {
         return Http.get(server.clientUrl().resolve("/metrics")).body().lines()
                 .filter(COUNT.asMatchPredicate()).sorted().toList();
     }

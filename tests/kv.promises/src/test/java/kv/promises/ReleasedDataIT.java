@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import kv.integration.program.RunningServer;
+import kv.harness.Member;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @MethodSource("directories")
     void isServedWhole(String name, @TempDir Path folder) throws IOException {
-        try (RunningServer server = Released.start(name, folder)) {
+        try (Member server = Released.start(name, folder)) {
             Served.assertWhole(name, server);
         }
     }

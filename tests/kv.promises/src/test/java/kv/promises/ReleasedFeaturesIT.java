@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Image;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class ReleasedFeaturesIT {
 
     @Test
     void usersLogInAndKeepTheirPermissions() throws Exception {
-        try (RunningServer server = Released.start(USERS, folder)) {
+        try (Member server = Released.start(USERS, folder)) {
             URI url = server.clientUrl();
             String app = token(url, "app", "app-password");
             String editor = token(url, "editor", "changed-password");
@@ -91,8 +91,8 @@ class ReleasedFeaturesIT {
 
     @Test
     void savedKeyIndexIsLoaded() throws IOException {
-        try (RunningServer server = Released.start(INDEX, folder)) {
-            String log = String.join("\n", server.log());
+        try (Member server = Released.start(INDEX, folder)) {
+            String log = server.log();
             assertTrue(log.contains("loaded the saved key index"), log);
             Served.assertWhole(INDEX, server);
         }
@@ -102,7 +102,7 @@ class ReleasedFeaturesIT {
     void v2KeysAreServed() throws Exception {
         JsonObject expected = Released.json(V2).getAsJsonObject("v2");
         assertFalse(expected.isEmpty());
-        try (RunningServer server = Released.start(V2, folder, "--enable-v2")) {
+        try (Member server = Released.start(V2, folder, "--enable-v2")) {
             for (String path : expected.keySet()) {
                 // The remaining time of a key changes; its `expiration` does not.
                 String body = Http.get(server.clientUrl().resolve("/v2/keys" + path)).body()
@@ -115,7 +115,7 @@ class ReleasedFeaturesIT {
 
     @Test
     void memberThatCameFromEtcdCanStillGoBack() throws Exception {
-        try (RunningServer server = Released.start(TAKEOVER, folder)) {
+        try (Member server = Released.start(TAKEOVER, folder)) {
             Served.assertWhole(TAKEOVER, server);
             assertEquals("3.4.0", Http.json(Http.get(server.clientUrl().resolve("/version")))
                     .get("etcdcluster").getAsString());
@@ -130,7 +130,7 @@ class ReleasedFeaturesIT {
     @Test
     void limitsTimesAndAuditRecordsAreKept() throws Exception {
         JsonObject recorded = Released.json(LIMITS);
-        try (RunningServer server = Released.start(LIMITS, folder)) {
+        try (Member server = Released.start(LIMITS, folder)) {
             URI url = server.clientUrl();
             assertEquals(recorded.get("limits"), report(url, "limits").get("limits"));
             assertEquals(recorded.get("records"), report(url, "audit").get("records"));
@@ -156,14 +156,11 @@ class ReleasedFeaturesIT {
     @MethodSource("exports")
     void exportIsImported(String release) throws IOException {
         String name = "export/" + release;
-        try (RunningServer server = RunningServer.start(folder.resolve("data"));
-                Rpc client = new Rpc(server.clientUrl())) {
-            Program shell = Program.run("kvsh", Map.of(), "",
-                    List.of("--endpoints", server.clientUrl().toString(),
-                            "import", Released.file(name + ".jsonl").toString()));
-            assertEquals(0, shell.exitCode(), shell.output());
+        try (Member server = Member.kvd(folder.resolve("data")).start()) {
+            Image.BUILT.kvsh().succeed("--endpoints", server.clientUrl(),
+                    "import", Released.file(name + ".jsonl"));
 
-            var keys = Served.keys(client);
+            var keys = Served.keys(server.rpc());
             assertEquals(new Gson().fromJson(Released.json(name), Map.class),
                     keys.stream().map(Served.Row::of).collect(Collectors.toMap(
                             Served.Row::key, row -> Objects.toString(row.value(), ""))));

@@ -8,9 +8,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import kv.integration.program.RunningServer;
+import kv.harness.Image;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,13 +23,12 @@ class ReleasedPluginsIT {
 
     @Test
     void anOldStoragePluginServes() throws IOException {
-        String[] flags = {"--plugin-dir=" + install("a178949"), "--storage-engine=filetree"};
+        try (Member server = Member.kvd(folder.resolve("data"))
+                .with("--plugin-dir=" + install("a178949"), "--storage-engine=filetree")) {
+            server.start().rpc().put("key", "value");
+            server.stop();
 
-        try (RunningServer server = RunningServer.start(folder.resolve("data"), flags)) {
-            KeyClient.put(server, "key", "value");
-        }
-        try (RunningServer server = RunningServer.start(folder.resolve("data"), flags)) {
-            assertEquals("value", KeyClient.get(server, "key"));
+            assertEquals("value", server.start().rpc().get("key"));
         }
     }
 
@@ -41,18 +39,19 @@ class ReleasedPluginsIT {
         Path plugins = install("d9b154be");
         Files.copy(Released.onClassPath("pcollections"), plugins.resolve("journal/library.jar"));
         String ports = "registry.folder=" + folder.resolve("ports");
-        String[] flags = {"--plugin-dir=" + plugins, "--plugin-option=" + ports,
-            "--storage-engine=journal", "--listen-client-urls=http://127.0.0.1:0,registry://m1"};
-
-        try (RunningServer server = RunningServer.start(folder.resolve("data"), flags)) {
-            assertEquals(new Program(0, "OK\n"), Program.run("kvsh",
-                    Map.of("ETCD_PLUGIN_DIR", plugins.toString(), "ETCD_PLUGIN_OPTION", ports), "",
-                    List.of("--endpoints=registry://m1", "--dial-timeout=30s",
-                            "--command-timeout=30s", "put", "key", "hello")));
+        try (Member server = Member.kvd(folder.resolve("data"))) {
+            server.with("--plugin-dir", plugins, "--plugin-option", ports,
+                    "--storage-engine=journal",
+                    "--listen-client-urls", server.clientUrl() + ",registry://m1").start();
+            assertEquals("OK\n", Image.BUILT.kvsh()
+                    .set("ETCD_PLUGIN_DIR", plugins).set("ETCD_PLUGIN_OPTION", ports)
+                    .succeed("--endpoints=registry://m1", "--dial-timeout=30s",
+                            "--command-timeout=30s", "put", "key", "hello"));
             assertEquals("GET /echo/there\nanswer=42",
                     Http.get(server.clientUrl().resolve("/echo/there?answer=42")).body().strip());
-        }
-        try (RunningServer server = RunningServer.start(folder.resolve("data"), flags)) {
+
+            server.stop();
+            server.start();
             assertEquals("value hello\n", exchange(server.clientUrl(), "get key\n"));
         }
     }

@@ -8,7 +8,6 @@ import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +15,10 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,13 +46,10 @@ class ReleasedSurfaceIT {
     @ParameterizedTest
     @ValueSource(strings = {"flags", "former-flags", "unset-flags"})
     void flagsAreAccepted(String list) throws IOException {
-        List<String> arguments = new ArrayList<>(recorded(list));
-        arguments.add("--version");
-        Program all = Program.run("kvd", Map.of(), "", arguments);
-        assertEquals(0, all.exitCode(), all.output());
+        Command kvd = Image.BUILT.kvd().with(recorded(list), "--version");
 
-        arguments.add("--no-flag-at-all");
-        assertEquals(2, Program.run("kvd", Map.of(), "", arguments).exitCode());
+        kvd.succeed();
+        assertEquals(2, kvd.run("--no-flag-at-all").exitCode());
     }
 
     /// The server logs which environment variables it uses, and then fails to start because of its
@@ -61,7 +60,7 @@ class ReleasedSurfaceIT {
         Map<String, String> environment = variables(list);
         String file = Files.createFile(folder.resolve("file")).toString();
         environment.put("ETCD_DATA_DIR", file);
-        Program start = Program.run("kvd", environment, "", List.of());
+        Outcome start = Image.BUILT.kvd().set(environment).run();
         assertEquals(1, start.exitCode(), start.output());
         List<String> unused = environment.keySet().stream().sorted()
                 .filter(name -> !start.output().contains("\"variable-name\":\"" + name + '"'))
@@ -85,7 +84,7 @@ class ReleasedSurfaceIT {
         List<String> variables = recorded("kvsh-variables");
         Map<String, String> environment = variables.stream().map(line -> line.split("="))
                 .collect(Collectors.toMap(words -> words[0], words -> words[1]));
-        String output = Program.run("kvsh", environment, "", List.of("version")).output();
+        String output = Image.BUILT.kvsh().set(environment).run("version").output();
         // Lists are printed in brackets.
         List<String> used = output.replaceAll("[\\[\\]]", "").lines().toList();
         assertEquals(List.of(), variables.stream().filter(line -> !used.contains(line)).toList(),
@@ -94,11 +93,11 @@ class ReleasedSurfaceIT {
 
     @Test
     void pathsAndMetricsAreServed(@TempDir Path folder) throws Exception {
-        try (RunningServer server = RunningServer.start(folder.resolve("data"),
+        try (Member server = Member.kvd(folder.resolve("data")).start(
                 "--listen-metrics-urls", ANY_PORT, "--listen-admin-urls", ANY_PORT,
                 "--enable-v2", "--enable-pprof")) {
-            KeyClient.put(server, "key", "value");
-            assertEquals("value", KeyClient.get(server, "key"));
+            server.rpc().put("key", "value");
+            assertEquals("value", server.rpc().get("key"));
             assertAll(
                     () -> compare("paths", Surface.paths(server, recorded("paths"))),
                     () -> compare("console-api", Surface.consoleCalls(server)),
@@ -135,8 +134,7 @@ class ReleasedSurfaceIT {
     @ValueSource(strings = {"version", "-h", "completion bash", "completion zsh",
         "completion fish", "completion powershell", "check --help", "plugins --help"})
     void commandsWithoutOptionsSucceed(String command) throws IOException {
-        Program kvd = Program.run("kvd", Map.of(), "", List.of(command.split(" ")));
-        assertEquals(0, kvd.exitCode(), kvd.output());
+        Image.BUILT.kvd().succeed(List.of(command.split(" ")));
     }
 
     private static SortedSet<String> commands(String list) throws IOException {

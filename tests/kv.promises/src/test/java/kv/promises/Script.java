@@ -26,7 +26,7 @@ import kv.api.pb.etcdserverpb.AuthenticateResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.v3electionpb.CampaignRequest;
 import kv.api.pb.v3lockpb.LockRequest;
-import kv.integration.wire.Rpc;
+import kv.harness.Rpc;
 
 /// Makes the calls of `calls/script.txt`. A line is `CALLER TARGET REQUEST => OUTCOME`:
 ///

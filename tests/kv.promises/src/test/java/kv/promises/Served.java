@@ -28,11 +28,10 @@ import kv.api.pb.etcdserverpb.LeaseLeasesResponse;
 import kv.api.pb.etcdserverpb.LeaseStatus;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Member;
+import kv.harness.Rpc;
 
 /// All data of a server, in the form in which it is recorded beside each data directory.
 ///
@@ -83,14 +82,13 @@ record Served(long revision, List<Row> kvs, List<Row> old, long hashkv, Set<Long
     }
 
     /// Fails unless the server has all recorded data, and accepts a write.
-    static void assertWhole(String name, RunningServer server) throws IOException {
+    static void assertWhole(String name, Member server) throws IOException {
         Served expected = recorded(name);
-        try (Rpc client = new Rpc(server.clientUrl())) {
-            assertEquals(expected, of(client));
-            client.unary("etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(ALL).build(),
-                    PutResponse.getDefaultInstance());
-            assertEquals(expected.revision() + 1, range(client, 0).getHeader().getRevision());
-        }
+        Rpc client = server.rpc();
+        assertEquals(expected, of(client));
+        client.unary("etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(ALL).build(),
+                PutResponse.getDefaultInstance());
+        assertEquals(expected.revision() + 1, range(client, 0).getHeader().getRevision());
     }
 
     /// Returns all current keys.
@@ -134,9 +132,7 @@ record Served(long revision, List<Row> kvs, List<Row> old, long hashkv, Set<Long
     }
 
     private static RangeResponse range(Rpc client, long revision) {
-        return client.unary("etcdserverpb.KV/Range",
-                RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setRevision(revision)
-                        .build(), RangeResponse.getDefaultInstance());
+        return client.range(Rpc.allKeys().setRevision(revision));
     }
 
     private static List<Row> rows(RangeResponse range) {

@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.TestCertificate;
+import kv.harness.Certificate;
+import kv.harness.Member;
+import kv.harness.Program;
 import kv.integration.wire.Replay;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,22 +23,18 @@ class AccessIT {
 
     @Test
     void allowsWhatEtcdAllows(@TempDir Path directory) throws Exception {
-        TestCertificate own = TestCertificate.create(directory, "server", "O=kvd");
-        TestCertificate alice = TestCertificate.create(directory, "alice", "CN=alice");
+        Certificate own = Certificate.selfSigned(directory.resolve("server.pem"), "/O=kvd");
+        Certificate alice = Certificate.selfSigned(directory.resolve("alice.pem"), "/CN=alice");
         Path trusted = Files.writeString(directory.resolve("trusted.pem"),
-                Files.readString(own.certificate()) + Files.readString(alice.certificate()));
+                Files.readString(own.file()) + Files.readString(alice.file()));
         Path key = Files.writeString(directory.resolve("key"), AccessTable.KEY);
         List<String> expected = AccessTable.lines();
         List<String> got = new ArrayList<>(List.of(expected.getFirst()));
-        try (ClusterMember member = member(directory)) {
-            URI url = URI.create(member.client().toString().replace("http:", "https:"));
-            member.start("--initial-cluster=" + ClusterMember.initialCluster(List.of(member)),
-                    "--listen-client-urls=" + url, "--advertise-client-urls=" + url,
-                    "--cert-file=" + own.certificate(), "--key-file=" + own.key(),
-                    "--client-cert-auth", "--trusted-ca-file=" + trusted,
-                    "--auth-token=jwt,sign-method=HS256,priv-key=" + key, "--bcrypt-cost=4");
-            Await.until("the member is ready",
-                    () -> member.log().contains("ready to serve client requests"));
+        Program program = Program.givenEtcd().orElse(Program.KVD);
+        try (Member member = Member.of(program, directory.resolve("data")).withTls(own)) {
+            URI url = member.start("--client-cert-auth", "--trusted-ca-file=" + trusted,
+                    "--auth-token=jwt,sign-method=HS256,priv-key=" + key, "--bcrypt-cost=4")
+                    .clientUrl();
             try (Replay server = Replay.secure(url, own, own);
                     Replay certified = Replay.secure(url, own, alice)) {
                 List<String> tokens = AccessTable.tokens(AccessTable.prepare(server));
@@ -62,10 +58,5 @@ class AccessIT {
             row.add(AccessTable.call(clients.getFirst(), columns[0], columns[1], token));
         }
         return String.join("\t", row);
-    }
-
-    private static ClusterMember member(Path directory) throws IOException {
-        return System.getProperty("kvd.etcd", "").isEmpty()
-                ? ClusterMember.kvd("kvd", directory) : ClusterMember.etcd("etcd", directory);
     }
 }

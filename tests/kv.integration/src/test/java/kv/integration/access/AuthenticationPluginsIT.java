@@ -29,11 +29,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.api.spi.authentication.AuthenticatorProvider;
+import kv.harness.Await;
+import kv.harness.Certificate;
+import kv.harness.Member;
 import kv.integration.console.ConsoleClient;
-import kv.integration.program.Await;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.RunningServer;
-import kv.integration.program.TestCertificate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,35 +53,34 @@ class AuthenticationPluginsIT {
     private KeyPair key;
     private HttpsServer issuer;
     private Path data;
-    private RunningServer server;
+    private Member server;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2_048);
         key = generator.generateKeyPair();
-        TestCertificate certificate = TestCertificate.create(folder, "issuer", "CN=issuer");
+        var certificate = Certificate.selfSigned(folder.resolve("issuer.pem"), "/CN=issuer");
         startIssuer(certificate);
         data = folder.resolve("data");
-        server = RunningServer.start(data, "--bcrypt-cost=4", "--enable-v2",
+        server = Member.kvd(data).start("--bcrypt-cost=4", "--enable-v2",
                 "--listen-admin-urls=http://127.0.0.1:0",
                 "--plugin-dir=" + EntrancesIT.pluginIn(folder.resolve("plugins"),
                         AuthenticatorProvider.class, DirectoryPlugin.class),
                 "--plugin-option=oidc.issuer=" + issuerUrl(), "--plugin-option=oidc.audiences=kvd",
-                "--plugin-option=oidc.ca-file=" + certificate.certificate());
+                "--plugin-option=oidc.ca-file=" + certificate.file());
         for (String command : List.of("user add root:secret", "user add oidc:ann --no-password",
                 "user add oidc:admin --no-password", "user add dir-bob:unused", "role add app",
                 "role grant-permission app readwrite app/ --prefix", "user grant-role oidc:ann app",
                 "user grant-role oidc:admin root", "user grant-role dir-bob app", "auth enable")) {
-            Etcdctl.Outcome outcome = new Etcdctl(server.clientUrl()).run(command.split(" "));
-            assertEquals(0, outcome.exitCode(), outcome.output());
+            server.etcdctl().succeed(List.of(command.split(" ")));
         }
         String token = token("ann", 600);
-        Await.until("the issuer's keys are fetched", () -> new Etcdctl(server.clientUrl())
+        Await.until("the issuer's keys are fetched", () -> server.etcdctl()
                 .run("--user", "oidc", "--password", token, "get", "app/a").exitCode() == 0);
     }
 
-    private void startIssuer(TestCertificate certificate) throws Exception {
+    private void startIssuer(Certificate certificate) throws Exception {
         issuer = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         issuer.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
         // One document serves for the discovery and as the set of keys.
@@ -129,7 +127,7 @@ class AuthenticationPluginsIT {
 
     private void assertPut(String expected, String user, String password, String name)
             throws IOException {
-        String output = new Etcdctl(server.clientUrl())
+        String output = server.etcdctl()
                 .run("--user", user, "--password", password, "put", name, "value").output();
         assertTrue(output.strip().endsWith(expected), output);
     }
@@ -149,7 +147,7 @@ class AuthenticationPluginsIT {
     }
 
     private void assertNotRecorded(String secret) throws IOException {
-        assertFalse(String.join("\n", server.log()).contains(secret));
+        assertFalse(server.log().contains(secret));
         try (Stream<Path> files = Files.list(data.resolve("member/wal"))) {
             Path wal = files.filter(file -> file.toString().endsWith(".wal")).findAny().get();
             try (InputStream in = Files.newInputStream(wal)) {

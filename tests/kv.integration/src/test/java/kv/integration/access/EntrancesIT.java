@@ -26,9 +26,10 @@ import java.util.stream.Stream;
 import kv.api.method.Method;
 import kv.api.method.Methods;
 import kv.api.spi.http.HttpHandlerProvider;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Running;
 import kv.integration.console.ConsoleClient;
-import kv.integration.program.RunningProgram;
-import kv.integration.program.RunningServer;
 import kv.integration.wire.Replay;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,8 +54,8 @@ class EntrancesIT {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private RunningServer server;
-    private RunningProgram proxy;
+    private Member server;
+    private Running proxy;
     private Replay grpc;
     private List<String[]> rows;
     private List<String> tokens;
@@ -69,12 +70,12 @@ class EntrancesIT {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         Path key = Files.writeString(folder.resolve("key"), AccessTable.KEY);
-        server = RunningServer.start(folder.resolve("data"), "--storage-engine=heap",
+        server = Member.kvd(folder.resolve("data")).start("--storage-engine=heap",
                 "--enable-v2", "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
                 "--plugin-dir=" + pluginIn(folder.resolve("plugins"),
                         HttpHandlerProvider.class, CallingPlugin.class),
                 "--auth-token=jwt,sign-method=HS256,priv-key=" + key);
-        proxy = RunningProgram.start("started gRPC proxy", "grpc-proxy", "start",
+        proxy = Image.BUILT.kvd().start("grpc-proxy", "start",
                 "--listen-addr=127.0.0.1:0", "--endpoints=" + server.clientUrl(),
                 "--advertise-client-url=");
         grpc = new Replay(server.clientUrl());
@@ -132,7 +133,7 @@ class EntrancesIT {
     void everyEntranceOfTheV3ApiRespondsAsEtcd() throws Exception {
         var web = new HttpEntrances(http, server.clientUrl());
         List<String> wrong = new ArrayList<>();
-        try (Replay proxied = new Replay(proxy.url())) {
+        try (Replay proxied = new Replay(proxy.awaitUrl("started gRPC proxy"))) {
             List<Entrance> entrances = List.of(
                     new Entrance("gRPC", _ -> true, over(grpc)),
                     new Entrance("JSON", HttpEntrances::inGateway, web::json),

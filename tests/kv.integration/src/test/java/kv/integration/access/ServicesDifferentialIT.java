@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.RealEtcd;
+import kv.harness.Cluster;
+import kv.harness.Program;
 import kv.integration.wire.Differences;
 import kv.integration.wire.RandomCalls;
 import kv.integration.wire.Replay;
@@ -44,13 +43,13 @@ class ServicesDifferentialIT {
     void respondsLikeEtcd(@TempDir Path directory) throws IOException, InterruptedException {
         assumeFalse(System.getProperty("kvd.etcd", "").isEmpty(), "needs -Dkvd.etcd=PATH");
         long seed = Long.getLong("kvd.seed", System.nanoTime());
-        System.out.println("ServicesDifferentialIT: etcd " + RealEtcd.version() + ", seed " + seed
+        System.out.println("ServicesDifferentialIT: " + Program.etcd() + ", seed " + seed
                 + ", " + EPISODES + " episodes of " + CALLS + " calls, members: " + MEMBERS);
         List<String> found = new ArrayList<>();
         for (int episode = 0; episode < EPISODES; episode++) {
-            Path folder = Files.createDirectory(directory.resolve("episode" + episode));
-            try (Cluster theirs = Cluster.start(folder, false);
-                    Cluster ours = Cluster.start(folder, true)) {
+            Path folder = directory.resolve("episode" + episode);
+            try (Side theirs = Side.start(folder.resolve("etcd"), Program.etcd());
+                    Side ours = Side.start(folder.resolve("kvd"), Program.KVD)) {
                 play(new RandomCalls(seed + episode, MEMBERS > 1), theirs, ours)
                         .ifPresent(found::add);
             }
@@ -58,7 +57,7 @@ class ServicesDifferentialIT {
         assertEquals(List.of(), found, "seed " + seed);
     }
 
-    private static Optional<String> play(RandomCalls calls, Cluster theirs, Cluster ours)
+    private static Optional<String> play(RandomCalls calls, Side theirs, Side ours)
             throws IOException, InterruptedException {
         Differences differences = Differences.of("random", MASKS, new Saved());
         for (int n = 0; n < CALLS; n++) {
@@ -78,30 +77,16 @@ class ServicesDifferentialIT {
     }
 
     /// The members of one program.
-    private record Cluster(List<ClusterMember> members, List<Replay> clients)
-            implements AutoCloseable {
+    private record Side(Cluster cluster, List<Replay> clients) implements AutoCloseable {
 
         private static final JsonObject READ = JsonParser.parseString("""
                 {"rpc": "etcdserverpb.KV/Range", "req": {"key": "YQ=="}}""").getAsJsonObject();
 
-        static Cluster start(Path folder, boolean kvd) throws IOException {
-            List<ClusterMember> members = new ArrayList<>();
-            for (int i = 0; i < MEMBERS; i++) {
-                String name = (kvd ? "kvd" : "etcd") + i;
-                members.add(kvd ? ClusterMember.kvd(name, folder)
-                        : ClusterMember.etcd(name, folder));
-            }
-            String initial = ClusterMember.initialCluster(members);
-            for (ClusterMember member : members) {
-                member.start("--initial-cluster", initial, "--bcrypt-cost=4");
-            }
+        static Side start(Path folder, Program program) throws IOException {
+            Cluster cluster = new Cluster(folder, "--bcrypt-cost=4").add(MEMBERS, program).start();
             Saved saved = new Saved();
-            List<Replay> clients = new ArrayList<>();
-            for (ClusterMember member : members) {
-                member.awaitLeader();
-                clients.add(new Replay(member.client(), saved));
-            }
-            return new Cluster(members, clients);
+            return new Side(cluster, cluster.members().stream()
+                    .map(member -> new Replay(member.clientUrl(), saved)).toList());
         }
 
         /// With several members, a read makes the next one catch up first: etcd refuses tokens that
@@ -117,7 +102,7 @@ class ServicesDifferentialIT {
         @Override
         public void close() {
             clients.forEach(Replay::close);
-            members.forEach(ClusterMember::close);
+            cluster.close();
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
-import kv.integration.program.RunningServer;
+import kv.harness.HostedMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,12 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 class WebSocketsIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private RunningServer server;
+    private HostedMember server;
     private String token = "none";
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        server = RunningServer.start(directory, "--bcrypt-cost=4");
+        server = HostedMember.start(directory, "--bcrypt-cost=4");
         call("auth/user/add", "{'name': 'root', 'password': 'x'}");
         call("auth/user/grant", "{'user': 'root', 'role': 'root'}");
         call("auth/enable", "{}");
@@ -42,7 +42,7 @@ class WebSocketsIT {
     }
 
     @AfterAll
-    void stop() {
+    void stop() throws IOException {
         http.shutdownNow();
         server.close();
     }

@@ -8,14 +8,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
+import kv.harness.Await;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import kv.integration.wire.Changes;
 import kv.integration.wire.History;
 import kv.integration.wire.History.Change;
 import kv.integration.wire.ObservedEvents;
 import kv.integration.wire.RecordingClient;
-import kv.integration.wire.Rpc;
 
 /// Runs concurrent clients and watchers on a cluster. A client uses one member until a request
 /// fails, and then the next. A watcher changes members from time to time. At the end, all responses
@@ -33,9 +33,9 @@ final class ConcurrentClients implements AutoCloseable {
     private final SplittableRandom random;
     private volatile boolean over;
 
-    ConcurrentClients(List<ClusterMember> members, SplittableRandom random) {
+    ConcurrentClients(List<Member> members, SplittableRandom random) {
         this.members = members.stream()
-                .map(member -> new Rpc(member.client(), PATIENCE_S)).toList();
+                .map(member -> new Rpc(member.clientUrl(), PATIENCE_S)).toList();
         this.watchers = members.stream().map(member -> new ObservedEvents()).toList();
         this.random = random;
     }
@@ -78,9 +78,9 @@ final class ConcurrentClients implements AutoCloseable {
 
     /// Stops the clients, and compares their responses with the final history that a member
     /// returns. Returns a description of each contradiction.
-    List<String> violations(ClusterMember member) throws IOException, InterruptedException {
+    List<String> violations(Member member) throws IOException, InterruptedException {
         close();
-        List<Change> changes = Changes.of(member.client());
+        List<Change> changes = Changes.of(member.clientUrl());
         for (ObservedEvents watcher : watchers) {
             Await.until("a watcher has received " + changes.size() + " changes",
                     () -> watcher.size() >= changes.size());

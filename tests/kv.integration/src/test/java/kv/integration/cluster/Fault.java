@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import kv.integration.program.ClusterMember;
+import kv.harness.Member;
 
 /// Faults that a test can inject into a cluster.
 enum Fault {
@@ -14,9 +14,9 @@ enum Fault {
     KILL {
         @Override
         Recovery inject(FaultyCluster cluster) {
-            ClusterMember victim = cluster.anyone();
+            Member victim = cluster.anyone();
             victim.kill();
-            return () -> cluster.start(victim);
+            return victim::launch;
         }
     },
 
@@ -24,9 +24,9 @@ enum Fault {
     KILL_OF_LEADER {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            ClusterMember victim = cluster.leader();
+            Member victim = cluster.all.leader();
             victim.kill();
-            return () -> cluster.start(victim);
+            return victim::launch;
         }
     },
 
@@ -34,12 +34,8 @@ enum Fault {
     POWER_CUT(false) {
         @Override
         Recovery inject(FaultyCluster cluster) {
-            cluster.members.forEach(ClusterMember::kill);
-            return () -> {
-                for (ClusterMember member : cluster.members) {
-                    cluster.start(member);
-                }
-            };
+            cluster.all.members().forEach(Member::kill);
+            return cluster.all::start;
         }
     },
 
@@ -47,9 +43,9 @@ enum Fault {
     SUSPENSION {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            ClusterMember victim = cluster.anyone();
-            victim.suspend();
-            return victim::resume;
+            Member victim = cluster.anyone();
+            victim.process().signal("STOP");
+            return () -> victim.process().signal("CONT");
         }
     },
 
@@ -66,7 +62,7 @@ enum Fault {
     ISOLATION_OF_LEADER {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            cluster.network.isolate(cluster.leader().name());
+            cluster.network.isolate(cluster.all.leader().name());
             return healing(cluster);
         }
     },
@@ -96,9 +92,9 @@ enum Fault {
     BROKEN_TRIANGLE {
         @Override
         Recovery inject(FaultyCluster cluster) {
-            ClusterMember one = cluster.anyone();
+            Member one = cluster.anyone();
             String first = one.name();
-            String second = cluster.members.stream().filter(member -> member != one)
+            String second = cluster.all.members().stream().filter(member -> member != one)
                     .findFirst().orElseThrow().name();
             boolean both = cluster.random.nextBoolean();
             cluster.network.cut((from, to) -> from.equals(first) && to.equals(second)
@@ -129,10 +125,10 @@ enum Fault {
     SLOW_DISK {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            ClusterMember victim = cluster.anyone();
-            restart(cluster, victim, () -> cluster.withSlowSyncs(
+            Member victim = cluster.anyone();
+            restart(victim, () -> cluster.withSlowSyncs(
                     victim, 100 + cluster.random.nextInt(500)));
-            ClusterMember leader = cluster.leader();
+            Member leader = cluster.all.leader();
             if (leader != victim && cluster.random.nextBoolean()) {
                 try {
                     leader.transferLeadershipTo(victim);
@@ -143,7 +139,7 @@ enum Fault {
                             tooSlow.getMessage());
                 }
             }
-            return () -> restart(cluster, victim, () -> cluster.usually(victim));
+            return () -> restart(victim, () -> cluster.usually(victim));
         }
     },
 
@@ -151,12 +147,12 @@ enum Fault {
     FULL_DISK {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            ClusterMember victim = cluster.onSmallDisk();
+            Member victim = cluster.onSmallDisk();
             cluster.disk.fill();
-            assertEquals(65, cluster.writeUntilItEnds(victim), victim.log());
+            assertEquals(65, cluster.writeUntilItEnds(victim), victim::log);
             return () -> {
-                cluster.disk.free();
-                cluster.start(victim);
+                cluster.disk.resize(FaultyCluster.DISK_SIZE);
+                victim.launch();
             };
         }
     };
@@ -190,11 +186,9 @@ enum Fault {
         return () -> cluster.network.heal(breaks);
     }
 
-    private static void restart(FaultyCluster cluster, ClusterMember member, Runnable meanwhile)
-            throws IOException {
+    private static void restart(Member member, Runnable meanwhile) throws IOException {
         member.kill();
         meanwhile.run();
-        cluster.start(member);
-        member.awaitLeader();
+        member.launch().awaitLeader();
     }
 }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
+import kv.harness.Await;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,9 +36,9 @@ class FaultsIT {
         List<Fault> faults = faults(random);
         try (FaultyCluster cluster = new FaultyCluster(directory, random.split());
                 ConcurrentClients clients =
-                        new ConcurrentClients(cluster.members, random.split())) {
+                        new ConcurrentClients(cluster.all.members(), random.split())) {
             runAll(faults, cluster, clients);
-            List<String> contradictions = clients.violations(cluster.members.getFirst());
+            List<String> contradictions = clients.violations(cluster.all.member(1));
             System.out.println("FaultsIT: " + clients + " in " + ROUNDS + " rounds");
             assertEquals(List.of(), contradictions, "seed " + seed);
         }
@@ -67,12 +67,10 @@ class FaultsIT {
             try {
                 run(fault, cluster, clients);
             } catch (IOException | RuntimeException | AssertionError failed) {
-                for (ClusterMember member : cluster.members) {
-                    System.out.println(member.name() + " logged\n" + member.log());
-                }
+                System.out.println(cluster.all.logs());
                 throw new AssertionError("round " + round + ", " + fault, failed);
             }
-            clients.watchOn(cluster.random.nextInt(cluster.members.size()));
+            clients.watchOn(cluster.random.nextInt(cluster.all.members().size()));
         }
     }
 
@@ -86,12 +84,12 @@ class FaultsIT {
         Await.pause(cluster.random.nextInt(LONGEST_MS));
         long endNs = System.nanoTime();
         recovery.apply();
-        cluster.awaitAgreement();
+        cluster.all.awaitLeader();
         clients.awaitAnswers(ANSWERS);
-        cluster.requireEqual("after " + fault);
+        cluster.all.requireEqualData("after " + fault);
         System.out.printf("FaultsIT: %s for %.1f s, agreed again after %.1f s, leader %s%n", fault,
                 (endNs - startNs) / NS_PER_SECOND, (System.nanoTime() - endNs) / NS_PER_SECOND,
-                cluster.members.stream().filter(ClusterMember::leads)
-                        .map(ClusterMember::name).findFirst().orElse("none"));
+                cluster.all.members().stream().filter(Member::leads)
+                        .map(Member::name).findFirst().orElse("none"));
     }
 }

@@ -1,20 +1,13 @@
 package kv.integration.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.SplittableRandom;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.ExternalProgram;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Member;
 import kv.integration.program.PeerNetwork;
 import kv.integration.program.SmallDisk;
 
@@ -22,109 +15,78 @@ import kv.integration.program.SmallDisk;
 /// disk. Used by one thread.
 final class FaultyCluster implements AutoCloseable {
 
+    static final String DISK_SIZE = "2g";
+
     private static final int SOME_BYTES = 1_000_000;
     private static final int MOST_FILLINGS = 400;
 
-    final List<ClusterMember> members = new ArrayList<>();
+    final Cluster all;
     final PeerNetwork network;
     final SmallDisk disk;
     final SplittableRandom random;
 
+    /// Starts the members. Their logs are truncated early, so that in some runs members that were
+    /// down need a snapshot.
     FaultyCluster(Path directory, SplittableRandom random) throws IOException {
         this.random = random;
         network = new PeerNetwork(random.split());
-        disk = SmallDisk.at(directory.resolve("disk"));
-        for (String name : List.of("m1", "m2", "m3")) {
-            members.add(ClusterMember.kvd(name, name.equals("m3")
-                    ? directory.resolve("disk") : directory).behind(network));
+        all = Cluster.ofThree(directory, "--snapshot-count=500", "--snapshot-catchup-entries=100");
+        disk = new SmallDisk(directory.resolve("disk"), DISK_SIZE);
+        onSmallDisk().with("--data-dir", directory.resolve("disk/m3"));
+        for (Member member : all.members()) {
+            member.advertise(network.door(member.name(), member.listenUrl()));
+            usually(member);
         }
-        usually(onSmallDisk());
-        for (ClusterMember member : members) {
-            start(member);
-        }
-        for (ClusterMember member : members) {
-            member.awaitLeader();
+        for (Member member : all.start().members()) {
             network.introduce(member.id(), member.name());
         }
     }
 
     /// The member on the small disk.
-    ClusterMember onSmallDisk() {
-        return members.getLast();
+    Member onSmallDisk() {
+        return all.member(3);
     }
 
-    ClusterMember anyone() {
-        return members.get(random.nextInt(members.size()));
-    }
-
-    ClusterMember leader() throws IOException {
-        Await.until("somebody leads", () -> members.stream().anyMatch(ClusterMember::leads));
-        return members.stream().filter(ClusterMember::leads).findFirst().orElseThrow();
-    }
-
-    /// Starts a member. In some runs, the log is truncated early, so that members that were down
-    /// need a snapshot.
-    void start(ClusterMember member) throws IOException {
-        member.start("--initial-cluster", ClusterMember.initialCluster(members),
-                "--snapshot-count", "500", "--snapshot-catchup-entries", "100");
+    Member anyone() {
+        return all.member(1 + random.nextInt(3));
     }
 
     /// Removes the changes to the start command of a stopped member.
-    void usually(ClusterMember member) {
-        member.startedThrough(member == onSmallDisk() ? disk.commandPrefix() : List.of());
+    void usually(Member member) {
+        member.launchedBy(kvd -> onItsDisk(member, kvd));
     }
 
     /// Makes each disk sync of a stopped member slower after its next start.
-    void withSlowSyncs(ClusterMember member, int millis) {
-        List<String> command = new ArrayList<>(member == onSmallDisk() ? disk.commandPrefix()
-                : List.of());
-        command.addAll(List.of(ExternalProgram.require("strace", "strace").toString(),
+    void withSlowSyncs(Member member, int millis) {
+        Path strace = ExternalProgram.require("strace", "strace");
+        member.launchedBy(kvd -> onItsDisk(member, kvd.through(strace,
                 "-D", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null",
                 "-e", "trace=fdatasync,fsync",
-                "-e", "inject=fdatasync,fsync:delay_enter=" + millis + "000"));
-        member.startedThrough(command);
+                "-e", "inject=fdatasync,fsync:delay_enter=" + millis + "000")));
+    }
+
+    private Command onItsDisk(Member member, Command command) {
+        return member == onSmallDisk() ? disk.enter(command) : command;
     }
 
     /// Writes until a member exits because its disk is full.
     ///
     /// @return its exit code
-    int writeUntilItEnds(ClusterMember member) throws IOException {
-        byte[] value = new byte[SOME_BYTES];
-        Arrays.fill(value, (byte) 'v');
+    int writeUntilItEnds(Member member) {
+        String value = "v".repeat(SOME_BYTES);
         for (int i = 0; i < MOST_FILLINGS && member.runs(); i++) {
             try {
-                members.get(i % 2).rpc().unary("etcdserverpb.KV/Put", PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("filling" + i))
-                        .setValue(ByteString.copyFrom(value)).build(),
-                        PutResponse.getDefaultInstance());
+                all.member(1 + i % 2).rpc().put("filling" + i, value);
             } catch (StatusRuntimeException betweenLeaders) {
                 // This member does not accept the write; try the next one.
             }
         }
-        return member.awaitEnd();
-    }
-
-    /// Waits until all members follow one leader and accept writes.
-    void awaitAgreement() throws IOException {
-        for (ClusterMember member : members) {
-            member.awaitLeader();
-        }
-        Await.until("all follow one leader", () ->
-                members.stream().mapToLong(ClusterMember::leader).distinct().count() == 1);
-    }
-
-    /// Fails unless all members have the same data.
-    void requireEqual(String when) throws IOException {
-        long revision = members.getFirst().status().getHeader().getRevision();
-        int hash = members.getFirst().hashKv(revision);
-        for (ClusterMember member : members) {
-            assertEquals(hash, member.hashKv(revision), member.name() + " " + when);
-        }
+        return member.process().awaitEnd();
     }
 
     @Override
     public void close() {
-        members.forEach(ClusterMember::close);
+        all.close();
         network.close();
         disk.close();
     }

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,15 +22,17 @@ import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import org.junit.jupiter.api.AfterEach;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Rpc;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,10 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// It joins as a learner through a snapshot, is promoted, becomes leader, sends a snapshot to a
 /// third etcd member and transfers leadership back. All members must have the same data after each
 /// stage.
+@Tag("long")
 @Timeout(300)
 class MixedClusterIT {
 
-    private static final String STRICT = "--strict-reconfig-check=false";
     private static final int PUTS = 100;
 
     /// Pause between writes in milliseconds. etcd 3.7 keeps only 5,000 log entries for a member
@@ -51,46 +52,36 @@ class MixedClusterIT {
     private static final long REST_MS = 5;
 
     private final AtomicInteger puts = new AtomicInteger();
-    private volatile List<ClusterMember> members = List.of();
+    @AutoClose
+    private Cluster cluster;
     private volatile boolean over;
-
-    @AfterEach
-    void end() {
-        members.forEach(ClusterMember::close);
-    }
 
     @Test
     void aKvdMemberJoinsLeadsAndStepsDown(@TempDir Path directory) throws IOException {
-        ClusterMember first = ClusterMember.etcd("e1", directory).withShortLog();
-        ClusterMember second = ClusterMember.etcd("e2", directory).withShortLog();
-        members = List.of(first, second);
-        for (ClusterMember member : members) {
-            member.start(STRICT, "--initial-cluster", ClusterMember.initialCluster(members));
-        }
-        for (ClusterMember member : members) {
-            member.awaitLeader();
-        }
+        Program etcd = Program.etcd();
+        cluster = new Cluster(directory, "--strict-reconfig-check=false");
+        cluster.add(etcd).with(etcd.shortLog());
+        cluster.add(etcd).with(etcd.shortLog());
+        cluster.start();
         try (ExecutorService client = Executors.newVirtualThreadPerTaskExecutor()) {
             client.execute(this::writeUntilOver);
-            goThroughStages(first, second, ClusterMember.kvd("k", directory),
-                    ClusterMember.etcd("e3", directory));
+            goThroughStages(cluster.member(1), etcd);
         }
     }
 
-    private void goThroughStages(ClusterMember first, ClusterMember second, ClusterMember kvd,
-            ClusterMember third) throws IOException {
+    private void goThroughStages(Member first, Program etcd) throws IOException {
         try {
             awaitPuts();
-            join(first, kvd);
+            Member kvd = join(first, Program.KVD);
             requireSnapshot(kvd, "receive");
             stageOfALearner(first, kvd);
             promote(first, kvd.id());
             stage("a voter");
-            ClusterMember leader = first.leads() ? first : second;
+            Member leader = cluster.leader();
             leader.transferLeadershipTo(kvd);
             stage("the leader");
             requireTimeToLive(first);
-            join(kvd, third);
+            Member third = join(kvd, etcd);
             requireSnapshot(kvd, "send");
             promote(kvd, third.id());
             stage("the sender of a snapshot");
@@ -101,27 +92,24 @@ class MixedClusterIT {
         }
     }
 
-    private void join(ClusterMember first, ClusterMember joining) throws IOException {
+    private Member join(Member first, Program program) throws IOException {
+        Member joining = cluster.add(program);
         first.rpc().unary("etcdserverpb.Cluster/MemberAdd", MemberAddRequest.newBuilder()
-                        .addPeerURLs(joining.peer().toString()).setIsLearner(true).build(),
+                        .addPeerURLs(joining.peerUrl().toString()).setIsLearner(true).build(),
                 MemberAddResponse.getDefaultInstance());
-        List<ClusterMember> more = new ArrayList<>(members);
-        more.add(joining);
-        members = List.copyOf(more);
-        joining.start(STRICT, "--initial-cluster-state", "existing",
-                "--initial-cluster", ClusterMember.initialCluster(members));
-        joining.awaitLeader();
+        joining.launch(Cluster.JOINING).awaitLeader();
+        return joining;
     }
 
     /// Fails unless a new member has received a snapshot. This is tested for snapshots from etcd
     /// and from kvd.
-    private static void requireSnapshot(ClusterMember kvd, String way) throws IOException {
+    private static void requireSnapshot(Member kvd, String way) throws IOException {
         Await.until("kvd counts a snapshot: " + way,
                 () -> kvd.metric("etcd_network_snapshot_" + way + "_success") > 0);
     }
 
     /// A follower asks its leader for the remaining time of a lease.
-    private static void requireTimeToLive(ClusterMember follower) {
+    private static void requireTimeToLive(Member follower) {
         long lease = follower.rpc().unary("etcdserverpb.Lease/LeaseGrant",
                 LeaseGrantRequest.newBuilder().setTTL(600).build(),
                 LeaseGrantResponse.getDefaultInstance()).getID();
@@ -130,7 +118,7 @@ class MixedClusterIT {
                 LeaseTimeToLiveResponse.getDefaultInstance()).getGrantedTTL());
     }
 
-    private static void promote(ClusterMember first, long id) throws IOException {
+    private static void promote(Member first, long id) throws IOException {
         Await.until("the learner can be promoted", () -> {
             try {
                 first.rpc().unary("etcdserverpb.Cluster/MemberPromote",
@@ -145,30 +133,23 @@ class MixedClusterIT {
 
     /// Compares the data of a learner with that of another member. Learners reject hash requests
     /// but serve serializable reads.
-    private void stageOfALearner(ClusterMember first, ClusterMember learner) throws IOException {
+    private void stageOfALearner(Member first, Member learner) throws IOException {
         awaitPuts();
-        long revision = first.status().getHeader().getRevision();
+        long revision = first.revision();
         Await.until("the learner has revision " + revision,
-                () -> learner.status().getHeader().getRevision() >= revision);
+                () -> learner.revision() >= revision);
         assertTrue(learner.status().getIsLearner());
         assertEquals(everything(first, revision), everything(learner, revision));
     }
 
-    private static List<KeyValue> everything(ClusterMember member, long revision) {
-        return member.rpc().unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFrom(new byte[1]))
-                        .setRangeEnd(ByteString.copyFrom(new byte[1]))
-                        .setRevision(revision).setSerializable(true).build(),
-                RangeResponse.getDefaultInstance()).getKvsList();
+    private static List<KeyValue> everything(Member member, long revision) {
+        return member.rpc().range(Rpc.allKeys().setRevision(revision).setSerializable(true))
+                .getKvsList();
     }
 
     private void stage(String what) throws IOException {
         awaitPuts();
-        long revision = members.getFirst().status().getHeader().getRevision();
-        int hash = members.getFirst().hashKv(revision);
-        for (ClusterMember member : members) {
-            assertEquals(hash, member.hashKv(revision), member.name() + ", while kvd is " + what);
-        }
+        long revision = cluster.requireEqualData("while kvd is " + what);
         assertTrue(revision > PUTS, "too few writes");
         System.out.println("MixedClusterIT: kvd is " + what + ", revision " + revision);
     }
@@ -180,7 +161,8 @@ class MixedClusterIT {
 
     private void writeUntilOver() {
         for (int n = 0; !over; n++) {
-            ClusterMember at = members.get(n % members.size());
+            List<Member> members = cluster.members();
+            Member at = members.get(n % members.size());
             Await.pause(REST_MS);
             try {
                 write(at, n);
@@ -191,7 +173,7 @@ class MixedClusterIT {
         }
     }
 
-    private static void write(ClusterMember at, int n) {
+    private static void write(Member at, int n) {
         ByteString key = ByteString.copyFromUtf8("key" + n % 50);
         if (n % 10 == 0) {
             long lease = at.rpc().unary("etcdserverpb.Lease/LeaseGrant",

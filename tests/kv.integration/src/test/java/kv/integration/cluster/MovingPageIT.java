@@ -10,17 +10,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.ExternalProgram;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Running;
 import kv.integration.program.PageCommands;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the commands of docs/moving.md with Debian's etcd. Each program that serves the data must
 /// have the keys that those before it have written.
+@Tag("long")
 @Timeout(600)
 class MovingPageIT {
 
@@ -29,22 +33,20 @@ class MovingPageIT {
 
     private PageCommands page;
     /// These two only hold the addresses; the page starts the programs.
-    private ClusterMember m1;
-    private ClusterMember m2;
+    private Member m1;
+    private Member m2;
     private int keys;
 
     @Test
     void allCommandsWork() throws IOException {
-        ExternalProgram.require("etcd", "etcd-server");
         try (var commands = new PageCommands("docs/moving.md", folder);
-                var first = ClusterMember.etcd("m1", folder);
-                var second = ClusterMember.kvd("m2", folder)) {
-            m1 = first;
-            m2 = second;
-            page = commands.set("ETCDCTL_API", 3).set("ETCDCTL_ENDPOINTS", m1.client())
-                    .replace("/var/lib", folder).replace("http://10.0.0.2:2380", m2.peer());
-            configure(m1, "new", List.of(m1));
-            configure(m2, "existing", List.of(m1, m2));
+                var cluster = new Cluster(folder)) {
+            m1 = cluster.add(Program.debianEtcd());
+            configure(m1, "new", cluster);
+            m2 = cluster.add(Program.KVD);
+            configure(m2, "existing", cluster);
+            page = commands.set("ETCDCTL_API", 3).set("ETCDCTL_ENDPOINTS", m1.clientUrl())
+                    .replace("/var/lib", folder).replace("http://10.0.0.2:2380", m2.peerUrl());
             checkBesideEtcd();
             moveInPlace();
             goBack();
@@ -54,8 +56,7 @@ class MovingPageIT {
         }
     }
 
-    private void configure(ClusterMember member, String state, List<ClusterMember> cluster)
-            throws IOException {
+    private void configure(Member member, String state, Cluster cluster) throws IOException {
         Files.writeString(folder.resolve(member.name() + ".yml"), """
                 name: %1$s
                 data-dir: %2$s
@@ -69,35 +70,30 @@ class MovingPageIT {
                 election-timeout: 500
                 strict-reconfig-check: false
                 """.formatted(member.name(), folder.resolve("etcd").resolve(member.name()),
-                member.client(), member.peer(), ClusterMember.initialCluster(cluster), state));
+                member.clientUrl(), member.peerUrl(), cluster.initialCluster(), state));
     }
 
     private void checkBesideEtcd() throws IOException {
-        Process etcd = new ProcessBuilder("etcd", "--config-file", "m1.yml")
-                .directory(folder.toFile()).redirectErrorStream(true)
-                .redirectOutput(folder.resolve("etcd.log").toFile()).start();
-        try {
-            readAllAndWrite(m1.client());
+        try (Running etcd = Command.of("etcd", "--config-file", "m1.yml").in(folder).start()) {
+            readAllAndWrite(m1.clientUrl());
             page.run("Check first");
-            readAllAndWrite(m1.client());
-        } finally {
-            etcd.destroy();
-            etcd.onExit().join();
+            readAllAndWrite(m1.clientUrl());
+            etcd.stop();
         }
     }
 
     private void moveInPlace() throws IOException {
-        Process kvd = page.start("In place", folder.resolve("kvd.log"));
-        readAllAndWrite(m1.client());
+        Running kvd = page.start("In place");
+        readAllAndWrite(m1.clientUrl());
         page.run("In place");
-        kvd.destroyForcibly().onExit().join();
+        kvd.kill();
         page.run("The guard", 2);
     }
 
     private void goBack() throws IOException {
         page.run("Going back");
-        page.start("Going back", folder.resolve("back.log"));
-        readAllAndWrite(m1.client());
+        page.start("Going back");
+        readAllAndWrite(m1.clientUrl());
     }
 
     private void moveBySnapshot() throws IOException {
@@ -112,21 +108,21 @@ class MovingPageIT {
         String added = page.run("By joining").replaceFirst("(?s).*Member +(\\S+) added.*", "$1");
         page.replace("2be1eb8f84b7f63e", added)
                 .replace("8e9e05c52164694d", Long.toHexString(m1.id()));
-        page.start("By joining", folder.resolve("joined.log"));
-        awaitKeys(m2.client(), "--consistency=s");
+        page.start("By joining");
+        awaitKeys(m2.clientUrl(), "--consistency=s");
         page.run("By joining");
         page.run("Member by member");
         page.run("Member by member");
         page.run("By joining");
-        page.set("ETCDCTL_ENDPOINTS", m2.client()).run("By joining");
-        readAllAndWrite(m2.client());
-        assertEquals(1, new Etcdctl(m2.client()).run("member", "list").output().lines().count());
+        page.set("ETCDCTL_ENDPOINTS", m2.clientUrl()).run("By joining");
+        readAllAndWrite(m2.clientUrl());
+        assertEquals(1, m2.etcdctl().run("member", "list").output().lines().count());
     }
 
     private void awaitKeys(URI server, String consistency) throws IOException {
         List<String> expected = IntStream.range(0, keys).mapToObj(n -> "key" + n).toList();
         Await.until(server + " has " + expected, () -> {
-            var read = new Etcdctl(server).run("get", "key", "--prefix", "--keys-only",
+            var read = Program.etcdctl(server).run("get", "key", "--prefix", "--keys-only",
                     consistency, "--dial-timeout=200ms", "--command-timeout=500ms");
             return read.exitCode() == 0 && expected.equals(
                     read.output().lines().filter(line -> !line.isEmpty()).toList());
@@ -135,7 +131,7 @@ class MovingPageIT {
 
     private void readAllAndWrite(URI server) throws IOException {
         awaitKeys(server, "--consistency=l");
-        var put = new Etcdctl(server).run("put", "key" + keys++, "value");
+        var put = Program.etcdctl(server).run("put", "key" + keys++, "value");
         assertTrue(put.output().contains("OK"), put.output());
     }
 }

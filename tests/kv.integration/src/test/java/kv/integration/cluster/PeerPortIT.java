@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import kv.integration.program.ClusterMember;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +36,10 @@ class PeerPortIT {
         SplittableRandom random = new SplittableRandom(seed);
         try (FaultyCluster cluster = new FaultyCluster(directory, random.split());
                 ConcurrentClients clients =
-                        new ConcurrentClients(cluster.members, random.split())) {
+                        new ConcurrentClients(cluster.all.members(), random.split())) {
             clients.begin();
             clients.awaitAnswers(ANSWERS);
-            for (ClusterMember member : cluster.members) {
+            for (Member member : cluster.all.members()) {
                 long before = residentKb(member);
                 disturb(member, random);
                 clients.awaitAnswers(ANSWERS);
@@ -48,20 +47,20 @@ class PeerPortIT {
                 assertTrue(residentKb(member) < before + MOST_MORE_KB,
                         before + " kB became " + residentKb(member));
             }
-            cluster.awaitAgreement();
-            cluster.requireEqual("after bad input");
-            assertEquals(List.of(), clients.violations(cluster.members.getFirst()), "seed " + seed);
+            cluster.all.awaitLeader();
+            cluster.all.requireEqualData("after bad input");
+            assertEquals(List.of(), clients.violations(cluster.all.member(1)), "seed " + seed);
         }
     }
 
-    private static void disturb(ClusterMember member, SplittableRandom random)
+    private static void disturb(Member member, SplittableRandom random)
             throws IOException {
         String cluster = "X-Etcd-Cluster-ID: "
                 + Long.toHexString(member.status().getHeader().getClusterId()) + "\r\n";
         String known = OURS + cluster;
         String tooOld = "X-Server-Version: 2.1.0\r\nX-Min-Cluster-Version: 2.1.0\r\n" + cluster;
         String elsewhere = OURS + "X-Etcd-Cluster-ID: abc\r\n";
-        List<Socket> idle = idle(member.listen());
+        List<Socket> idle = idle(member);
         for (String path : List.of("/raft", "/raft/snapshot")) {
             assertEquals(412, post(member, path, elsewhere, new byte[10]));
             assertEquals(412, post(member, path, tooOld, new byte[10]));
@@ -87,10 +86,10 @@ class PeerPortIT {
     }
 
     /// Opens connections and sends requests on them that never end.
-    private static List<Socket> idle(URI member) throws IOException {
+    private static List<Socket> idle(Member member) throws IOException {
         List<Socket> sockets = new ArrayList<>();
         for (int i = 0; i < IDLE; i++) {
-            Socket socket = new Socket(member.getHost(), member.getPort());
+            Socket socket = connect(member);
             socket.getOutputStream().write("POST /raft HTTP/1.1\r\nHo".getBytes());
             sockets.add(socket);
         }
@@ -104,36 +103,40 @@ class PeerPortIT {
         return bytes;
     }
 
-    private static int post(ClusterMember member, String path, String headers, byte[] body)
+    private static int post(Member member, String path, String headers, byte[] body)
             throws IOException {
         return status(member, "POST " + path + " HTTP/1.1\r\nHost: x\r\n" + headers
                 + "Content-Length: " + body.length + "\r\nConnection: close\r\n\r\n"
                 + new String(body, StandardCharsets.ISO_8859_1));
     }
 
-    private static int get(ClusterMember member, String path, String headers)
+    private static int get(Member member, String path, String headers)
             throws IOException {
         return status(member, "GET " + path + " HTTP/1.1\r\nHost: x\r\n" + headers
                 + "X-Raft-To: " + Long.toHexString(member.id())
                 + "\r\nConnection: close\r\n\r\n");
     }
 
-    private static int status(ClusterMember member, String request) throws IOException {
-        try (Socket socket = new Socket(member.listen().getHost(), member.listen().getPort())) {
+    private static int status(Member member, String request) throws IOException {
+        try (Socket socket = connect(member)) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             String answer = new String(socket.getInputStream().readNBytes(12));
             return Integer.parseInt(answer.substring("HTTP/1.1 ".length()));
         }
     }
 
-    private static void cutOff(ClusterMember member, String said) throws IOException {
-        try (Socket socket = new Socket(member.listen().getHost(), member.listen().getPort())) {
+    private static void cutOff(Member member, String said) throws IOException {
+        try (Socket socket = connect(member)) {
             socket.getOutputStream().write(said.getBytes(StandardCharsets.ISO_8859_1));
         }
     }
 
-    private static long residentKb(ClusterMember member) throws IOException {
-        return Files.readAllLines(Path.of("/proc/" + member.pid() + "/status")).stream()
+    private static Socket connect(Member member) throws IOException {
+        return new Socket(member.listenUrl().getHost(), member.listenUrl().getPort());
+    }
+
+    private static long residentKb(Member member) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + member.process().pid() + "/status")).stream()
                 .filter(line -> line.startsWith("VmRSS:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst().orElse(0);

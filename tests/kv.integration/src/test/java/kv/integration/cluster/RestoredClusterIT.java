@@ -2,13 +2,11 @@ package kv.integration.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
@@ -17,13 +15,13 @@ import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveResponse;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import org.junit.jupiter.api.AfterEach;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Rpc;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,113 +30,85 @@ import org.junit.jupiter.api.io.TempDir;
 /// removes the first two. The restored keys are in no log entry, but the new members must have
 /// them. `-Dkvd.etcd=PATH` with etcd 3.7 or later makes one of the new members a real etcd; older
 /// versions cannot join a cluster that kvd has created.
+@Tag("long")
 @Timeout(300)
 class RestoredClusterIT {
 
     private static final Path SNAPSHOT = Path.of(System.getProperty("kvd.root"),
             "tests", "golden", "disk", "snapshots", "v3.7.1-keys5000.db.gz");
-    private static final String[] FLAGS =
-            {"--strict-reconfig-check=false", "--max-learners=3"};
 
     @TempDir
     Path directory;
 
-    private List<ClusterMember> members = List.of();
-
-    @AfterEach
-    void end() {
-        members.forEach(ClusterMember::close);
-    }
+    @AutoClose
+    private Cluster cluster;
 
     @Test
     void newMembersKeepTheRestoredKeys() throws IOException {
-        List<ClusterMember> restored = List.of(
-                ClusterMember.kvd("r1", directory), ClusterMember.kvd("r2", directory));
-        restore(restored);
+        cluster = new Cluster(directory, "--strict-reconfig-check=false", "--max-learners=3");
+        List<Member> restored = cluster.add(2, Program.KVD).members();
+        restore();
         long keys = keys(restored.getFirst());
-        List<ClusterMember> newcomers = List.of(ClusterMember.kvd("n1", directory),
-                ClusterMember.kvd("n2", directory), newcomer("n3"));
+        List<Member> newcomers = List.of(cluster.add(Program.KVD), cluster.add(Program.KVD),
+                cluster.add(Program.givenEtcd().orElse(Program.KVD)));
         grow(newcomers);
-        for (ClusterMember old : restored) {
+        for (Member old : restored) {
             remove(old, newcomers.getFirst());
+            cluster.remove(old);
         }
 
-        ClusterMember first = newcomers.getFirst();
+        Member first = newcomers.getFirst();
         first.awaitLeader();
-        first.rpc().unary("etcdserverpb.KV/Put",
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("later")).build(),
-                PutResponse.getDefaultInstance());
-        long revision = first.status().getHeader().getRevision();
-        int hash = first.hashKv(revision);
-        for (ClusterMember member : newcomers) {
-            assertEquals(hash, member.hashKv(revision), member.name());
+        first.rpc().put("later", "");
+        cluster.requireEqualData("without the restored members");
+        for (Member member : newcomers) {
             assertEquals(keys + 1, keys(member), member.name());
         }
     }
 
-    private ClusterMember newcomer(String name) throws IOException {
-        return System.getProperty("kvd.etcd", "").isEmpty()
-                ? ClusterMember.kvd(name, directory) : ClusterMember.etcd(name, directory);
-    }
-
-    private void restore(List<ClusterMember> restored) throws IOException {
+    private void restore() throws IOException {
         Path snapshot = directory.resolve("snapshot.db");
         try (InputStream content = new GZIPInputStream(Files.newInputStream(SNAPSHOT))) {
             Files.copy(content, snapshot);
         }
-        members = restored;
-        String cluster = ClusterMember.initialCluster(restored);
-        for (ClusterMember member : restored) {
-            member.restore(snapshot, cluster);
-            member.start(flags("--initial-cluster", cluster));
+        for (Member member : cluster.members()) {
+            member.restore(snapshot, "--skip-hash-check");
         }
-        for (ClusterMember member : restored) {
-            member.awaitLeader();
-        }
+        cluster.start();
     }
 
-    private void grow(List<ClusterMember> newcomers) throws IOException {
-        ClusterMember first = members.getFirst();
-        List<ClusterMember> all = new ArrayList<>(members);
-        all.addAll(newcomers);
-        members = List.copyOf(all);
-        for (ClusterMember newcomer : newcomers) {
+    private void grow(List<Member> newcomers) throws IOException {
+        Member first = cluster.member(1);
+        for (Member newcomer : newcomers) {
             change("add " + newcomer.name(), "Peer URLs already exists", () ->
                     first.rpc().unary("etcdserverpb.Cluster/MemberAdd", MemberAddRequest
-                                    .newBuilder().addPeerURLs(newcomer.peer().toString())
+                                    .newBuilder().addPeerURLs(newcomer.peerUrl().toString())
                                     .setIsLearner(true).build(),
                             MemberAddResponse.getDefaultInstance()));
         }
-        for (ClusterMember newcomer : newcomers) {
-            newcomer.start(flags("--initial-cluster-state", "existing",
-                    "--initial-cluster", ClusterMember.initialCluster(members)));
+        for (Member newcomer : newcomers) {
+            newcomer.launch(Cluster.JOINING);
         }
-        for (ClusterMember newcomer : newcomers) {
+        for (Member newcomer : newcomers) {
             newcomer.awaitLeader();
             promote(first, newcomer.id());
         }
     }
 
-    private static String[] flags(String... more) {
-        List<String> flags = new ArrayList<>(List.of(FLAGS));
-        flags.addAll(List.of(more));
-        return flags.toArray(String[]::new);
-    }
-
-    private static void promote(ClusterMember first, long id) throws IOException {
+    private static void promote(Member first, long id) throws IOException {
         change("promote a learner", "can only promote a learner member", () ->
                 first.rpc().unary("etcdserverpb.Cluster/MemberPromote",
                         MemberPromoteRequest.newBuilder().setID(id).build(),
                         MemberPromoteResponse.getDefaultInstance()));
     }
 
-    private static void remove(ClusterMember old, ClusterMember asked) throws IOException {
+    private static void remove(Member old, Member asked) throws IOException {
         long id = old.id();
         change("remove " + old.name(), "member not found", () ->
                 asked.rpc().unary("etcdserverpb.Cluster/MemberRemove",
                         MemberRemoveRequest.newBuilder().setID(id).build(),
                         MemberRemoveResponse.getDefaultInstance()));
-        assertEquals(0, old.awaitEnd());
+        assertEquals(0, old.process().awaitEnd());
     }
 
     /// Repeats a membership change until it is done. On a busy machine, the response may be lost
@@ -156,10 +126,7 @@ class RestoredClusterIT {
         });
     }
 
-    private static long keys(ClusterMember member) {
-        return member.rpc().unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFrom(new byte[1]))
-                        .setRangeEnd(ByteString.copyFrom(new byte[1])).setCountOnly(true).build(),
-                RangeResponse.getDefaultInstance()).getCount();
+    private static long keys(Member member) {
+        return member.rpc().range(Rpc.allKeys().setCountOnly(true)).getCount();
     }
 }

@@ -2,7 +2,6 @@ package kv.integration.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,15 +12,13 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.RealEtcd;
-import org.junit.jupiter.api.AfterEach;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Rpc;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Moves members of a cluster of three etcd members (Debian's, or `-Dkvd.etcd=PATH`) to kvd under
 /// load, one after the other, and back. They keep their ids, no acknowledged write is lost, and all
 /// members have the same data after each step.
+@Tag("long")
 @Timeout(1200)
 class TakeoverIT {
 
@@ -38,26 +36,15 @@ class TakeoverIT {
     private static final int PUTS = 100;
 
     private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
-    private List<ClusterMember> members = List.of();
+    @AutoClose
+    private Cluster cluster;
     private volatile boolean over;
-
-    @AfterEach
-    void end() {
-        over = true;
-        members.forEach(ClusterMember::close);
-    }
 
     @Test
     void aClusterMovesToKvdAndBack(@TempDir Path directory) throws IOException {
-        members = List.of(ClusterMember.etcd("m1", directory),
-                ClusterMember.etcd("m2", directory), ClusterMember.etcd("m3", directory));
-        for (ClusterMember member : members) {
-            start(member);
-        }
-        for (ClusterMember member : members) {
-            member.awaitLeader();
-        }
-        List<Long> ids = members.stream().map(ClusterMember::id).toList();
+        cluster = new Cluster(directory).add(3, Program.etcd()).start();
+        List<Member> members = cluster.members();
+        List<Long> ids = members.stream().map(Member::id).toList();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < WRITERS; i++) {
                 int writer = i;
@@ -72,44 +59,31 @@ class TakeoverIT {
                 over = true;
             }
         }
-        assertEquals(ids, members.stream().map(ClusterMember::id).toList());
+        assertEquals(ids, members.stream().map(Member::id).toList());
         Set<String> missing = new TreeSet<>(acknowledged);
         missing.removeAll(keys());
         assertEquals(Set.of(), missing);
     }
 
-    private void moveThereAndBack(List<ClusterMember> moving) throws IOException {
-        requireEqualData("before the move");
-        for (ClusterMember member : moving) {
+    private void moveThereAndBack(List<Member> moving) throws IOException {
+        startAndCompare("before the move");
+        for (Member member : moving) {
             member.stop();
-            member.becomeKvd();
-            start(member);
-            requireEqualData(member.name() + " is kvd");
+            member.become(Program.KVD);
+            startAndCompare(member.name() + " is kvd");
         }
-        for (ClusterMember member : moving) {
+        for (Member member : moving) {
             member.stop();
-            member.becomeEtcd(RealEtcd.version());
-            start(member);
-            requireEqualData(member.name() + " is etcd again");
+            member.migrateTo(Program.etcd(), false);
+            startAndCompare(member.name() + " is etcd again");
         }
     }
 
-    private void start(ClusterMember member) throws IOException {
-        member.start("--initial-cluster", ClusterMember.initialCluster(members));
-    }
-
-    private void requireEqualData(String stage) throws IOException {
-        for (ClusterMember member : members) {
-            member.awaitLeader();
-        }
+    private void startAndCompare(String stage) throws IOException {
+        cluster.start();
         int least = acknowledged.size() + PUTS;
         Await.until("there are more writes: " + stage, () -> acknowledged.size() >= least);
-        long revision = members.getFirst().status().getHeader().getRevision();
-        Set<Integer> hashes = new TreeSet<>();
-        for (ClusterMember member : members) {
-            hashes.add(member.hashKv(revision));
-        }
-        assertEquals(1, hashes.size(), stage);
+        cluster.requireEqualData(stage);
     }
 
     /// Writes each key once. The requests go to different members.
@@ -117,9 +91,7 @@ class TakeoverIT {
         for (int n = 0; !over; n++) {
             String key = writer + "/" + n;
             try {
-                members.get((writer + n) % members.size()).rpc().unary("etcdserverpb.KV/Put",
-                        PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build(),
-                        PutResponse.getDefaultInstance());
+                cluster.member(1 + (writer + n) % 3).rpc().put(key, "");
                 acknowledged.add(key);
             } catch (StatusRuntimeException stopped) {
                 Await.pause(1); // unknown outcome: the next key goes to the next member
@@ -128,10 +100,7 @@ class TakeoverIT {
     }
 
     private Set<String> keys() {
-        Stream<ByteString> keys = members.getFirst().rpc().unary("etcdserverpb.KV/Range",
-                RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1]))
-                        .setRangeEnd(ByteString.copyFrom(new byte[1])).setKeysOnly(true).build(),
-                RangeResponse.getDefaultInstance()).getKvsList().stream().map(kv -> kv.getKey());
-        return keys.map(ByteString::toStringUtf8).collect(Collectors.toSet());
+        return cluster.member(1).rpc().range(Rpc.allKeys().setKeysOnly(true)).getKvsList().stream()
+                .map(kv -> kv.getKey().toStringUtf8()).collect(Collectors.toSet());
     }
 }

@@ -15,9 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kv.integration.program.Await;
-import kv.integration.program.RunningServer;
-import kv.integration.program.TestCertificate;
+import kv.harness.Await;
+import kv.harness.Certificate;
+import kv.harness.Member;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,11 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class ConsoleGuardsIT {
 
-    private static final String ANY_PORT = "https://127.0.0.1:0";
     private static final String SAVE = "{'key':'/app/new','value':'','modified':0}";
 
     @AutoClose
-    private RunningServer server;
+    private Member server;
     @AutoClose
     private HttpClient http;
     private URI console;
@@ -45,11 +44,10 @@ class ConsoleGuardsIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        var own = TestCertificate.create(folder, "member", "CN=root");
-        server = RunningServer.start(folder.resolve("data"), "--listen-admin-urls", ANY_PORT,
-                "--listen-client-urls", ANY_PORT, "--advertise-client-urls", ANY_PORT,
-                "--cert-file", own.certificate().toString(), "--key-file", own.key().toString(),
-                "--client-cert-auth", "--trusted-ca-file", own.certificate().toString(),
+        var own = Certificate.selfSigned(folder.resolve("member.pem"), "/CN=root");
+        server = Member.kvd(folder.resolve("data")).withTls(own).start(
+                "--listen-admin-urls", "https://127.0.0.1:0",
+                "--client-cert-auth", "--trusted-ca-file", own.file(),
                 "--bcrypt-cost", "4", "--warning-apply-duration", "1ns");
         http = HttpClient.newBuilder().sslContext(own.context()).build();
         console = server.consoleUrl();

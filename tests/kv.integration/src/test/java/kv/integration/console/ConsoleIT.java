@@ -16,10 +16,9 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import kv.integration.program.RealEtcd;
-import kv.integration.program.RunningProgram;
-import kv.integration.program.RunningServer;
-import kv.integration.program.TestCertificate;
+import kv.harness.Certificate;
+import kv.harness.Image;
+import kv.harness.Member;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +42,7 @@ class ConsoleIT {
     @AutoClose
     private Browser browser;
     @AutoClose
-    private RunningServer server;
+    private Member server;
     private URI console;
     private ConsoleClient api;
     private Tab tab;
@@ -51,7 +50,7 @@ class ConsoleIT {
     @BeforeAll
     void start(@TempDir Path data) throws IOException {
         browser = new Browser();
-        server = RunningServer.start(data, "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
+        server = Member.kvd(data).start("--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
                 "--admin-environment", "<b>test:red", "--warning-apply-duration", "1ns");
         console = server.consoleUrl();
         api = new ConsoleClient(http, console, "");
@@ -432,8 +431,8 @@ class ConsoleIT {
     @Test
     void logsInAndReconnectsAfterARestart(@TempDir Path data) throws IOException {
         URI url;
-        try (var first = RunningServer.start(
-                data, "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4")) {
+        try (var first = Member.kvd(data).start(
+                "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4")) {
             url = first.consoleUrl();
             var guest = new ConsoleClient(http, url, "");
             addUserAnn(guest);
@@ -445,8 +444,7 @@ class ConsoleIT {
             tab.shows("#sentence", "Healthy");
         }
         tab.shows("#advice", "Last update: ");
-        try (var _ = RunningServer.start(
-                data, "--listen-admin-urls", url.toString(), "--admin-read-only")) {
+        try (var _ = Member.kvd(data).start("--listen-admin-urls", url, "--admin-read-only")) {
             logIn("root-password");
             tab.shows("#sentence", "Healthy");
             at("nav [href=leases]").click();
@@ -483,17 +481,18 @@ class ConsoleIT {
 
     @Test
     void showsARealEtcdOverTlsAndSaysWhatItLacks(@TempDir Path folder) throws Exception {
-        var own = TestCertificate.create(folder, "console", "CN=console");
-        try (var etcd = RealEtcd.start(folder.resolve("data"));
-                var program = RunningProgram.start("started the console", "console", "start",
-                        "--endpoints", etcd.clientUrl().toString(),
+        var own = Certificate.selfSigned(folder.resolve("console.pem"), "/CN=console");
+        try (var etcd = Member.etcd(folder.resolve("data")).start();
+                var program = Image.BUILT.kvd().start("console", "start",
+                        "--endpoints", etcd.clientUrl(),
                         "--listen-url", "https://127.0.0.1:0",
-                        "--cert-file", own.certificate().toString(),
-                        "--key-file", own.key().toString())) {
-            tab.open(program.url());
+                        "--cert-file", own.file(),
+                        "--key-file", own.key())) {
+            URI url = program.awaitUrl("started the console");
+            tab.open(url);
             tab.shows("#sentence", "Healthy");
             tab.shows("#missing", "does not report");
-            tab.open(program.url().resolve("/keys"));
+            tab.open(url.resolve("/keys"));
             tab.click("New key");
             tab.enter("dialog input", "greeting");
             tab.fill("#edited", "hello");
@@ -502,7 +501,7 @@ class ConsoleIT {
             assertEquals(1, tab.page().evaluate("""
                     fetch("api/v1/keys/history?key=greeting").then(response => response.json())
                       .then(history => history.changes.length)"""));
-            tab.open(program.url().resolve("/maintenance"));
+            tab.open(url.resolve("/maintenance"));
             tab.shows(".only-separate", "Only a console that runs in a kvd member");
             assertDownloadsAWholeSnapshot();
             hadNoProblems();

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,8 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import kv.integration.program.ExternalProgram;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +28,8 @@ class AlertRulesIT {
 
     @Test
     void passTheirCases() throws IOException {
-        String promtool = ExternalProgram.require("promtool", "prometheus").toString();
-        Command.run(promtool, "test", "rules", CASES.toString()).succeeded();
+        Command.of(ExternalProgram.require("promtool", "prometheus"))
+                .succeed("test", "rules", CASES);
     }
 
     @Test
@@ -49,13 +48,10 @@ class AlertRulesIT {
         rules().forEach(rule -> METRIC.matcher(rule.text("expr")).results()
                 .map(MatchResult::group).forEach(used::add));
         assertFalse(used.isEmpty());
-        try (var server = RunningServer.start(directory, "--peer-auto-tls",
+        try (var server = Member.kvd(directory).start("--peer-auto-tls",
                 "--listen-peer-urls", "https://127.0.0.1:0", "--verify-files-interval=1h",
-                "--backup-url=" + backups.toUri());
-                InputStream page =
-                        server.clientUrl().resolve("/metrics").toURL().openStream()) {
-            new String(page.readAllBytes(), StandardCharsets.UTF_8).lines()
-                    .forEach(sample -> used.remove(sample.split("[ {]")[0]));
+                "--backup-url=" + backups.toUri())) {
+            server.metrics().lines().forEach(sample -> used.remove(sample.split("[ {]")[0]));
         }
         assertEquals(Set.of(), used);
     }

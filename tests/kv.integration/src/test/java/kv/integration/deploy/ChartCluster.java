@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import kv.harness.Certificate;
+import kv.harness.Certificate.Algorithm;
 
 /// The pods of the chart with TLS, started and stopped as the StatefulSet's controller does it.
 final class ChartCluster {
@@ -21,8 +23,13 @@ final class ChartCluster {
     ChartCluster(Node node, Path directory) throws IOException {
         this.node = node;
         this.directory = directory;
-        Certificates.create(directory.resolve("client"), "DNS:kvd.default.svc," + MEMBERS, "tls");
-        Certificates.create(directory.resolve("peer"), MEMBERS, "tls");
+        createSecret("client", "DNS:kvd.default.svc," + MEMBERS);
+        createSecret("peer", MEMBERS);
+    }
+
+    private void createSecret(String name, String hosts) throws IOException {
+        Certificate.authority(directory.resolve(name).resolve("ca.crt"), Algorithm.EC)
+                .issue("tls.crt", "/CN=tls", hosts);
     }
 
     /// Changes values for the pods that start from now on.

@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import kv.integration.program.Await;
-import kv.integration.program.ExternalProgram;
+import kv.harness.Await;
+import kv.harness.ExternalProgram;
+import kv.harness.Outcome;
+import kv.integration.program.OwnNetwork;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,7 +143,7 @@ class ChartIT {
                 "add kvd-2 --peer-urls https://" + cluster.pod(2).host() + ":2380")) {
             // Members refuse a change until they have been connected for five seconds.
             Await.until("member " + step + " succeeds", () -> {
-                Command change = node.exec(cluster.pod(1), "kvsh member " + step);
+                Outcome change = node.exec(cluster.pod(1), "kvsh member " + step);
                 return !change.output().contains("unhealthy") && !change.succeeded().isEmpty();
             });
         }

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kv.harness.Certificate;
+import kv.harness.Certificate.Algorithm;
+import kv.integration.program.OwnNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -66,8 +69,11 @@ class ContainerIT {
         ContainerSpec pod = ContainerSpec.of("etcd").running(container.texts("command"))
                 .mounting("/var/lib/etcd", directory.resolve("data"))
                 .mounting("/backup", directory.resolve("backup"))
-                .mounting(PKI, Certificates.create(directory.resolve("pki"),
-                        "IP:127.0.0.1,IP:" + Node.ADDRESS, "server", "peer"));
+                .mounting(PKI, directory.resolve("pki"));
+        var authority = Certificate.authority(directory.resolve("pki/ca.crt"), Algorithm.EC);
+        for (String name : List.of("server", "peer")) {
+            authority.issue(name + ".crt", "/CN=" + name, "IP:127.0.0.1,IP:" + Node.ADDRESS);
+        }
         try (var node = new Node(directory)) {
             Node.Container server = start(node, pod, container);
             node.exec(server, "etcdctl" + CONNECTION + "put greeting hello").succeeded();

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Outcome;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +27,7 @@ class EtcdCommandsIT {
 
     @BeforeAll
     static void install() throws IOException {
-        Command.run("sh", "-ec", """
+        Command.script("""
                 cd "$1"
                 install "$2/src/container/etcd" . && ln -s etcd etcdctl && ln -s etcd etcdutl
                 cat >kvd <<'END'
@@ -36,7 +38,7 @@ class EtcdCommandsIT {
                 done
                 END
                 chmod +x kvd && ln -s kvd kvsh
-                """, "sh", bin.toString(), ContainerSpec.JLINK.toString()).succeeded();
+                """).succeed(bin, ContainerSpec.JLINK);
     }
 
     @ParameterizedTest
@@ -81,15 +83,11 @@ class EtcdCommandsIT {
     @Test
     void areNotInTheImageThatIsPackaged() {
         for (String name : List.of("etcd", "etcdctl", "etcdutl")) {
-            assertFalse(Files.exists(RunningServer.image().resolve("bin").resolve(name)), name);
+            assertFalse(Files.exists(Image.BUILT.resolve("bin").resolve(name)), name);
         }
     }
 
-    private static Command run(String line, Map<String, String> variables) throws IOException {
-        var builder = new ProcessBuilder("sh", "-c", line);
-        builder.environment().clear();
-        builder.environment().put("PATH", bin.toString());
-        builder.environment().putAll(variables);
-        return Command.run(builder);
+    private static Outcome run(String line, Map<String, String> variables) throws IOException {
+        return Command.of("sh", "-c", line).unset(".*").set("PATH", bin).set(variables).run();
     }
 }

@@ -11,8 +11,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kv.integration.program.Await;
-import kv.integration.program.RunningServer;
+import kv.harness.Await;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Outcome;
+import kv.harness.Running;
+import kv.integration.program.OwnNetwork;
 
 /// Runs containers, in a test with [OwnNetwork]. Each is as restricted as a manifest can make it:
 /// only its volumes are writable, and it has no `/tmp`, no entry in `/etc/passwd` and no
@@ -57,14 +61,13 @@ final class Node implements AutoCloseable {
     private final List<Container> containers = new ArrayList<>();
 
     /// A container that was started.
-    record Container(String host, String address, ContainerSpec spec, Process process, Path log) {
+    record Container(String host, String address, ContainerSpec spec, Running process) {
     }
 
     Node(Path directory) throws IOException {
         this.directory = directory;
         root = directory.resolve("root");
-        Command.run("sh", "-ec", """
-                ip link set lo up
+        Command.script("""
                 ip link add name pods type bridge
                 ip address add "$1/24" dev pods
                 ip link set pods address 02:00:00:00:00:01 up
@@ -77,7 +80,7 @@ final class Node implements AutoCloseable {
                 install "$3/src/container/etcd" commands
                 cd commands
                 ln -s etcd etcdctl && ln -s etcd etcdutl && ln -s /image/bin/kvd /image/bin/kvsh .
-                """, "sh", ADDRESS, root.toString(), ContainerSpec.JLINK.toString()).succeeded();
+                """).succeed(ADDRESS, root, ContainerSpec.JLINK);
         names = new NameServer(InetAddress.ofLiteral(ADDRESS));
     }
 
@@ -103,36 +106,31 @@ final class Node implements AutoCloseable {
 
     private Container start(String host, String address, ContainerSpec spec, List<String> network)
             throws IOException {
-        Path log = directory.resolve(containers.size() + ".log");
-        Process process = builder(network, spec)
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        containers.add(new Container(host, address, spec, process, log));
+        containers.add(new Container(host, address, spec, command(network, spec).start()));
         return containers.getLast();
     }
 
     /// Sends SIGTERM, waits for the end, and removes the name.
     void stop(Container container) {
-        container.process().destroy();
-        container.process().onExit().join();
+        container.process().stop();
         names.remove(container.host());
     }
 
     /// Runs a container to its end, in the network of the node.
-    Command run(ContainerSpec spec) throws IOException {
-        return Command.run(builder(List.of(), spec));
+    Outcome run(ContainerSpec spec) throws IOException {
+        return command(List.of(), spec).run();
     }
 
     /// Runs a command with the network, variables and volumes of a container.
-    Command exec(Container container, String line) throws IOException {
-        return Command.run(builder(
-                List.of("nsenter", "--target", "" + container.process().pid(), "--net"),
-                container.spec().running(line)));
+    Outcome exec(Container container, String line) throws IOException {
+        return command(List.of("nsenter", "--target", "" + container.process().pid(), "--net"),
+                container.spec().running(line)).run();
     }
 
-    private ProcessBuilder builder(List<String> network, ContainerSpec spec) throws IOException {
+    private Command command(List<String> network, ContainerSpec spec) throws IOException {
         List<String> command = new ArrayList<>(network);
         command.addAll(List.of("unshare", "--mount", "sh", "-ec", MOUNT, "sh", root.toString(),
-                RunningServer.image().toString()));
+                Image.BUILT.home().toString()));
         Files.createDirectories(Path.of(root + spec.folder()));
         for (Map.Entry<String, Path> volume : spec.volumes().entrySet()) {
             Files.createDirectories(Path.of(root + volume.getKey()));
@@ -152,23 +150,14 @@ final class Node implements AutoCloseable {
         }
         variables.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(spec.command());
-        return new ProcessBuilder(command);
+        return Command.of(command);
     }
 
     /// Waits until a path of a container responds with success, as a probe does.
     void awaitProbe(Container container, String host, String port, String path)
             throws IOException {
         var url = URI.create("http://" + host + ":" + port + path).toURL();
-        try {
-            Await.until(url + " passes", () -> {
-                if (!container.process().isAlive()) {
-                    throw new IOException(container.host() + " has ended");
-                }
-                return passes(url);
-            });
-        } catch (IOException e) {
-            throw new IOException(Files.readString(container.log()), e);
-        }
+        container.process().await(url + " passes", () -> passes(url));
     }
 
     private static boolean passes(URL url) {
@@ -186,7 +175,7 @@ final class Node implements AutoCloseable {
 
     @Override
     public void close() {
-        containers.forEach(container -> container.process().destroyForcibly().onExit().join());
+        containers.forEach(container -> container.process().kill());
         names.close();
     }
 }

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kv.harness.Command;
+import kv.harness.Outcome;
 
 /// The objects that helm renders from the chart, and what Kubernetes makes of them.
 record Release(List<Manifest> objects) {
@@ -21,10 +23,10 @@ record Release(List<Manifest> objects) {
         return new Release(Manifest.parse(helm("template", values).succeeded()));
     }
 
-    static Command helm(String command, String values) throws IOException {
+    static Outcome helm(String command, String values) throws IOException {
         String chart = ContainerSpec.JLINK.resolve("deploy/chart").toString();
         // With a configuration of the user, helm might print warnings about it.
-        return Command.run("env", "KUBECONFIG=/nonexistent", "helm", command, chart,
+        return Command.of("helm").set("KUBECONFIG", "/nonexistent").run(command, chart,
                 command.equals("lint") ? "--strict" : "--name-template=kvd", "--set", values);
     }
 

@@ -22,7 +22,7 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.integration.wire.Rpc;
+import kv.harness.Rpc;
 
 /// Puts a new key every 10 ms, at the ready members in turn, like clients behind a service. It does
 /// not wait for responses, so a gap between them does not depend on its time limit.

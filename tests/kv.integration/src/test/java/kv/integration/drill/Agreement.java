@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.Member;
-import kv.integration.program.Await;
+import kv.harness.Await;
 
 /// Checks that all members serve the same [Facts], and that these are the expected ones: the
 /// members that the drill has added, the passwords that it has set, each acknowledged key of the
@@ -29,12 +29,12 @@ final class Agreement {
     private static final long AGAIN_MS = 500;
     private static final int SHOWN = 12;
 
-    private final Cluster cluster;
+    private final DrilledCluster cluster;
     private final Ledger ledger;
     private Map<String, String> kept;
     private Map<String, String> reference;
 
-    Agreement(Cluster cluster, Ledger ledger) {
+    Agreement(DrilledCluster cluster, Ledger ledger) {
         this.cluster = cluster;
         this.ledger = ledger;
     }
@@ -91,9 +91,9 @@ final class Agreement {
         Map<String, String> expected = new TreeMap<>();
         for (Node node : cluster.members()) {
             Member.Builder member = Member.newBuilder().setID(node.id).setIsLearner(node.learner)
-                    .addPeerURLs(node.process.peer().toString());
+                    .addPeerURLs(node.process.peerUrl().toString());
             if (node.started || !node.learner) { // only new learners are checked before their start
-                member.setName(node.name()).addClientURLs(node.process.client().toString());
+                member.setName(node.name()).addClientURLs(node.process.clientUrl().toString());
             }
             expected.put(Facts.MEMBER + Long.toHexString(node.id), Facts.line(member.build()));
         }

@@ -49,13 +49,13 @@ final class Calls {
     private static final int MAX_REQUEST_BYTES = 100_000;
     private static final int LOGGED_CHARACTERS = 1000;
 
-    private final Cluster cluster;
+    private final DrilledCluster cluster;
     private final Client client;
     private final SplittableRandom random;
     private final RandomRequests requests;
     private boolean alarm;
 
-    Calls(Cluster cluster, long seed) {
+    Calls(DrilledCluster cluster, long seed) {
         this.cluster = cluster;
         this.client = cluster.client;
         this.random = new SplittableRandom(seed);

@@ -8,17 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.AuthDisableRequest;
 import kv.api.pb.etcdserverpb.AuthEnableRequest;
 import kv.api.pb.etcdserverpb.HashRequest;
-import kv.integration.program.Await;
+import kv.harness.Await;
+import kv.harness.Command;
+import kv.harness.Program;
 
 /// One run of the drill: a cluster takes [Step]s under load, with [Calls] between them, and the
 /// [Agreement] of its members is checked after both. The seed decides all choices; timing, and so
@@ -27,7 +27,7 @@ final class Drill {
 
     private static final int CALLS = 45;
 
-    final Cluster cluster;
+    final DrilledCluster cluster;
     final Calls calls;
 
     private final SplittableRandom random;
@@ -49,7 +49,7 @@ final class Drill {
         void run(Drill drill) throws IOException;
     }
 
-    private Drill(Cluster cluster, Programs programs, long seed) {
+    private Drill(DrilledCluster cluster, Programs programs, long seed) {
         this.cluster = cluster;
         this.programs = programs;
         this.etcd = programs.first();
@@ -67,7 +67,7 @@ final class Drill {
     static void run(Programs programs, long seed, String repeat, Script script) throws IOException {
         Path directory =
                 Files.createTempDirectory("drill-" + programs.etcd().version() + "-" + seed + "-");
-        try (Cluster cluster = new Cluster(directory, seed % 3 != 0)) {
+        try (DrilledCluster cluster = new DrilledCluster(directory, seed % 3 != 0)) {
             Drill drill = new Drill(cluster, programs, seed);
             try {
                 script.run(drill);
@@ -79,11 +79,7 @@ final class Drill {
                 drill.ledger.pause();
             }
         }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Command.of("rm", "-r", directory).succeed();
     }
 
     /// Founds the cluster, with users and leases.
@@ -174,7 +170,7 @@ final class Drill {
             cluster.start(node);
             return;
         }
-        assertTrue(cluster.refuses(node, etcd.firstWithAllChecks()),
+        assertTrue(cluster.refuses(node, EtcdFault.firstWithAllChecks(etcd)),
                 node + " must refuse to run beside " + oldEtcds());
         startWithoutUsers(node, joins ? Optional.empty() : Optional.of(before));
     }
@@ -201,7 +197,7 @@ final class Drill {
     }
 
     private List<Node> oldEtcds() {
-        return cluster.members(node -> node.started && node.program.checksFewerRights());
+        return cluster.members(node -> node.started && EtcdFault.checksFewerRights(node.program));
     }
 
     /// Replaces the cluster with a restored one. Writes after the snapshot would be lost.
@@ -231,7 +227,8 @@ final class Drill {
 
     private void requireRefusalOfUsers(Node kvd) throws IOException {
         cluster.journal.step("  ask " + kvd + " to turn users on");
-        cluster.change(kvd, AuthEnableRequest.getDefaultInstance(), etcd.firstWithAllChecks());
+        cluster.change(kvd, AuthEnableRequest.getDefaultInstance(),
+                EtcdFault.firstWithAllChecks(etcd));
         assertFalse(usersAreOn(kvd), kvd + " has turned users on beside " + oldEtcds());
     }
 

@@ -13,8 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
-import kv.integration.program.ExternalProgram;
-import kv.integration.program.RunningServer;
+import kv.harness.Program;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,13 +37,11 @@ class DrillIT {
     private static final String PATHS = System.getProperty("kvd.drill.etcd", "");
     private static final int MOVE_STEPS = 7;
 
-    private final Program kvd = Program.kvd(RunningServer.image());
-
     @Test
     @Timeout(600)
     void aRestoredClusterWithUsersMovesToKvdAndBack() throws IOException {
-        Program etcd = debian();
-        Drill.run(new Drill.Programs(etcd, etcd, kvd), 1,
+        Program etcd = Program.debianEtcd();
+        Drill.run(new Drill.Programs(etcd, etcd, Program.KVD), 1,
                 COMMAND + "DrillIT#aRestoredClusterWithUsersMovesToKvdAndBack", drill -> {
                     drill.found(2);
                     drill.take(List.of(Step.RESTORE, Step.SWITCH_USERS));
@@ -62,7 +59,7 @@ class DrillIT {
             given.add(Program.etcd(Path.of(path)));
         }
         List<String> versions = split(System.getProperty("kvd.drill.versions", ""));
-        List<Program> drilled = given.isEmpty() ? List.of(debian()) : given.stream()
+        List<Program> drilled = given.isEmpty() ? List.of(Program.debianEtcd()) : given.stream()
                 .filter(etcd -> versions.isEmpty() || versions.contains(etcd.version())).toList();
         assertFalse(drilled.isEmpty(), "kvd.drill.etcd has none of the versions " + versions);
         ExecutorService runs =
@@ -70,7 +67,7 @@ class DrillIT {
         List<DynamicTest> tests = new ArrayList<>();
         for (long seed : seeds()) {
             for (Program etcd : drilled) {
-                var programs = new Drill.Programs(previous(etcd, given), etcd, kvd);
+                var programs = new Drill.Programs(previous(etcd, given), etcd, Program.KVD);
                 Future<?> run = runs.submit(() -> run(programs, seed));
                 tests.add(DynamicTest.dynamicTest(etcd + ", seed " + seed, run::get));
             }
@@ -131,11 +128,6 @@ class DrillIT {
         String minor = "3." + (Integer.parseInt(etcd.minor().substring("3.".length())) - 1);
         return given.stream().filter(other -> other.minor().equals(minor))
                 .max(Comparator.comparing(other -> Version.parse(other.version()))).orElse(etcd);
-    }
-
-    private static Program debian() throws IOException {
-        ExternalProgram.require("etcdctl", "etcd-client");
-        return Program.etcd(ExternalProgram.require("etcd", "etcd-server"));
     }
 
     private static List<Long> seeds() {

@@ -1,5 +1,7 @@
 package kv.integration.drill;
 
+import kv.harness.Program;
+
 /// Faults that a cluster of etcd has without kvd. The drill avoids or tolerates each only with the
 /// versions that have it.
 enum EtcdFault {
@@ -31,5 +33,15 @@ enum EtcdFault {
 
     boolean isIn(Program program) {
         return program.before(absentFrom);
+    }
+
+    /// Whether kvd refuses to begin beside a program while users are on.
+    static boolean checksFewerRights(Program program) {
+        return !program.before("3.5.0") && program.before(firstWithAllChecks(program));
+    }
+
+    /// The patch level to which an etcd that checks fewer rights must be updated.
+    static String firstWithAllChecks(Program etcd) {
+        return etcd.before("3.6.0") ? "3.5.30" : "3.6.11";
     }
 }

@@ -37,19 +37,19 @@ final class Facts {
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
-    private final Cluster cluster;
+    private final DrilledCluster cluster;
     private final Client client;
     private final Node node;
     private final Map<String, String> facts = new TreeMap<>();
 
-    private Facts(Cluster cluster, Node node) {
+    private Facts(DrilledCluster cluster, Node node) {
         this.cluster = cluster;
         this.client = cluster.client;
         this.node = node;
     }
 
     /// Reads the facts of a member. A learner serves only its keys.
-    static Map<String, String> of(Cluster cluster, Node node) {
+    static Map<String, String> of(DrilledCluster cluster, Node node) {
         Facts reader = new Facts(cluster, node);
         reader.readKeys();
         if (!node.learner) {

@@ -16,13 +16,13 @@ final class Ledger {
     static final String PREFIX = "a/";
 
 
-    private final Cluster cluster;
+    private final DrilledCluster cluster;
     private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
     private final AtomicInteger keys = new AtomicInteger();
     private CompletableFuture<Void> writer = CompletableFuture.completedFuture(null);
     private volatile boolean writing;
 
-    Ledger(Cluster cluster) {
+    Ledger(DrilledCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -63,7 +63,7 @@ final class Ledger {
             if (!voters.isEmpty()) {
                 write(voters.get(turn % voters.size()));
             }
-            Cluster.rest(turn);
+            DrilledCluster.rest(turn);
         }
     }
 }

@@ -3,15 +3,16 @@ package kv.integration.drill;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import kv.integration.program.ClusterMember;
+import kv.harness.Member;
+import kv.harness.Program;
 
 /// A member of the drilled cluster: its process, and what the drill knows about it.
 final class Node {
 
-    final ClusterMember process;
+    final Member process;
     volatile Program program;
     volatile long id;
     volatile boolean learner;
@@ -22,8 +23,8 @@ final class Node {
     /// Whether the drill has started the process and not stopped it.
     volatile boolean started;
 
-    Node(String name, Program program, Path parent) throws IOException {
-        this.process = new ClusterMember(name, program.path(), parent.resolve(name));
+    Node(Member process, Program program) {
+        this.process = process;
         become(program);
     }
 
@@ -31,7 +32,7 @@ final class Node {
     void become(Program other) {
         program = other;
         holdsVersion |= !other.isKvd();
-        process.become(other.path());
+        process.become(other);
     }
 
     String name() {
@@ -44,7 +45,8 @@ final class Node {
 
     /// Whether the client port accepts connections.
     boolean listens() {
-        try (Socket socket = new Socket(process.client().getHost(), process.client().getPort())) {
+        URI url = process.clientUrl();
+        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
             return socket.isConnected();
         } catch (IOException refused) {
             return false;
@@ -62,7 +64,7 @@ final class Node {
 
     /// The version of the cluster according to this member, such as `3.4`.
     String clusterVersion() throws IOException {
-        URLConnection connection = process.client().resolve("/version").toURL().openConnection();
+        URLConnection connection = process.clientUrl().resolve("/version").toURL().openConnection();
         connection.setReadTimeout((int) Client.LIMIT.toMillis());
         try (InputStream text = connection.getInputStream()) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8)

@@ -2,6 +2,7 @@ package kv.integration.drill;
 
 import java.io.IOException;
 import java.util.List;
+import kv.harness.Program;
 
 /// What an operator or a bad day does to the cluster of a [Drill]. Afterwards all members run.
 enum Step {
@@ -76,7 +77,8 @@ enum Step {
         @Override
         void take(Drill drill) throws IOException {
             boolean mixed = drill.moving() && !drill.etcd().before("3.5.0")
-                    && !(drill.cluster.client.usersOn() && drill.etcd().checksFewerRights());
+                    && !(drill.cluster.client.usersOn()
+                            && EtcdFault.checksFewerRights(drill.etcd()));
             drill.restore(List.of(drill.etcd(), mixed ? drill.kvd() : drill.etcd()));
         }
     },

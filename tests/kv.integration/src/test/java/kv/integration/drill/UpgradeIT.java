@@ -3,7 +3,8 @@ package kv.integration.drill;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import kv.integration.program.RunningServer;
+import kv.harness.Image;
+import kv.harness.Program;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,8 +21,8 @@ class UpgradeIT {
 
     @Test
     void membersAreUpgradedOneByOne() throws IOException {
-        Program next = Program.kvd(RunningServer.image());
-        Program released = RELEASED.isEmpty() ? next : Program.kvd(Path.of(RELEASED));
+        Program next = Program.KVD;
+        Program released = RELEASED.isEmpty() ? next : Program.kvd(new Image(Path.of(RELEASED)));
         String repeat = DrillIT.COMMAND + "UpgradeIT -Dkvd.released=" + RELEASED
                 + " -Dkvd.upgrade.seed=" + SEED;
         Drill.run(new Drill.Programs(released, released, next), SEED, repeat, drill -> {

@@ -22,8 +22,8 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
-import kv.integration.program.Await;
-import kv.integration.wire.Rpc;
+import kv.harness.Await;
+import kv.harness.Rpc;
 
 /// A client that causes incidents, as the user `app`. Its calls wait while the cluster elects a
 /// leader.

@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import kv.integration.program.Await;
+import java.util.stream.Collectors;
+import kv.harness.Await;
+import kv.harness.Certificate;
+import kv.harness.Cluster;
+import kv.harness.Member;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
 import org.junit.jupiter.api.AfterEach;
@@ -40,12 +43,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class IncidentsIT {
 
+    private static final int QUOTA_BYTES = 12 << 20;
     private static final String HEALTHY = "Healthy. 3 members";
     private static final Path SCREENSHOTS =
             Path.of(System.getProperty("kvd.root"), "tests/kv.integration/target/incidents");
 
     @AutoClose
-    private SecureCluster cluster;
+    private Cluster cluster;
     @AutoClose
     private Operator operator;
     @AutoClose
@@ -57,17 +61,26 @@ class IncidentsIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        cluster = new SecureCluster(folder);
-        cluster.start(1, 2, 3);
+        var certificate = Certificate.selfSigned(folder.resolve("member.pem"), "/CN=member");
+        cluster = Cluster.ofThree(folder, "--bcrypt-cost=4", "--auth-token-ttl=3600",
+                "--election-timeout=2000", "--quota-backend-bytes=" + QUOTA_BYTES);
+        for (Member member : cluster.members()) {
+            member.withTls(certificate);
+        }
+        cluster.member(1).with("--listen-admin-urls=https://127.0.0.1:0");
+        cluster.start();
         browser = new Browser();
-        console = cluster.console();
-        operator = new Operator(folder, cluster.clientFlags());
+        console = cluster.member(1).consoleUrl();
+        // m1 is the last endpoint, because it never fails.
+        operator = new Operator(folder, "--cacert " + certificate.file() + " --endpoints "
+                + cluster.members().reversed().stream().map(member -> member.clientUrl().toString())
+                        .collect(Collectors.joining(",")));
         operator.repeat("status", HEALTHY);
         operator.repeat("put /config/mode live", "OK");
         operator.run("user add root:secret; user grant-role root root; user add app:secret;"
                 + " role add app; role grant-permission app readwrite / --prefix;"
                 + " user grant-role app app; auth enable", "Authentication Enabled");
-        app = new Application(cluster.connect(1));
+        app = new Application(cluster.member(1).rpc());
         app.logIn();
         tab = browser.tab();
         logIn();
@@ -83,7 +96,7 @@ class IncidentsIT {
     /// A failed test may have left members down.
     @BeforeEach
     void startAllMembers() throws IOException {
-        cluster.start(IntStream.of(2, 3).filter(one -> !cluster.member(one).runs()).toArray());
+        cluster.start();
     }
 
     /// The browser logs each request that fails.
@@ -113,13 +126,13 @@ class IncidentsIT {
     @Order(1)
     void theLeaderHangs() throws IOException {
         operator.repeat("move-leader m3; status", "m3 leads");
-        cluster.member(3).suspend();
+        cluster.member(3).process().signal("STOP");
         String status = operator.repeat("status", "Not reachable: m3. Reads and writes still work");
         assertTrue(status.matches("(?s).*\nm1 .*\nm2 .*\nm3 +unreachable.*It hangs.*"), status);
         overviewSays("It hangs or is cut off. Check its machine and its log, then restart it.");
         operator.repeat("put /config/hung m3", "OK");
 
-        cluster.member(3).resume(); // the next test restarts it
+        cluster.member(3).process().signal("CONT"); // the next test restarts it
         awaitHealth();
     }
 
@@ -141,7 +154,7 @@ class IncidentsIT {
         visitor.shows("dialog", "There is no leader");
         visitor.page().close();
 
-        cluster.start(2, 3);
+        cluster.start();
         final String limits = operator.repeat("limit list", "m1,m2,m3");
         overviewSays("Your login is not known at m");
         tab.page().context().clearCookies();
@@ -224,7 +237,8 @@ class IncidentsIT {
 
     /// Returns the command that kvsh prints for the other keys.
     private String revertUntilItsMemberIsKilled(String undo) throws IOException {
-        operator.begin(undo + " --max-txn-ops 1 --endpoints " + cluster.url(3));
+        operator.begin(undo + " --max-txn-ops 1 --endpoints "
+                + cluster.member(3).clientUrl());
         Await.until("the first keys are back", () -> {
             operator.agree();
             return app.count("/users/") > 1;

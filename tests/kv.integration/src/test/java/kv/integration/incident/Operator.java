@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.integration.program.Await;
-import kv.integration.program.RunningServer;
+import kv.harness.Await;
+import kv.harness.Image;
 import kv.integration.screen.TerminalScreen;
 
 /// An interactive kvsh in a terminal, logged in as root. It agrees to every question.
@@ -21,7 +21,7 @@ final class Operator implements AutoCloseable {
 
     Operator(Path home, String flags) throws IOException {
         screen = TerminalScreen.start(home, "KVSH_ENVIRONMENT=demo NO_COLOR=1 PAGER=cat "
-                + RunningServer.image().resolve("bin/kvsh") + " " + flags
+                + Image.BUILT.resolve("bin/kvsh") + " " + flags
                 + " --user root:secret --command-timeout 20s --dial-timeout 20s");
         screen.resize(300, 100);
     }

@@ -8,9 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.Etcdctl;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Running;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,28 +31,29 @@ class BackupPageIT {
     Path temp;
 
     private PageCommands page;
-    private Etcdctl etcdctl;
+    private Command etcdctl;
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
-        try (ClusterMember member = ClusterMember.kvd("m1", temp);
-                ClusterMember copy = ClusterMember.kvd("copy", temp);
+        try (Cluster cluster = new Cluster(temp).add(2, Program.KVD);
                 PageCommands commands = new PageCommands("docs/backup.md", temp)) {
+            Member member = cluster.member(1);
+            Member copy = cluster.member(2);
             page = commands.set("DIR", member.directory()).set("ETCD_BACKUP_MAX_LAG", "1s")
                     .set("FLAGS", "--name m1 --data-dir " + member.directory()
-                            + " --listen-client-urls " + member.client()
-                            + " --advertise-client-urls " + member.client()
-                            + " --listen-peer-urls " + member.peer()
-                            + " --initial-advertise-peer-urls " + member.peer())
+                            + " --listen-client-urls " + member.clientUrl()
+                            + " --advertise-client-urls " + member.clientUrl()
+                            + " --listen-peer-urls " + member.peerUrl()
+                            + " --initial-advertise-peer-urls " + member.peerUrl())
                     .replace("/mnt/backup", Files.createDirectory(temp.resolve("backup")))
-                    .replace("http://10.0.0.1:2380", member.peer())
-                    .replace("http://127.0.0.1:12379", copy.client())
-                    .replace("http://127.0.0.1:12380", copy.peer())
-                    .replace("127.0.0.1:2379", member.client().getAuthority())
+                    .replace("http://10.0.0.1:2380", member.peerUrl())
+                    .replace("http://127.0.0.1:12379", copy.clientUrl())
+                    .replace("http://127.0.0.1:12380", copy.peerUrl())
+                    .replace("127.0.0.1:2379", member.clientUrl().getAuthority())
                     .replace("2026-01-31T08:00:00.412Z", "…")
                     .replace("2026-01-31T09:41:07.130Z", "…");
-            etcdctl = new Etcdctl(member.client());
-            final Process server = start("Backup");
+            etcdctl = member.etcdctl();
+            final Running server = page.start("Backup").awaitReady();
             loseKeys(member);
             page.run("List and verify");
             page.run("List and verify");
@@ -58,62 +62,47 @@ class BackupPageIT {
             page.run("Snapshots");
 
             awaitBackup(member);
-            server.destroyForcibly().onExit().join();
+            server.kill();
             page.run(CLUSTER);
             page.run(CLUSTER);
             page.run(CLUSTER);
-            start(CLUSTER);
+            page.start(CLUSTER).awaitReady();
             assertKeys();
-            assertTrue(member.status().getHeader().getRevision() > 1_000_000_000);
+            assertTrue(member.revision() > 1_000_000_000);
             page.requireAllRun();
         }
     }
 
-    private void loseKeys(ClusterMember member) throws IOException {
+    private void loseKeys(Member member) throws IOException {
         awaitBackup(member);
-        ask("put", "/app/a", "1");
-        ask("put", "/app/b", "2");
+        etcdctl.succeed("put", "/app/a", "1");
+        etcdctl.succeed("put", "/app/b", "2");
         awaitBackup(member);
         page.replace("2026-01-31T09:29:00Z", Instant.now());
-        ask("del", "/app/", "--prefix");
-        ask("put", "/other", "3");
-        ask("compact", "--physical", Long.toString(member.status().getHeader().getRevision()));
+        etcdctl.succeed("del", "/app/", "--prefix");
+        etcdctl.succeed("put", "/other", "3");
+        etcdctl.succeed("compact", "--physical", member.revision());
         assertTrue(etcdctl.run("get", "/app/a", "--rev", "3").output().contains("compacted"));
         awaitBackup(member);
     }
 
     private void bringKeysBack() throws IOException {
         page.run(KEYS);
-        Process copy = start(KEYS);
+        Running copy = page.start(KEYS).awaitReady();
         page.run(KEYS);
         page.run(KEYS);
-        copy.destroyForcibly();
+        copy.kill();
         assertKeys();
     }
 
-    private static void awaitBackup(ClusterMember member) throws IOException {
-        long revision = member.status().getHeader().getRevision();
+    private static void awaitBackup(Member member) throws IOException {
+        long revision = member.revision();
         Await.until("the backup has revision " + revision,
                 () -> member.metric("kvd_backup_revision") >= revision);
     }
 
-    private Process start(String heading) throws IOException {
-        Path log = Files.createTempFile(temp, "server", ".log");
-        Process server = page.start(heading, log);
-        Await.until("the member is ready", () -> !server.isAlive()
-                || Files.readString(log).contains("ready to serve client requests"));
-        assertTrue(server.isAlive(), Files.readString(log));
-        return server;
-    }
-
-    private String ask(String... arguments) throws IOException {
-        Etcdctl.Outcome outcome = etcdctl.run(arguments);
-        assertEquals(0, outcome.exitCode(), outcome.output());
-        return outcome.output();
-    }
-
     private void assertKeys() throws IOException {
         assertEquals(List.of("/app/a", "1", "/app/b", "2", "/other", "3"),
-                ask("get", "", "--from-key").lines().toList());
+                etcdctl.succeed("get", "", "--from-key").lines().toList());
     }
 }

@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.Image;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the man pages and completions of the image.
 class ManualIT {
 
-    private static final Path SHARE = RunningServer.image().resolve("share");
+    private static final Path SHARE = Image.BUILT.resolve("share");
 
     /// A bash script that calls the completion function as bash does: with the words up to the
     /// cursor.
@@ -50,11 +49,8 @@ class ManualIT {
     void bashCompletes(String typed, String expected) throws Exception {
         List<String> words = Arrays.stream(typed.split(" "))
                 .map(word -> word.equals("?") ? "" : word).toList();
-        List<String> command = new ArrayList<>(List.of("bash", "-c", COMPLETE, "bash",
-                SHARE.resolve("bash-completion/completions/" + words.getFirst()).toString()));
-        command.addAll(words);
-        Process bash = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String out = Command.of("bash", "-c", COMPLETE, "bash").run(
+                SHARE.resolve("bash-completion/completions/" + words.getFirst()), words).output();
         assertEquals(expected == null ? "" : expected, out.strip());
     }
 

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import kv.integration.program.ExternalProgram;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Image;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ class PackagesIT {
         run("sh", "-c", "mkdir -p \"$2/lib\" && cd \"$1\""
                 + " && cp -R bin conf legal plugins share LICENSE release \"$2\""
                 + " && cp lib/*.sh \"$2/lib\"",
-                "sh", RunningServer.image().toString(), image.toString());
+                "sh", Image.BUILT.home(), image);
         Files.writeString(directory.resolve("bom.json"), """
                 {
                   "components" : [
@@ -56,7 +56,7 @@ class PackagesIT {
     @Test
     void containTheLaunchersAndWhatTheyRead() throws Exception {
         Path unpacked = Files.createDirectory(directory.resolve("tar"));
-        run("tar", "-C", unpacked.toString(), "-xf", tarball.toString());
+        run("tar", "-C", unpacked, "-xf", tarball);
         Path folder = files(unpacked).getFirst();
         assertEquals(folder.getFileName() + ".tar.gz", tarball.getFileName().toString());
         assertTrue(Files.isExecutable(folder.resolve("bin/kvd")));
@@ -64,7 +64,7 @@ class PackagesIT {
         assertTrue(Files.exists(folder.resolve("legal/java.xml/LICENSE")), "a broken link");
 
         Path root = directory.resolve("root");
-        run("dpkg-deb", "--extract", debian.toString(), root.toString());
+        run("dpkg-deb", "--extract", debian, root);
         for (String program : List.of("kvd", "kvsh")) {
             Path launcher = root.resolve("usr/bin/" + program).toRealPath();
             assertEquals(root.resolve("usr/lib/kvd/bin/" + program).toRealPath(), launcher);
@@ -77,7 +77,7 @@ class PackagesIT {
     @Test
     void theChecksumsCoverAllOtherFiles() throws Exception {
         String checked = run("sh", "-c", "cd \"$1\" && LC_ALL=C sha256sum -c SHA256SUMS", "sh",
-                tarball.getParent().toString());
+                tarball.getParent());
         assertEquals(Stream.of(bill, tarball, debian).map(file -> file.getFileName() + ": OK")
                 .toList(), checked.lines().toList());
     }
@@ -94,7 +94,7 @@ class PackagesIT {
 
     @Test
     void aSnapshotIsOlderThanItsRelease() throws Exception {
-        String version = run("dpkg-deb", "--field", debian.toString(), "Version").strip();
+        String version = run("dpkg-deb", "--field", debian, "Version").strip();
         run("dpkg", "--compare-versions", version, "lt", "1.2.3");
         run("dpkg", "--compare-versions", version, "gt", "1.2.2");
     }
@@ -102,9 +102,9 @@ class PackagesIT {
     @Test
     void maintainerScriptsAreValid() throws Exception {
         Path control = directory.resolve("control");
-        run("dpkg-deb", "--control", debian.toString(), control.toString());
+        run("dpkg-deb", "--control", debian, control);
         for (String script : List.of("postinst", "prerm", "postrm")) {
-            run("sh", "-n", control.resolve(script).toString());
+            run("sh", "-n", control.resolve(script));
         }
         assertEquals("/etc/default/kvd\n", Files.readString(control.resolve("conffiles")));
     }
@@ -115,7 +115,7 @@ class PackagesIT {
     void theSameImageGivesTheSameBytes() throws Exception {
         Path copy = directory.resolve("copy");
         run("sh", "-c", "umask 077 && cp -R \"$1\" \"$2\"", "sh",
-                directory.resolve("image").toString(), copy.toString());
+                directory.resolve("image"), copy);
         pack(copy, "again");
         assertEquals(-1, Files.mismatch(
                 tarball, directory.resolve("again").resolve(tarball.getFileName())));
@@ -124,9 +124,9 @@ class PackagesIT {
     }
 
     private static void pack(Path image, String output) throws Exception {
-        run("sh", JLINK.resolve("src/build/packages.sh").toString(), JLINK.toString(),
-                image.toString(), directory.resolve(output).toString(), "1.2.3-SNAPSHOT",
-                directory.resolve("bom.json").toString());
+        run("sh", JLINK.resolve("src/build/packages.sh"), JLINK,
+                image, directory.resolve(output), "1.2.3-SNAPSHOT",
+                directory.resolve("bom.json"));
     }
 
     private static List<Path> files(Path folder) throws IOException {
@@ -135,11 +135,7 @@ class PackagesIT {
         }
     }
 
-    /// Runs a command, which must succeed, and returns its output.
-    private static String run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), () -> String.join(" ", command) + "\n" + out);
-        return out;
+    private static String run(Object... command) throws IOException {
+        return Command.of(command).succeed();
     }
 }

@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import kv.harness.Command;
+import kv.harness.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,9 +23,6 @@ class PlatformIT {
     @TempDir
     private Path directory;
 
-    private record Result(int status, String output) {
-    }
-
     @ParameterizedTest
     @CsvSource({
         "Linux, amd64, ld-linux-x86-64.so.2, linux-amd64, linux64.so, x86_64",
@@ -38,18 +36,18 @@ class PlatformIT {
         String netty = epoll == null ? "" : " libnetty_transport_native_epoll_" + epoll
                 + ".so libnetty_tcnative_linux_" + epoll + ".so";
 
-        assertEquals(new Result(0, platform + "\nlibrocksdbjni-" + rocksdb + netty),
-                select(system, architecture, linker));
+        assertEquals(platform + "\nlibrocksdbjni-" + rocksdb + netty + "\n",
+                select(system, architecture, linker).succeeded());
     }
 
     @ParameterizedTest
     @CsvSource({"Windows 11, amd64, use WSL", "Linux, riscv64, not on linux-riscv64"})
     void refusesOtherPlatformsByName(String system, String architecture, String text)
             throws IOException {
-        Result result = select(system, architecture, "ld.so");
+        Outcome result = select(system, architecture, "ld.so");
 
-        assertEquals(1, result.status());
-        assertTrue(result.output().endsWith(text), result.output());
+        assertEquals(1, result.exitCode());
+        assertTrue(result.output().endsWith(text + "\n"), result.output());
     }
 
     @ParameterizedTest
@@ -61,9 +59,9 @@ class PlatformIT {
         script("bin/kvd", (server.startsWith("exec") ? "echo start-up plan\n" : "") + server);
         script("bin/kvsh", shell);
 
-        Result result = run("sh", BUILD.resolve("check.sh").toString(), directory.toString());
+        Outcome result = Command.of("sh", BUILD.resolve("check.sh"), directory).run();
 
-        assertEquals(1, result.status());
+        assertEquals(1, result.exitCode());
         assertTrue(result.output().contains(text), result.output());
     }
 
@@ -73,23 +71,24 @@ class PlatformIT {
                 .getFirst();
         script(url.substring(url.indexOf("org/apache/maven")), "not Maven");
 
-        Result result = run("env", "MVNW_REPOURL=file:" + directory, "MAVEN_USER_HOME=" + directory,
-                "JAVA_HOME=" + System.getProperty("java.home"), ROOT.resolve("mvnw").toString());
+        Outcome result = Command.of(ROOT.resolve("mvnw")).set("MVNW_REPOURL", "file:" + directory)
+                .set("MAVEN_USER_HOME", directory)
+                .set("JAVA_HOME", System.getProperty("java.home")).run();
 
-        assertEquals(1, result.status());
+        assertEquals(1, result.exitCode());
         assertTrue(result.output().contains("its SHA-256 sum is"), result.output());
         try (var left = Files.list(directory.resolve("wrapper"))) {
             assertFalse(left.findAny().isPresent());
         }
     }
 
-    private Result select(String system, String architecture, String linker) throws IOException {
+    private Outcome select(String system, String architecture, String linker) throws IOException {
         Path java = script("java", """
                 # /lib/%s
                 echo '    os.arch = %s' >&2
                 echo '    os.name = %s' >&2""".formatted(linker, architecture, system));
-        return run("sh", "-ec", ". \"$1\"; p=$(platform_of \"$2\"); echo $p; native_libraries $p",
-                "sh", BUILD.resolve("platform.sh").toString(), java.toString());
+        return Command.script(". \"$1\"; p=$(platform_of \"$2\"); echo $p; native_libraries $p")
+                .run(BUILD.resolve("platform.sh"), java);
     }
 
     private Path script(String name, String text) throws IOException {
@@ -98,11 +97,5 @@ class PlatformIT {
         Files.writeString(file, "#!/bin/sh\n" + text + "\n");
         assertTrue(file.toFile().setExecutable(true));
         return file;
-    }
-
-    private static Result run(String... command) throws IOException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        List<String> lines = process.inputReader().lines().toList();
-        return new Result(process.onExit().join().exitValue(), String.join("\n", lines));
     }
 }

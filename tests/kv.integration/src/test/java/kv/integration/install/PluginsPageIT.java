@@ -1,16 +1,14 @@
 package kv.integration.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
+import kv.harness.Cluster;
+import kv.harness.Member;
+import kv.harness.Running;
 import kv.integration.program.OutsideMaven;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
@@ -33,20 +31,19 @@ class PluginsPageIT {
     void everyCommandDoesWhatThePageSays() throws IOException {
         page = new PageCommands("docs/plugins.md", Files.createDirectory(temp.resolve("empty")));
         try (PageCommands _ = page;
-                ClusterMember first = ClusterMember.kvd("first", temp);
-                ClusterMember second = ClusterMember.kvd("second", temp);
-                ClusterMember third = ClusterMember.kvd("third", temp)) {
+                Cluster cluster = Cluster.ofThree(temp)) {
+            Member first = cluster.member(1);
             OutsideMaven.install(temp.resolve("maven")).forEach(page::set);
             page.set("KVD", System.getProperty("kvd.root"))
-                    .set("ETCDCTL_ENDPOINTS", first.client())
+                    .set("ETCDCTL_ENDPOINTS", first.clientUrl())
                     .set("ETCDCTL_COMMAND_TIMEOUT", "60s")
-                    .replace("127.0.0.1:2379", first.client().getAuthority())
-                    .replace("127.0.0.1:22379", second.client().getAuthority())
-                    .replace("127.0.0.1:32379", third.client().getAuthority())
+                    .replace("127.0.0.1:2379", first.clientUrl().getAuthority())
+                    .replace("127.0.0.1:22379", cluster.member(2).clientUrl().getAuthority())
+                    .replace("127.0.0.1:32379", cluster.member(3).clientUrl().getAuthority())
                     // Only the members of the transport name their ports.
-                    .replace("kvd --plugin-dir", "kvd --listen-client-urls " + first.client()
-                            + " --advertise-client-urls " + first.client()
-                            + " --listen-peer-urls " + first.peer() + " --plugin-dir");
+                    .replace("kvd --plugin-dir", "kvd --listen-client-urls " + first.clientUrl()
+                            + " --advertise-client-urls " + first.clientUrl()
+                            + " --listen-peer-urls " + first.peerUrl() + " --plugin-dir");
             followTheEngine();
             followTheProtocol();
             followTheTransport();
@@ -56,25 +53,28 @@ class PluginsPageIT {
 
     private void followTheEngine() throws IOException {
         run(ENGINE, 3);
-        Process server = start(ENGINE, 1).getFirst();
+        Running server = page.start(ENGINE).awaitReady();
         run(ENGINE, 2);
-        stop(server);
+        server.stop();
         run(ENGINE, 1);
-        server = start(ENGINE, 1).getFirst();
+        server = page.start(ENGINE).awaitReady();
         assertEquals("greeting\nhello\n", page.run(ENGINE));
-        stop(server);
+        server.stop();
     }
 
     private void followTheProtocol() throws IOException {
         run(PROTOCOL, 2);
-        Process server = start(PROTOCOL, 1).getFirst();
+        Running server = page.start(PROTOCOL).awaitReady();
         run(PROTOCOL, 2);
-        stop(server);
+        server.stop();
     }
 
     private void followTheTransport() throws IOException {
         run(TRANSPORT, 3);
-        start(TRANSPORT, 3);
+        for (Running member :
+                List.of(page.start(TRANSPORT), page.start(TRANSPORT), page.start(TRANSPORT))) {
+            member.awaitReady();
+        }
         run(TRANSPORT, 2);
     }
 
@@ -82,26 +82,5 @@ class PluginsPageIT {
         for (int i = 0; i < commands; i++) {
             page.run(heading);
         }
-    }
-
-    /// Starts the next commands, which are the members of a cluster, and waits until they serve.
-    private List<Process> start(String heading, int members) throws IOException {
-        List<Process> servers = new ArrayList<>();
-        for (int i = 0; i < members; i++) {
-            servers.add(page.start(heading, temp.resolve(i + ".log")));
-        }
-        for (int i = 0; i < members; i++) {
-            Process server = servers.get(i);
-            Path log = temp.resolve(i + ".log");
-            Await.until("the member is ready", () -> !server.isAlive()
-                    || Files.readString(log).contains("ready to serve client requests"));
-            assertTrue(server.isAlive(), Files.readString(log));
-        }
-        return servers;
-    }
-
-    private static void stop(Process server) {
-        server.destroy();
-        server.onExit().orTimeout(60, TimeUnit.SECONDS).join();
     }
 }

@@ -6,23 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.Etcdctl;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Running;
 import kv.integration.program.PageCommands;
-import kv.integration.program.RealEtcd;
-import kv.integration.program.RunningServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs all commands of docs/recovery.md on one member, to which one mishap after the other
 /// happens.
+@Tag("long")
 class RecoveryPageIT {
 
     private static final String LOG = "Damaged log";
@@ -36,32 +40,31 @@ class RecoveryPageIT {
     Path temp;
 
     private PageCommands page;
-    private Etcdctl etcdctl;
+    private Command etcdctl;
     private Path directory;
-    private Process server;
+    private Running server;
     /// The list of the first cluster, with the id that its token gives.
     private String members;
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
         directory = temp.resolve("m1");
-        try (ClusterMember member = ClusterMember.kvd("m1", temp);
+        try (Cluster cluster = new Cluster(temp);
                 PageCommands commands = new PageCommands("docs/recovery.md", temp)) {
-            page = commands.set("DIR", directory).set("ETCDCTL_ENDPOINTS", member.client())
+            Member member = cluster.add(Program.KVD);
+            page = commands.set("DIR", directory).set("ETCDCTL_ENDPOINTS", member.clientUrl())
                     .set("FLAGS", "--name m1 --data-dir " + directory + " --listen-client-urls "
-                            + member.client() + " --advertise-client-urls " + member.client()
-                            + " --listen-peer-urls " + member.peer()
-                            + " --initial-advertise-peer-urls " + member.peer())
-                    .replace("http://10.0.0.1:2380", member.peer())
+                            + member.clientUrl() + " --advertise-client-urls " + member.clientUrl()
+                            + " --listen-peer-urls " + member.peerUrl()
+                            + " --initial-advertise-peer-urls " + member.peerUrl())
+                    .replace("http://10.0.0.1:2380", member.peerUrl())
                     .replace("http://10.0.0.2:2380", "http://127.0.0.1:0");
-            etcdctl = new Etcdctl(member.client());
-            member.start("--initial-cluster", ClusterMember.initialCluster(List.of(member)));
-            member.awaitLeader();
+            etcdctl = member.etcdctl();
+            member.start();
             put("first");
-            members = ask("member", "list");
+            members = etcdctl.succeed("member", "list");
             member.stop();
             member.start();
-            member.awaitLeader();
             put("second");
             put("third");
             member.kill();
@@ -69,7 +72,7 @@ class RecoveryPageIT {
             damagedLog();
             damagedEngine();
             lostQuorum();
-            restore();
+            restore(member.clientUrl());
             page.requireAllRun();
         }
     }
@@ -80,7 +83,7 @@ class RecoveryPageIT {
         replace(log, "second", "SECOND");
         page.run(LOG, 1);
         page.run(LOG);
-        RealEtcd.restore(temp.resolve("rescued.db"), temp.resolve("etcd"));
+        Member.etcd(temp.resolve("etcd")).restore(temp.resolve("rescued.db")).close();
         replace(log, "SECOND", "second");
     }
 
@@ -99,25 +102,24 @@ class RecoveryPageIT {
     private void lostQuorum() throws IOException {
         put("fourth");
         // Each member has another URL, because an id is derived from it and from the second.
-        ask("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
-        server.destroyForcibly().onExit().join();
+        etcdctl.succeed("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
+        server.kill();
         page.run(QUORUM);
         start(QUORUM);
         assertKeys("first", "fourth", "second", "third");
 
-        String added = ask("member", "add", "m2", "--learner", "--peer-urls", "http://127.0.0.3:0");
+        String added = etcdctl.succeed("member", "add", "m2", "--learner",
+                "--peer-urls", "http://127.0.0.3:0");
         page.replace("91bc3c398fb3c146", added.split("\\s+")[1]).run(REPLACE);
         page.run(REPLACE);
     }
 
-    private void restore() throws IOException {
-        ask("user", "add", "root:secret");
-        ask("auth", "enable");
-        Process backup = new ProcessBuilder(RunningServer.image().resolve("bin/kvd").toString(),
-                "snapshot", "save", temp.resolve("backup.db").toString(),
-                "--endpoints", etcdctl.server().toString(), "--user", "root:secret").start();
-        assertEquals(0, backup.onExit().join().exitValue());
-        stop();
+    private void restore(URI endpoint) throws IOException {
+        etcdctl.succeed("user", "add", "root:secret");
+        etcdctl.succeed("auth", "enable");
+        Image.BUILT.kvd().succeed("snapshot", "save", temp.resolve("backup.db"),
+                "--endpoints", endpoint, "--user", "root:secret");
+        server.stop();
         page.run("Disk full");
         Path original = Files.createDirectory(directory.resolve("etcd-original"));
         for (int i = 0; i < 4; i++) {
@@ -125,10 +127,10 @@ class RecoveryPageIT {
         }
         start(RESTORE);
         assertTrue(Files.notExists(original));
-        assertNotEquals(members, ask("--user", "root:secret", "member", "list"));
-        ask("--user", "root:secret", "auth", "disable");
+        assertNotEquals(members, etcdctl.succeed("--user", "root:secret", "member", "list"));
+        etcdctl.succeed("--user", "root:secret", "auth", "disable");
         put("fifth");
-        stop();
+        server.stop();
         for (int i = 0; i < 3; i++) {
             page.run(CHANGE);
         }
@@ -137,16 +139,7 @@ class RecoveryPageIT {
     }
 
     private void start(String heading) throws IOException {
-        Path log = temp.resolve("server.log");
-        server = page.start(heading, log);
-        Await.until("the member is ready", () -> !server.isAlive()
-                || Files.readString(log).contains("ready to serve client requests"));
-        assertTrue(server.isAlive(), Files.readString(log));
-    }
-
-    private void stop() {
-        server.destroy();
-        server.onExit().join();
+        server = page.start(heading).awaitReady();
     }
 
     private static void replace(Path log, String text, String other) throws IOException {
@@ -158,18 +151,12 @@ class RecoveryPageIT {
         }
     }
 
-    private String ask(String... arguments) throws IOException {
-        Etcdctl.Outcome outcome = etcdctl.run(arguments);
-        assertEquals(0, outcome.exitCode(), outcome.output());
-        return outcome.output();
-    }
-
     private void put(String key) throws IOException {
-        ask("put", key, "value");
+        etcdctl.succeed("put", key, "value");
     }
 
     private void assertKeys(String... keys) throws IOException {
         assertEquals(List.of(keys),
-                List.of(ask("get", "", "--from-key", "--keys-only").split("\\s+")));
+                List.of(etcdctl.succeed("get", "", "--from-key", "--keys-only").split("\\s+")));
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
-import kv.integration.program.Await;
+import kv.harness.Await;
 
 /// Clients of one member, each with its own connection. Used by one thread.
 final class Crowd implements AutoCloseable {

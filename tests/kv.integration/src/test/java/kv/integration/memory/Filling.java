@@ -16,7 +16,7 @@ import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
-import kv.integration.wire.Rpc;
+import kv.harness.Rpc;
 
 /// Stores keys of several shapes until the member refuses more. Used by one thread.
 final class Filling {

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
+import kv.harness.Await;
+import kv.harness.Member;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +63,7 @@ class MemoryIT {
     @Test
     void noCallAndNoEntryEndsAMember(@TempDir Path directory) throws IOException {
         try (var members = new SmallCluster(directory, MEMBERS, MEGABYTES, PROCESSORS, WRAPPER);
-                var clients = new Crowd(members.first().client(), CLIENTS);
+                var clients = new Crowd(members.first().clientUrl(), CLIENTS);
                 var samples = new PeakMemory(members.members())) {
             cluster = members;
             calls = new CostliestCalls(members);
@@ -113,11 +113,8 @@ class MemoryIT {
         report("agree", "");
     }
 
-    private void elect(ClusterMember wanted) throws IOException {
-        for (ClusterMember member : cluster.members()) {
-            member.awaitLeader();
-        }
-        for (ClusterMember member : cluster.members()) {
+    private void elect(Member wanted) throws IOException {
+        for (Member member : cluster.members()) {
             if (member != wanted && member.leads()) {
                 member.transferLeadershipTo(wanted);
             }
@@ -133,14 +130,14 @@ class MemoryIT {
     }
 
     private void removeWhileOneLags() throws IOException {
-        ClusterMember lagging = cluster.members().getLast();
+        Member lagging = cluster.members().getLast();
         if (MEMBERS > 1) {
-            lagging.suspend();
+            lagging.process().signal("STOP");
         }
         for (Row row : calls.removals()) {
             send(row);
         }
-        lagging.resume();
+        lagging.process().signal("CONT");
     }
 
     /// Waits until the members have noticed the room that the removals have made.
@@ -153,7 +150,7 @@ class MemoryIT {
         report("catch up", "");
     }
 
-    private void installSnapshot(ClusterMember member) throws IOException {
+    private void installSnapshot(Member member) throws IOException {
         member.kill();
         // The leader keeps its log for a member until that was silent for a whole round of checks.
         Await.pause(3L * SmallCluster.ELECTION_MS);
@@ -161,8 +158,7 @@ class MemoryIT {
             cluster.change("KV/DeleteRange",
                     DeleteRangeRequest.newBuilder().setKey(Filling.text("hot/" + i)));
         }
-        cluster.start(member);
-        member.awaitLeader();
+        cluster.start();
         requireSameData();
         Await.until(member.name() + " has received a snapshot",
                 () -> member.metric("etcd_network_snapshot_receive_success") > 0);
@@ -170,13 +166,8 @@ class MemoryIT {
     }
 
     private void killAll() throws IOException {
-        cluster.members().forEach(ClusterMember::kill);
-        for (ClusterMember member : cluster.members()) {
-            cluster.start(member);
-        }
-        for (ClusterMember member : cluster.members()) {
-            member.awaitLeader();
-        }
+        cluster.members().forEach(Member::kill);
+        cluster.start();
         crowd.connectNow();
         requireSameData();
         report("kill -9", "");
@@ -186,7 +177,7 @@ class MemoryIT {
         cluster.prepare(calls.deletion());
         long revision = cluster.revision();
         int hash = cluster.first().hashKv(revision);
-        for (ClusterMember member : cluster.members().subList(1, MEMBERS)) {
+        for (Member member : cluster.members().subList(1, MEMBERS)) {
             assertEquals(hash, member.hashKv(revision), "the data of " + member.name());
         }
     }

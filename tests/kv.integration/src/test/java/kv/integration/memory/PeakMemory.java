@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.integration.program.ClusterMember;
+import kv.harness.Member;
 
 /// Samples the memory of running members that the kernel cannot reclaim. Any thread.
 final class PeakMemory implements AutoCloseable {
@@ -23,13 +23,13 @@ final class PeakMemory implements AutoCloseable {
     private final AtomicLong overall = new AtomicLong();
 
     /// @param members members that have been started
-    PeakMemory(List<ClusterMember> members) {
+    PeakMemory(List<Member> members) {
         sampler.scheduleWithFixedDelay(
                 () -> members.forEach(this::sample), 0, SAMPLE_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void sample(ClusterMember member) {
-        long bytes = anonymousBytes(member.pid());
+    private void sample(Member member) {
+        long bytes = anonymousBytes(member.process().pid());
         recent.accumulateAndGet(bytes, Math::max);
         overall.accumulateAndGet(bytes, Math::max);
     }

@@ -6,9 +6,9 @@ import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +24,17 @@ import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
-import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.pb.v3electionpb.LeaderKey;
 import kv.api.pb.v3electionpb.LeaderRequest;
 import kv.api.pb.v3electionpb.LeaderResponse;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Member;
+import kv.harness.Ports;
+import kv.harness.Program;
 
 /// Members with little memory. Clients use the first one. Used by one thread.
 final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
@@ -41,9 +43,9 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(30L * Await.PATIENCE);
 
-    private final List<ClusterMember> members = new ArrayList<>();
-    private final ClusterMember learner;
-    private final long megabytes;
+    private final Cluster cluster;
+    private final Ports ports = new Ports();
+    private final URI learner = ports.reserveUrl();
     /// The answers about the cluster since the last row began.
     private final Map<String, Object> known = new HashMap<>();
     private boolean authenticating;
@@ -53,42 +55,39 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
     /// @param wrapper a command that runs its arguments; `{}` stands for the member's name
     SmallCluster(Path directory, int size, long megabytes, int processors, List<String> wrapper)
             throws IOException {
-        this.megabytes = megabytes;
-        learner = ClusterMember.kvd("learner", directory);
-        for (String name : List.of("m1", "m2", "m3").subList(0, size)) {
-            List<String> entrance = new ArrayList<>();
-            wrapper.forEach(word -> entrance.add(word.replace("{}", name)));
-            entrance.addAll(List.of("env", "KVD_JVM_OPTS=-XX:ActiveProcessorCount=" + processors
-                    + " " + System.getenv().getOrDefault("KVD_JVM_OPTS", "")));
-            members.add(ClusterMember.kvd(name, directory).startedThrough(entrance));
-        }
-        for (ClusterMember member : members) {
-            start(member);
-        }
-    }
-
-    void start(ClusterMember member) throws IOException {
         // The members share their processors with hundreds of clients.
-        member.start("--initial-cluster", ClusterMember.initialCluster(members),
-                "--memory-limit", megabytes + "m", "--quota-backend-bytes", Long.toString(1L << 40),
-                "--snapshot-count", "100", "--snapshot-catchup-entries", "10",
-                "--bcrypt-cost", "4", "--election-timeout", Integer.toString(ELECTION_MS));
+        cluster = new Cluster(directory, "--election-timeout", ELECTION_MS, "--bcrypt-cost=4",
+                "--memory-limit", megabytes + "m", "--quota-backend-bytes", 1L << 40,
+                "--snapshot-count=100", "--snapshot-catchup-entries=10").add(size, Program.KVD);
+        String options = "-XX:ActiveProcessorCount=" + processors + " "
+                + System.getenv().getOrDefault("KVD_JVM_OPTS", "");
+        for (Member member : members()) {
+            member.launchedBy(kvd -> kvd.set("KVD_JVM_OPTS", options).through(
+                    wrapper.stream().map(word -> word.replace("{}", member.name())).toList()));
+        }
+        start();
     }
 
-    List<ClusterMember> members() {
-        return members;
+    /// Starts the members that do not run, and waits until they serve clients.
+    void start() throws IOException {
+        cluster.start();
     }
 
-    ClusterMember first() {
-        return members.getFirst();
+    List<Member> members() {
+        return cluster.members();
+    }
+
+    Member first() {
+        return cluster.member(1);
     }
 
     /// Fails with the log of a member that has ended.
-    void requireAlive() throws IOException {
-        for (ClusterMember member : members) {
+    void requireAlive() {
+        for (Member member : members()) {
             if (!member.runs()) {
                 throw new AssertionError(member.name() + " has ended with code "
-                        + member.awaitEnd() + "; it logged\n" + member.log());
+                        + member.process().awaitEnd() + "; it logged\n"
+                        + member.process().tail());
             }
         }
     }
@@ -197,13 +196,13 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
     public long learner() {
         return fact("etcdserverpb.Cluster/MemberList", Empty.newBuilder(),
                 MemberListResponse.getDefaultInstance(), MemberListResponse.class)
-                .getMembersList().stream().filter(Member::getIsLearner)
-                .mapToLong(Member::getID).findFirst().orElse(1);
+                .getMembersList().stream().filter(listed -> listed.getIsLearner())
+                .mapToLong(listed -> listed.getID()).findFirst().orElse(1);
     }
 
     @Override
     public String learnerUrl() {
-        return learner.peer().toString();
+        return learner.toString();
     }
 
     @Override
@@ -217,7 +216,7 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(ClusterMember::close);
-        learner.close();
+        cluster.close();
+        ports.close();
     }
 }

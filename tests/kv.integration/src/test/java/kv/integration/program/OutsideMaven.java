@@ -5,20 +5,24 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kv.harness.Image;
 
 /// A command `mvn` for projects outside this repository, which finds the artifacts of the running
 /// build as if `mvn install` had installed them.
 ///
-/// It has a local repository of its own. It copies other artifacts from the user's local
-/// repository, which it only reads, and downloads what is missing there.
+/// All tests share one local repository in `target`, which one Maven uses at a time. It copies
+/// other artifacts from the user's local repository, which it only reads, and downloads what is
+/// missing there.
 public final class OutsideMaven {
 
     private static final Path ROOT = Path.of(System.getProperty("kvd.root"));
+    private static final Path LOCAL = ROOT.resolve("tests/kv.integration/target/repository");
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
     private static final Pattern ARTIFACT =
             Pattern.compile("</parent>.*?<artifactId>(.+?)</artifactId>", Pattern.DOTALL);
@@ -48,25 +52,24 @@ public final class OutsideMaven {
     private OutsideMaven() {
     }
 
-    /// Creates the command and its repository in `folder`.
+    /// Creates the command in `folder`.
     ///
     /// @return the variables with which a shell finds this command, the programs of the image, and
     ///     the JDK of the tests
     public static Map<String, String> install(Path folder) throws IOException {
-        Path repository = folder.resolve("repository");
-        installBuild(repository.resolve("kvd"));
+        installBuild(LOCAL.resolve("kvd"));
+        Path bin = Files.createDirectories(folder.resolve("bin"));
         Path settings = Files.writeString(folder.resolve("settings.xml"), SETTINGS.formatted(
                 REPOSITORY.formatted(Path.of(System.getProperty("kvd.repository")).toUri())));
-        Path bin = Files.createDirectories(folder.resolve("bin"));
         Files.writeString(bin.resolve("mvn"), """
                 #!/bin/sh
-                exec '%s/bin/mvn' -B -ntp -gs '%s' '-Dmaven.repo.local=%s' "$@"
-                """.formatted(System.getProperty("kvd.maven"), settings, repository));
+                exec flock '%3$s' '%1$s/bin/mvn' -B -ntp -gs '%2$s' '-Dmaven.repo.local=%3$s' "$@"
+                """.formatted(System.getProperty("kvd.maven"), settings, LOCAL));
         Files.setPosixFilePermissions(bin.resolve("mvn"),
                 PosixFilePermissions.fromString("rwx------"));
         return Map.of(
                 "PATH", String.join(File.pathSeparator, bin.toString(),
-                        RunningServer.image().resolve("bin").toString(), System.getenv("PATH")),
+                        Image.BUILT.resolve("bin").toString(), System.getenv("PATH")),
                 "JAVA_HOME", System.getProperty("java.home"),
                 // The user's options may name a proxy.
                 "MAVEN_OPTS", System.getenv().getOrDefault("MAVEN_OPTS", "")
@@ -88,15 +91,22 @@ public final class OutsideMaven {
             throws IOException {
         Path installed = Files.createDirectories(group.resolve(artifact).resolve(version));
         String name = artifact + "-" + version;
-        Files.copy(source.resolve("pom.xml"), installed.resolve(name + ".pom"));
+        update(source.resolve("pom.xml"), installed.resolve(name + ".pom"));
         Path target = source.resolve("target");
         if (Files.isDirectory(target)) {
             try (DirectoryStream<Path> jars = Files.newDirectoryStream(target, name + "*.jar")) {
                 for (Path jar : jars) {
-                    Files.copy(jar, installed.resolve(jar.getFileName()));
+                    update(jar, installed.resolve(jar.getFileName()));
                 }
             }
         }
+    }
+
+    /// Replaces a file in one step, because another test may be reading it.
+    private static void update(Path built, Path installed) throws IOException {
+        Path copy = Files.createTempFile(installed.getParent(), "copy", "");
+        Files.copy(built, copy, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(copy, installed, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static String first(Pattern pattern, String pom) {

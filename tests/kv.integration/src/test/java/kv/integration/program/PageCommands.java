@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,9 +16,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Running;
 
 /// Runs the commands of a page of the manual with `sh`, one after the other.
 ///
@@ -25,16 +28,16 @@ import java.util.regex.Pattern;
 /// must occur in its output, where any number fits a number and `…` stands for any text.
 public final class PageCommands implements AutoCloseable {
 
-    private static final long LIMIT_S = 300;
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Pattern FREE = Pattern.compile("\\b[0-9a-f]*[0-9][0-9a-f]*\\b| *… *| +");
 
     private final Path folder;
-    private final Map<String, Deque<Command>> sections = new LinkedHashMap<>();
+    private final Map<String, Deque<Step>> sections = new LinkedHashMap<>();
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, String> replacements = new LinkedHashMap<>();
-    private final List<Process> started = new ArrayList<>();
+    private final List<Running> started = new ArrayList<>();
 
-    private record Command(String line, List<String> output) {
+    private record Step(String line, List<String> output) {
     }
 
     /// @param page path in the repository, such as `docs/recovery.md`
@@ -42,13 +45,13 @@ public final class PageCommands implements AutoCloseable {
     public PageCommands(String page, Path folder) throws IOException {
         this.folder = folder;
         environment.put("PATH",
-                RunningServer.image().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+                Image.BUILT.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         parse(Files.readString(Path.of(System.getProperty("kvd.root"), page)));
     }
 
     private void parse(String page) {
-        Deque<Command> section = new ArrayDeque<>();
-        Command last = null;
+        Deque<Step> section = new ArrayDeque<>();
+        Step last = null;
         boolean code = false;
         for (String line : page.replace("\\\n", "").lines().map(String::strip).toList()) {
             if (line.startsWith("```")) {
@@ -58,7 +61,7 @@ public final class PageCommands implements AutoCloseable {
                 section = new ArrayDeque<>();
                 sections.put(line.replaceFirst("#+ ", ""), section);
             } else if (code && line.startsWith("$ ")) {
-                last = new Command(line.substring(2), new ArrayList<>());
+                last = new Step(line.substring(2), new ArrayList<>());
                 section.add(last);
             } else if (last != null) {
                 last.output().add(line);
@@ -88,11 +91,10 @@ public final class PageCommands implements AutoCloseable {
 
     /// Runs the next command under a heading, which must end with this exit code.
     public String run(String heading, int exitCode) throws IOException {
-        Command command = next(heading);
-        Path file = Files.createTempFile(folder, "output", ".txt");
-        int code = launch(command.line(), file).onExit().orTimeout(LIMIT_S, TimeUnit.SECONDS).join()
-                .exitValue();
-        String output = Files.readString(file);
+        Step command = next(heading);
+        Running process = launch(command.line());
+        int code = process.awaitEnd(LIMIT);
+        String output = process.log();
         assertEquals(exitCode, code, command.line() + "\n" + output);
         for (String line : command.output()) {
             assertTrue(pattern(actual(line)).matcher(output).find(),
@@ -102,24 +104,18 @@ public final class PageCommands implements AutoCloseable {
     }
 
     /// Starts the next command under a heading, a server, without waiting for it.
-    ///
-    /// @param log receives its output and errors
-    public Process start(String heading, Path log) throws IOException {
-        return launch("exec " + next(heading).line(), log);
+    public Running start(String heading) throws IOException {
+        return launch("exec " + next(heading).line());
     }
 
-    private Command next(String heading) {
-        Command command = sections.getOrDefault(heading, new ArrayDeque<>()).poll();
+    private Step next(String heading) {
+        Step command = sections.getOrDefault(heading, new ArrayDeque<>()).poll();
         assertNotNull(command, "no command is left under " + heading);
         return command;
     }
 
-    private Process launch(String line, Path output) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", actual(line))
-                .directory(folder.toFile()).redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().putAll(environment);
-        started.add(builder.start());
+    private Running launch(String line) throws IOException {
+        started.add(Command.of("sh", "-c", actual(line)).in(folder).set(environment).start());
         return started.getLast();
     }
 
@@ -140,12 +136,12 @@ public final class PageCommands implements AutoCloseable {
     /// Fails if the page has a command that was not run.
     public void requireAllRun() {
         assertEquals(List.of(), sections.values().stream().flatMap(Deque::stream)
-                .map(Command::line).toList());
+                .map(Step::line).toList());
     }
 
     /// Kills the commands that still run.
     @Override
     public void close() {
-        started.forEach(process -> process.destroyForcibly().onExit().join());
+        started.forEach(Running::kill);
     }
 }

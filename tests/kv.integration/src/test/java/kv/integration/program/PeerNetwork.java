@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
+import kv.harness.Await;
 
 /// A network between members that the test controls. Each member advertises the URL of a proxy port
 /// here instead of its own. Traffic can be held back in one direction or both, delayed or
@@ -52,7 +53,7 @@ public final class PeerNetwork implements AutoCloseable {
     /// @param name name of the member
     /// @param member the URL on which it listens
     /// @return the URL to advertise
-    URI door(String name, URI member) throws IOException {
+    public URI door(String name, URI member) throws IOException {
         ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         doors.add(door);
         Thread.ofPlatform().daemon().name("door-" + name)

@@ -1,3 +1,3 @@
-/// Starts and controls the external programs of the tests: servers from the image, etcd and
-/// `etcdctl`. Also simulates faults of the network between the servers and of their disks.
+/// The surroundings of the servers in tests: a network and a disk with faults, a network namespace,
+/// an S3 server, and a shell and a Maven that follow pages of the manual.
 package kv.integration.program;

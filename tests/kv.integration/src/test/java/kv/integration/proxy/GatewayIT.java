@@ -3,12 +3,14 @@ package kv.integration.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.Etcdctl.Outcome;
-import kv.integration.program.RunningProgram;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.HostedMember;
+import kv.harness.Image;
+import kv.harness.Outcome;
+import kv.harness.Ports;
+import kv.harness.Program;
+import kv.harness.Running;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,17 +22,14 @@ class GatewayIT {
 
     @Test
     void forwardsClientsToALiveEndpoint(@TempDir Path directory) throws IOException {
-        int dead;
-        try (var socket = new ServerSocket(0)) {
-            dead = socket.getLocalPort();
-        }
-        try (RunningServer server = RunningServer.start(directory);
-                RunningProgram gateway = RunningProgram.start("ready to proxy client requests",
+        try (Ports dead = new Ports();
+                HostedMember server = HostedMember.start(directory);
+                Running gateway = Image.BUILT.kvd().start(
                         "gateway", "start", "--listen-addr", "127.0.0.1:0", "--endpoints",
-                        "127.0.0.1:" + dead + "," + server.clientUrl())) {
-            Etcdctl through = new Etcdctl(gateway.url());
-            assertEquals(new Outcome(0, "OK\n"), through.run("put", "a", "b"));
-            assertEquals(new Outcome(0, "a\nb\n"), through.run("get", "a"));
+                        "127.0.0.1:" + dead.reserve() + "," + server.clientUrl())) {
+            Command through = Program.etcdctl(gateway.awaitUrl("ready to proxy client requests"));
+            assertEquals(new Outcome(0, "OK\n", ""), through.run("put", "a", "b"));
+            assertEquals(new Outcome(0, "a\nb\n", ""), through.run("get", "a"));
             assertEquals(TERMINATED, gateway.stop());
         }
     }

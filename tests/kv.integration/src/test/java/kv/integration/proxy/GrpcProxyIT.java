@@ -8,14 +8,15 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.Etcdctl.Outcome;
-import kv.integration.program.RunningProgram;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Outcome;
+import kv.harness.Program;
+import kv.harness.Running;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,20 +31,14 @@ class GrpcProxyIT {
 
     @Test
     void servesClientsWhileAMemberIsDown(@TempDir Path directory) throws IOException {
-        try (ClusterMember a = ClusterMember.kvd("a", directory);
-                ClusterMember b = ClusterMember.kvd("b", directory);
-                ClusterMember c = ClusterMember.kvd("c", directory)) {
-            List<ClusterMember> members = List.of(a, b, c);
-            for (ClusterMember member : members) {
-                member.start("--initial-cluster", ClusterMember.initialCluster(members));
-            }
-            a.awaitLeader();
-            String endpoints = Stream.of(a, b, c).map(member -> member.client().toString())
-                    .collect(Collectors.joining(","));
-            try (RunningProgram proxy = RunningProgram.start("started gRPC proxy", "grpc-proxy",
-                    "start", "--listen-addr", "127.0.0.1:0", "--endpoints", endpoints,
+        try (Cluster cluster = Cluster.ofThree(directory).start()) {
+            String endpoints = cluster.members().stream()
+                    .map(member -> member.clientUrl().toString()).collect(Collectors.joining(","));
+            try (Running proxy = Image.BUILT.kvd().start("grpc-proxy", "start",
+                    "--listen-addr", "127.0.0.1:0", "--endpoints", endpoints,
                     "--namespace", "app/")) {
-                use(proxy.url(), new Etcdctl(b.client()), a);
+                use(proxy.awaitUrl("started gRPC proxy"), cluster.member(2).etcdctl(),
+                        cluster.member(1));
             }
         }
     }
@@ -52,15 +47,15 @@ class GrpcProxyIT {
     ///
     /// @param direct sends requests to a member that keeps running
     /// @param victim the member that is killed
-    private static void use(URI proxy, Etcdctl direct, ClusterMember victim) throws IOException {
-        Etcdctl etcdctl = new Etcdctl(proxy);
-        assertEquals(new Outcome(0, "OK\n"), etcdctl.run("put", "key", "1"));
-        assertEquals(new Outcome(0, "app/key\n1\n"), direct.run("get", "app/key"));
+    private static void use(URI proxy, Command direct, Member victim) throws IOException {
+        Command etcdctl = Program.etcdctl(proxy);
+        assertEquals(new Outcome(0, "OK\n", ""), etcdctl.run("put", "key", "1"));
+        assertEquals(new Outcome(0, "app/key\n1\n", ""), direct.run("get", "app/key"));
         victim.kill();
         Await.until("the others have a leader", () ->
                 etcdctl.run("put", "key", "2").exitCode() == 0);
         for (int i = 0; i < 6; i++) { // each member would have its turn
-            assertEquals(new Outcome(0, "key\n2\n"), etcdctl.run("get", "key"));
+            assertEquals(new Outcome(0, "key\n2\n", ""), etcdctl.run("get", "key"));
         }
         assertEquals("{\"health\":\"true\",\"reason\":\"\"}", page(proxy.resolve("/health")));
         assertTrue(page(proxy.resolve("/proxy/metrics"))

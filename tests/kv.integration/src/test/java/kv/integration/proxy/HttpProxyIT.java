@@ -12,9 +12,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import kv.integration.program.Await;
-import kv.integration.program.RunningProgram;
-import kv.integration.program.RunningServer;
+import kv.harness.Await;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Running;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,25 +39,25 @@ class HttpProxyIT {
     /// The server is a member of the full cluster, and also its discovery service.
     @Test
     void replacesAMemberWhoseDiscoveryClusterIsFull(@TempDir Path directory) throws IOException {
-        try (RunningServer server = RunningServer.start(directory.resolve("m"), "--enable-v2")) {
+        try (Member server = Member.kvd(directory.resolve("m")).start("--enable-v2")) {
             URI token = server.clientUrl().resolve("/v2/keys/discovery/token");
             put(URI.create(token + "/_config/size"), "1");
-            put(URI.create(token + "/1234"), "m=" + server.listeners("peer").getFirst());
+            put(URI.create(token + "/1234"), "m=" + server.peerUrl());
             Path data = directory.resolve("p");
-            try (RunningProgram proxy = RunningProgram.start(
-                    "proxy started listening on client requests",
-                    "--name", "p", "--data-dir", data.toString(),
-                    "--discovery", token.toString(), "--discovery-fallback", "proxy",
+            try (Running proxy = Image.BUILT.kvd().start(
+                    "--name", "p", "--data-dir", data,
+                    "--discovery", token, "--discovery-fallback", "proxy",
                     "--listen-client-urls", "http://127.0.0.1:0",
                     "--listen-peer-urls", "http://127.0.0.1:0")) {
-                URI endpoints = proxy.url().resolve("/v2/config/local/proxy");
+                URI url = proxy.awaitUrl("proxy started listening on client requests");
+                URI endpoints = url.resolve("/v2/config/local/proxy");
                 Await.until("the proxy knows the member",
                         () -> get(endpoints).join().body().contains("http"));
-                URI key = proxy.url().resolve("/v2/keys/a%20b");
+                URI key = url.resolve("/v2/keys/a%20b");
                 assertTrue(put(key, "1").contains("\"key\":\"/a b\""));
                 assertEquals(get(server.clientUrl().resolve("/v2/keys/a%20b")).join().body(),
                         get(key).join().body());
-                assertEquals("{\"PeerURLs\":[\"" + server.listeners("peer").getFirst() + "\"]}",
+                assertEquals("{\"PeerURLs\":[\"" + server.peerUrl() + "\"]}",
                         Files.readString(data.resolve("proxy/cluster")));
             }
         }

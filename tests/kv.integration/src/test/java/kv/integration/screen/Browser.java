@@ -8,7 +8,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import kv.integration.program.ExternalProgram;
+import kv.harness.ExternalProgram;
 
 /// The Chromium on the PATH, driven by Playwright, which downloads nothing. Used by one thread.
 public final class Browser implements AutoCloseable {

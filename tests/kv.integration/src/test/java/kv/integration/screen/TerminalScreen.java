@@ -1,15 +1,13 @@
 package kv.integration.screen;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import kv.integration.program.ExternalProgram;
+import kv.harness.Await;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
 
 /// A program in a tmux terminal. Tests type keys and read the screen.
 public final class TerminalScreen implements AutoCloseable {
@@ -21,20 +19,18 @@ public final class TerminalScreen implements AutoCloseable {
     /// Keys are repeated rarely: a slow program would get several Tabs and open its menu.
     private static final int TURNS_PER_QUESTION = 100;
 
-    private final String tmux;
-    private final String socket;
+    private final Command tmux;
 
-    private TerminalScreen(String tmux, String socket) {
+    private TerminalScreen(Command tmux) {
         this.tmux = tmux;
-        this.socket = socket;
     }
 
     /// Starts a shell command in a new terminal.
     ///
     /// @param home home directory of the command; also contains the tmux socket
     public static TerminalScreen start(Path home, String command) throws IOException {
-        String tmux = ExternalProgram.require("tmux", "tmux").toString();
-        var screen = new TerminalScreen(tmux, home.resolve("tmux").toString());
+        var screen = new TerminalScreen(Command.of(ExternalProgram.require("tmux", "tmux"),
+                "-u", "-S", home.resolve("tmux"), "-f", "/dev/null"));
         screen.tmux("new-session", "-d", "-x", "100", "-y", "45", "trap : INT; env HOME=" + home
                 + " " + command + "; echo left with code $?; cat");
         return screen;
@@ -42,9 +38,7 @@ public final class TerminalScreen implements AutoCloseable {
 
     /// Types keys. Special keys have the names that tmux uses.
     public void type(String... keys) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("send-keys", "--"));
-        arguments.addAll(List.of(keys));
-        tmux(arguments.toArray(String[]::new));
+        tmux("send-keys", "--", List.of(keys));
     }
 
     /// Pastes a text, with the marks by which terminals tell it from typing.
@@ -55,7 +49,7 @@ public final class TerminalScreen implements AutoCloseable {
 
     /// Changes the size of the terminal.
     public void resize(int columns, int rows) throws IOException {
-        tmux("resize-window", "-x", Integer.toString(columns), "-y", Integer.toString(rows));
+        tmux("resize-window", "-x", columns, "-y", rows);
     }
 
     /// The text on the screen, with the escape sequences of its colors.
@@ -82,7 +76,7 @@ public final class TerminalScreen implements AutoCloseable {
             if (turn % TURNS_PER_QUESTION == 0) {
                 type(keys);
             }
-            pause();
+            Await.pause(POLL_MS);
         }
     }
 
@@ -91,7 +85,7 @@ public final class TerminalScreen implements AutoCloseable {
             if (end.test(text())) {
                 return;
             }
-            pause();
+            Await.pause(POLL_MS);
         }
         throw new AssertionError("no \"" + expected + "\" on\n" + text());
     }
@@ -113,20 +107,8 @@ public final class TerminalScreen implements AutoCloseable {
         awaitEnd(screen -> screen.contains(text), text);
     }
 
-    private static void pause() throws IOException {
-        try {
-            new CountDownLatch(1).await(POLL_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            throw new IOException(e);
-        }
-    }
-
-    private String tmux(String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of(tmux, "-u", "-S", socket, "-f", "/dev/null"));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private String tmux(Object... arguments) throws IOException {
+        return tmux.run(arguments).output();
     }
 
     @Override

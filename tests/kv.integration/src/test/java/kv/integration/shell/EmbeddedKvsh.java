@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kv.harness.Outcome;
 import kv.plugin.protocol.grpc.GrpcClientProvider;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
@@ -40,7 +41,7 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
     }
 
     /// Runs a command. Each character of the result's `out` is one byte.
-    Ended run(List<String> arguments, Map<String, String> environment, String standardInput) {
+    Outcome run(List<String> arguments, Map<String, String> environment, String standardInput) {
         input = standardInput;
         lines = input.lines().iterator();
         defaults.clear();
@@ -51,7 +52,7 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
         err.reset();
         connection.logInAs(Optional.empty());
         int code = commands.execute(arguments.toArray(String[]::new));
-        return new Ended(code, out.toString(StandardCharsets.ISO_8859_1),
+        return new Outcome(code, out.toString(StandardCharsets.ISO_8859_1),
                 err.toString(StandardCharsets.UTF_8));
     }
 

@@ -10,10 +10,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kv.integration.program.ServerHost;
+import kv.harness.HostedMember;
+import kv.harness.Outcome;
 import kv.integration.shell.RecordedCommand.Mask;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,32 +27,21 @@ class EtcdctlOutputsIT {
     @TempDir
     private static Path directory;
 
-    private static ServerHost host;
-
-    @BeforeAll
-    static void startHost() throws IOException {
-        host = ServerHost.start(directory.resolve("log"));
-    }
-
-    @AfterAll
-    static void stopHost() {
-        host.close();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"kv", "txn", "compact", "lease", "auth", "member"})
     void printsWhatEtcdctlPrints(String scene) throws IOException {
-        String endpoint = host.startServer(directory.resolve(scene), "--bcrypt-cost=4",
-                "--name=m1", "--initial-cluster=m1=http://127.0.0.1:0").getAuthority();
-        Map<String, String> variables = new HashMap<>(Map.of("EP", endpoint, "EP1", endpoint,
-                "PEERADDR1", endpoint, "DIR", directory.toString()));
         List<Mask> masks = read("masks", Mask.class);
         List<String> intended = Files.readAllLines(RECORDED.resolve("differences.tsv"));
         List<String> wrong = new ArrayList<>();
-        try (EmbeddedKvsh kvsh = new EmbeddedKvsh()) {
+        try (var server = HostedMember.start(directory.resolve(scene), "--bcrypt-cost=4",
+                        "--name=m1", "--initial-cluster=m1=http://127.0.0.1:0");
+                EmbeddedKvsh kvsh = new EmbeddedKvsh()) {
+            String endpoint = server.clientUrl().getAuthority();
+            Map<String, String> variables = new HashMap<>(Map.of("EP", endpoint, "EP1", endpoint,
+                    "PEERADDR1", endpoint, "DIR", directory.toString()));
             for (RecordedCommand command : read(scene, RecordedCommand.class)) {
-                Ended actual = command.comparable(command.run(kvsh, variables), masks);
-                Ended expected = command.comparable(command.expected(variables), masks);
+                Outcome actual = command.comparable(command.run(kvsh, variables), masks);
+                Outcome expected = command.comparable(command.expected(variables), masks);
                 String allowed = intended.stream().filter(line -> line.contains(command.id()))
                         .map(line -> line.split("\t")[0]).findFirst().orElse("nothing");
                 if (!difference(expected, actual).equals(allowed)) {
@@ -61,14 +49,12 @@ class EtcdctlOutputsIT {
                             + "\n  kvsh:    " + actual);
                 }
             }
-        } finally {
-            host.stopServer();
         }
         assertEquals("", String.join("\n", wrong));
     }
 
-    private static String difference(Ended expected, Ended actual) {
-        if (expected.code() != actual.code() || !expected.out().equals(actual.out())) {
+    private static String difference(Outcome expected, Outcome actual) {
+        if (expected.exitCode() != actual.exitCode() || !expected.out().equals(actual.out())) {
             return "result";
         }
         return expected.err().equals(actual.err()) ? "nothing" : "error";

@@ -4,16 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Outcome;
+import kv.harness.Ports;
 import kv.integration.screen.TerminalScreen;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,48 +25,45 @@ class KvshIT {
     @TempDir
     private static Path directory;
 
-    private static RunningServer server;
+    @AutoClose
+    private static Member server;
 
     @BeforeAll
     static void startServer() throws IOException {
-        server = RunningServer.start(directory.resolve("data"),
-                "--listen-client-urls=http://127.0.0.1:0,unix://" + directory.resolve("socket"));
-    }
-
-    @AfterAll
-    static void stopServer() {
-        server.close();
+        server = Member.kvd(directory.resolve("data"));
+        server.start("--listen-client-urls",
+                server.clientUrl() + ",unix://" + directory.resolve("socket"));
     }
 
     @Test
     void putsAndGetsLikeEtcdctl() throws Exception {
-        assertEquals(new Ended(0, "OK\n", ""), kvsh("", "put", "one", "1"));
-        assertEquals(new Ended(0, "one\n1\n", ""), kvsh("", "get", "one"));
-        assertEquals(new Ended(0, "OK\n", ""), kvsh("from\nstdin", "put", "two"));
-        assertEquals(new Ended(0, "from\nstdin\n", ""),
+        assertEquals(new Outcome(0, "OK\n", ""), kvsh("", "put", "one", "1"));
+        assertEquals(new Outcome(0, "one\n1\n", ""), kvsh("", "get", "one"));
+        assertEquals(new Outcome(0, "OK\n", ""), kvsh("from\nstdin", "put", "two"));
+        assertEquals(new Outcome(0, "from\nstdin\n", ""),
                 kvsh("", "get", "two", "--print-value-only"));
-        assertEquals(new Ended(0, "1\n", ""), kvsh("", "del", "two"));
+        assertEquals(new Outcome(0, "1\n", ""), kvsh("", "del", "two"));
     }
 
     @Test
     void readsTransactionsFromStandardInput() throws Exception {
         kvsh("", "put", "t", "1");
-        assertEquals(new Ended(0, "SUCCESS\n\nOK\n\nu\n2\n", ""),
+        assertEquals(new Outcome(0, "SUCCESS\n\nOK\n\nu\n2\n", ""),
                 kvsh("value(\"t\") = \"1\"\n\nput u 2\nget u\n\nput v 3\n\n", "txn"));
     }
 
     @Test
     void hasTheExitCodesOfEtcdctl() throws Exception {
-        assertEquals(new Ended(128, "",
+        assertEquals(new Outcome(128, "",
                         "Error: get command needs one argument as key and an optional argument as"
                                 + " range_end\n"), kvsh("", "get"));
-        assertEquals(4, kvsh("", "get", "one", "-w", "bogus").code());
-        assertEquals(3, kvsh("garbage\n", "txn").code());
-        assertEquals(new Ended(1, "", "Error: etcdserver: key not found\n"),
+        assertEquals(4, kvsh("", "get", "one", "-w", "bogus").exitCode());
+        assertEquals(3, kvsh("garbage\n", "txn").exitCode());
+        assertEquals(new Outcome(1, "", "Error: etcdserver: key not found\n"),
                 kvsh("", "put", "nowhere", "--ignore-value"));
-        assertEquals(new Ended(128, "", "Error: lock takes a lock name argument and an optional"
+        assertEquals(new Outcome(128, "", "Error: lock takes a lock name argument and an optional"
                 + " command to execute\n"), kvsh("", "lock"));
-        assertEquals(new Ended(1, "", "Error: unknown command \"xyzzy\" for \"kvsh\"\n"
+        assertEquals(new Outcome(1, "", "Error: unknown command \"xyzzy\" for \"kvsh\"\n"
                 + "Run 'kvsh --help' for usage.\n"), kvsh("", "xyzzy"));
     }
 
@@ -83,55 +81,54 @@ class KvshIT {
         assertEquals("lease " + id + " keepalived with TTL(600)\n",
                 kvsh("", "lease", "keep-alive", "--once", id).out());
         assertEquals("lease " + id + " revoked\n", kvsh("", "lease", "revoke", id).out());
-        assertEquals(new Ended(0, "lease " + id + " expired or revoked.\n", ""),
+        assertEquals(new Outcome(0, "lease " + id + " expired or revoked.\n", ""),
                 kvsh("", "lease", "keep-alive", id));
-        assertEquals(2, kvsh("", "lease", "keep-alive", "--once", id).code());
+        assertEquals(2, kvsh("", "lease", "keep-alive", "--once", id).exitCode());
     }
 
     @Test
     void runsACommandForEachEventAndExitsWithItsError() throws Exception {
         kvsh("", "put", "watched", "one two");
-        Ended ended = kvsh("", "watch", "watched", "--rev", "1", "--", "sh", "-c",
+        Outcome ended = kvsh("", "watch", "watched", "--rev", "1", "--", "sh", "-c",
                 "echo $ETCD_WATCH_EVENT_TYPE $ETCD_WATCH_KEY $ETCD_WATCH_VALUE; exit 3");
 
-        assertEquals(1, ended.code(), ended.toString());
+        assertEquals(1, ended.exitCode(), ended.toString());
         assertTrue(ended.out().startsWith("PUT\nwatched\none two\n"
                 + "\"PUT\" \"watched\" \"one two\"\n"), ended.out());
         assertTrue(ended.err().endsWith(" error (exit status 3)\n"), ended.err());
-        assertEquals(128, kvsh("", "watch").code());
-        assertEquals(3, kvsh("watch watched\nprogress\n", "watch", "-i").code());
+        assertEquals(128, kvsh("", "watch").exitCode());
+        assertEquals(3, kvsh("watch watched\nprogress\n", "watch", "-i").exitCode());
     }
 
     @Test
     void reportsAMissingServerInOneLine() throws Exception {
         // A port that is bound, but where nothing listens.
-        try (Socket unused = new Socket()) {
-            unused.bind(new InetSocketAddress("127.0.0.1", 0));
-            String address = "127.0.0.1:" + unused.getLocalPort();
+        try (Ports unused = new Ports()) {
+            String address = "127.0.0.1:" + unused.reserve();
 
-            assertEquals(new Ended(1, "", "Error: no server responds at " + address + ": start one"
-                    + " with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"),
-                    run("", List.of("--endpoints", address), "get", "one"));
+            assertEquals(new Outcome(1, "", "Error: no server responds at " + address + ": start"
+                    + " one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"),
+                    at(address).run("get", "one"));
         }
     }
 
     @Test
     void reachesAUnixSocket() throws Exception {
-        assertEquals(new Ended(0, "OK\n", ""), run("",
-                List.of("--endpoints", "unix://" + directory.resolve("socket")), "put", "s", "1"));
+        assertEquals(new Outcome(0, "OK\n", ""),
+                at("unix://" + directory.resolve("socket")).run("put", "s", "1"));
     }
 
     @Test
     void saysThatAHostIsUnknown() throws Exception {
         // DNS is not asked for a name with an empty label.
-        assertTrue(run("", List.of("--endpoints", "a..b:1"), "get", "a").err()
+        assertTrue(at("a..b:1").run("get", "a").err()
                 .contains(" (lookup a..b: no such host): "));
     }
 
     @Test
     void escapesControlCharactersOnATerminalEvenIfTheInputIsNone() throws Exception {
         assertEquals("OK\n", kvsh("\u001b[2J", "put", "screen").out());
-        try (var screen = TerminalScreen.start(directory, RunningServer.image().resolve("bin/kvsh")
+        try (var screen = TerminalScreen.start(directory, Image.BUILT.resolve("bin/kvsh")
                 + " --endpoints " + endpoint() + " get screen </dev/null")) {
             screen.awaitEnd("left with code 0");
             assertEquals("screen\n\\x1b[2J\nleft with code 0", screen.text());
@@ -142,8 +139,8 @@ class KvshIT {
     void everyCommandHasHelp() throws Exception {
         List<String> commands = List.of("put", "get", "del", "txn", "watch", "compaction",
                 "status", "member", "endpoint", "lease", "defrag", "alarm", "version");
-        Ended ended = kvsh(String.join(" --help\n", commands) + " --help\n");
-        assertEquals(0, ended.code());
+        Outcome ended = kvsh(String.join(" --help\n", commands) + " --help\n");
+        assertEquals(0, ended.exitCode());
         for (String command : commands) {
             assertTrue(ended.out().contains("Usage: kvsh " + command + " "), ended.out());
         }
@@ -152,7 +149,7 @@ class KvshIT {
     @Test
     void worksOnFoldersOfKeys() throws Exception {
         Path file = directory.resolve("app.jsonl");
-        Ended ended = kvsh("""
+        Outcome ended = kvsh("""
                 put /app/a/host 'db1
                 db2'
                 put /app/a/port 5432
@@ -211,7 +208,7 @@ class KvshIT {
                 {"key":"/app/a/host","bytes":18,"version":1,"mod_revision":N}
                 """.replace("FILE", file.toString()), ended.out()
                 .replaceAll("\trevision \\d+", "").replaceAll("(revision\":)\\d+", "$1N"));
-        assertEquals(1, ended.code(), "diff has found a difference");
+        assertEquals(1, ended.exitCode(), "diff has found a difference");
     }
 
     @Test
@@ -244,25 +241,15 @@ class KvshIT {
                         "--set", "out=" + directory.resolve("safe.jsonl")).out());
     }
 
-    private static String endpoint() throws IOException {
+    private static String endpoint() {
         return server.clientUrl().getAuthority();
     }
 
-    private static Ended kvsh(String input, String... arguments) throws Exception {
-        return run(input, List.of("--endpoints", endpoint()), arguments);
+    private static Outcome kvsh(String input, Object... arguments) throws IOException {
+        return at(endpoint()).reading(input).run(arguments);
     }
 
-    private static Ended run(String input, List<String> flags, String... arguments)
-            throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                RunningServer.image().resolve("bin/kvsh").toString()));
-        command.addAll(flags);
-        command.addAll(List.of(arguments));
-        Path err = Files.createTempFile(directory, "kvsh", ".err");
-        Process process = new ProcessBuilder(command).redirectError(err.toFile()).start();
-        process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
-        process.getOutputStream().close();
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Ended(process.waitFor(), out, Files.readString(err));
+    private static Command at(String endpoint) {
+        return Image.BUILT.kvsh().with("--endpoints", endpoint);
     }
 }

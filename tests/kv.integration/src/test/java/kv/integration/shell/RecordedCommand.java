@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.harness.Outcome;
 
 /// A command of etcdctl and its recorded result.
 ///
@@ -37,8 +38,8 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
     }
 
     /// Runs the command, and adds the variables that its output defines.
-    Ended run(EmbeddedKvsh kvsh, Map<String, String> variables) {
-        Ended ended = kvsh.run(Stream.concat(Stream.of("--endpoints=${EP}"), args.stream())
+    Outcome run(EmbeddedKvsh kvsh, Map<String, String> variables) {
+        Outcome ended = kvsh.run(Stream.concat(Stream.of("--endpoints=${EP}"), args.stream())
                         .map(word -> expanded(word, variables)).toList(),
                 env == null ? Map.of() : env, stdin == null ? "" : expanded(stdin, variables));
         if (capture != null) {
@@ -50,11 +51,11 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
     }
 
     /// The result of etcdctl, in the form of [EmbeddedKvsh].
-    Ended expected(Map<String, String> variables) {
+    Outcome expected(Map<String, String> variables) {
         byte[] bytes = stdout instanceof JsonObject binary
                 ? Base64.getDecoder().decode(binary.get("b64").getAsString())
                 : expanded(stdout.getAsString(), variables).getBytes(StandardCharsets.UTF_8);
-        return new Ended(exit, new String(bytes, StandardCharsets.ISO_8859_1),
+        return new Outcome(exit, new String(bytes, StandardCharsets.ISO_8859_1),
                 expanded(stderr, variables));
     }
 
@@ -65,12 +66,12 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
 
     /// Returns what must be equal. Of errors, that is the first line: etcdctl goes on with the
     /// usage, kvsh with the next step.
-    Ended comparable(Ended ended, List<Mask> masks) throws IOException {
+    Outcome comparable(Outcome ended, List<Mask> masks) throws IOException {
         if ("exit".equals(compare)) {
-            return new Ended(ended.code(), ended.out().isEmpty() ? "" : "some", "");
+            return new Outcome(ended.exitCode(), ended.out().isEmpty() ? "" : "some", "");
         }
         String out = masked(text(ended.out()), masks);
-        return new Ended(ended.code(), "unordered".equals(compare)
+        return new Outcome(ended.exitCode(), "unordered".equals(compare)
                         ? out.lines().sorted().collect(Collectors.joining("\n")) : out,
                 masked(ended.err().lines().findFirst().orElse(""), masks));
     }

@@ -8,10 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import kv.integration.program.RunningServer;
+import kv.harness.HostedMember;
+import kv.harness.Image;
 import kv.integration.screen.TerminalScreen;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `docs/kvsh-session.svg`.
 class TerminalIT {
 
-    private static RunningServer server;
+    @AutoClose
+    private static HostedMember server;
     private static String endpoint;
 
     @TempDir
@@ -31,13 +33,8 @@ class TerminalIT {
 
     @BeforeAll
     static void startServer(@TempDir Path directory) throws IOException {
-        server = RunningServer.start(directory.resolve("data"));
+        server = HostedMember.start(directory.resolve("data"));
         endpoint = server.clientUrl().getAuthority();
-    }
-
-    @AfterAll
-    static void stopServer() {
-        server.close();
     }
 
     @AfterEach
@@ -49,7 +46,7 @@ class TerminalIT {
 
     private void start(String variables) throws IOException {
         screen = TerminalScreen.start(home, "KVSH_ENVIRONMENT=demo NO_COLOR= PAGER= " + variables
-                + " " + RunningServer.image().resolve("bin/kvsh") + " --endpoints " + endpoint
+                + " " + Image.BUILT.resolve("bin/kvsh") + " --endpoints " + endpoint
                 + " --command-timeout 1m --dial-timeout 1m");
     }
 

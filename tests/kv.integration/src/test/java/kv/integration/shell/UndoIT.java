@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import kv.integration.program.RunningServer;
+import kv.harness.HostedMember;
+import kv.harness.Outcome;
 import kv.shell.command.Kvsh.Source;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,23 +30,23 @@ class UndoIT {
     @AutoClose
     private final EmbeddedKvsh script = new EmbeddedKvsh(Source.SCRIPT);
     @AutoClose
-    private RunningServer server;
+    private HostedMember server;
     private String endpoint;
 
     @BeforeAll
     void start(@TempDir Path data) throws IOException {
-        server = RunningServer.start(data, "--bcrypt-cost=4");
+        server = HostedMember.start(data, "--bcrypt-cost=4");
         endpoint = server.clientUrl().toString();
     }
 
-    private Ended run(EmbeddedKvsh kvsh, String line, String answer) {
+    private Outcome run(EmbeddedKvsh kvsh, String line, String answer) {
         return kvsh.run(List.of(line.strip().split(" ")),
                 Map.of("ETCDCTL_ENDPOINTS", endpoint), answer);
     }
 
     private String ok(String line) {
-        Ended ended = run(script, line, "");
-        assertEquals(0, ended.code(), ended::toString);
+        Outcome ended = run(script, line, "");
+        assertEquals(0, ended.exitCode(), ended::toString);
         return ended.out();
     }
 
@@ -64,7 +65,7 @@ class UndoIT {
         put("/undo/a 1");
         long before = put("/undo/b 1");
         String undo = "revert /undo/ --prefix @" + before + " @" + (before + 1);
-        assertEquals(new Ended(0, "2\n", "To undo: " + undo + "\n"),
+        assertEquals(new Outcome(0, "2\n", "To undo: " + undo + "\n"),
                 run(shell, "del /undo/ --prefix", "yes"));
         put("/undo/b 2");
         assertMatches((before + 1) + " +deleted 2 keys, first /undo/a" + TIME.stripTrailing()
@@ -73,11 +74,11 @@ class UndoIT {
                 ok("audit --limit 1"));
         assertMatches("(?s).*\n127.0.0.1 .*\n/undo/ .*", ok("top --clients"));
 
-        Ended declined = run(shell, undo, "no");
+        Outcome declined = run(shell, undo, "no");
         assertTrue(declined.err().contains("Keys: 1 restored, 1 changed later (preview"));
         assertEquals("", ok("get /undo/a"));
-        Ended accepted = run(shell, undo, "yes");
-        assertEquals(1, accepted.code());
+        Outcome accepted = run(shell, undo, "yes");
+        assertEquals(1, accepted.exitCode());
         assertEquals("changed later  /undo/b\nKeys: 1 restored, 1 changed later\n", accepted.out());
         assertEquals("/undo/a\n1\n/undo/b\n2\n", ok("get /undo/ --prefix"));
     }
@@ -102,7 +103,7 @@ class UndoIT {
         long good = put("/script/a good");
         long bad = put("/script/a bad");
 
-        Ended refused = run(script, "revert /script/ @" + good, "");
+        Outcome refused = run(script, "revert /script/ @" + good, "");
         assertTrue(refused.err().endsWith("revert /script/ @" + good + " @" + bad + "\n"));
         assertEquals("set back       /script/a\nKeys: 1 set back (dry run, nothing was changed)\n",
                 ok("revert /script/ --dry-run @" + good));
@@ -147,7 +148,7 @@ class UndoIT {
         assertMatches("(?s).* 1 key  /at/x/\n.* 1 key  /at\n", ok("du /at" + then));
         assertMatches("@0s is revision [0-9]+\\.\n", run(script, "get /at/new @0s", "").err());
         assertTrue(run(script, "ls /at/ @1d", "").err().contains("name a revision instead"));
-        assertEquals(128, run(script, "export /at/ @7x", "").code());
+        assertEquals(128, run(script, "export /at/ @7x", "").exitCode());
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.integration.program.ClusterMember;
+import kv.harness.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,11 +17,9 @@ class LoadedLibrariesIT {
     @Test
     void loadsNoneWithoutTlsAndUsers(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes");
-        try (ClusterMember member = ClusterMember.kvd("kvd", directory).startedThrough(
-                List.of("env",
-                        "KVD_JVM_OPTS=-XX:AOTMode=off -Xlog:class+load:file=" + log + ":none"))) {
-            member.start("--initial-cluster=" + ClusterMember.initialCluster(List.of(member)));
-            member.awaitLeader();
+        String options = "-XX:AOTMode=off -Xlog:class+load:file=" + log + ":none";
+        try (Member member = Member.kvd(directory.resolve("data"))) {
+            member.launchedBy(kvd -> kvd.set("KVD_JVM_OPTS", options)).launch().awaitLeader();
         }
         List<String> loaded = Files.readAllLines(log);
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith("kv.transport.Listener ")));

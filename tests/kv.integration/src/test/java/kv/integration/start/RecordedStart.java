@@ -9,11 +9,15 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import kv.integration.program.RunningServer;
+import kv.harness.Await;
+import kv.harness.Command;
+import kv.harness.Image;
+import kv.harness.Running;
 import kv.integration.start.RecordedStarts.Start;
 
 /// One recorded configuration. Creates its files and starts the image with it.
@@ -62,8 +66,8 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
             }
             case "listen" -> opened.push(new ServerSocket(step.get(2).getAsInt(), 1,
                     InetAddress.getByName(step.get(1).getAsString())));
-            case "bg" -> opened.push(ready(texts(step.get(1))));
-            case "prerun" -> ready(texts(step.get(1))).close();
+            case "bg" -> opened.push(ready(texts(step.get(1)))::stop);
+            case "prerun" -> ready(texts(step.get(1))).stop();
             case "mkdir" -> shell("mkdir -p " + step.get(1).getAsString() + " && chmod "
                     + (step.size() > 2 ? step.get(2).getAsString() : "755") + " "
                     + step.get(1).getAsString());
@@ -76,82 +80,37 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
 
     /// Starts another server that the case needs, and waits until it is ready.
     private Running ready(List<String> arguments) throws IOException {
-        var server = new Running(process(arguments, directory.resolve("first.log")));
-        if (!server.isReady(LIMIT_S)) {
-            throw new IOException(Files.readString(directory.resolve("first.log")));
-        }
+        long before = notices.count();
+        Running server = launch(arguments);
+        server.await("it is ready", () -> notices.count() > before);
         return server;
     }
 
     private Start start(boolean waits) throws IOException {
-        Path log = directory.resolveSibling(directory.getFileName() + ".log");
-        String outcome;
-        int code = 0;
-        try (var server = new Running(process(texts(json.get("args")), log))) {
-            boolean ready = server.isReady(waits ? WAITING_S : LIMIT_S);
-            if (ready || server.process().isAlive()) {
-                outcome = ready ? "starts" : "waits";
-            } else {
-                code = server.process().exitValue();
-                outcome = code == 0 ? "exits" : "refuses";
-            }
-        }
-        return new Start(outcome, code, Files.readString(log)
+        long before = notices.count();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waits ? WAITING_S : LIMIT_S);
+        Running server = launch(texts(json.get("args")));
+        Await.until("the start is decided", () -> notices.count() > before || !server.runs()
+                || System.nanoTime() - deadline > 0);
+        boolean ready = notices.count() > before;
+        boolean ended = !ready && !server.runs();
+        int code = server.stop();
+        String outcome = ready ? "starts" : !ended ? "waits" : code == 0 ? "exits" : "refuses";
+        return new Start(outcome, ended ? code : 0, server.log()
                 .replace(certificates.toString(), "<DIR>/certs")
                 .replace(directory.toString(), "<DIR>"));
     }
 
-    private Process process(List<String> arguments, Path log) throws IOException {
+    private Running launch(List<String> arguments) throws IOException {
         String limit = json.has("fdlimit") ? "ulimit -n " + json.get("fdlimit") + " && " : "";
-        List<String> command = new ArrayList<>(List.of("sh", "-c", limit + "exec \"$@\"", "sh"));
-        command.add(RunningServer.image().resolve("bin/kvd").toString());
-        command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile())
-                .redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
-        builder.environment().put("NOTIFY_SOCKET", notices.socket().toString());
+        Map<String, String> variables = new HashMap<>();
         if (json.has("env")) {
-            json.getAsJsonObject("env").asMap().forEach((name, value) ->
-                    builder.environment().put(name, filled(value.getAsString())));
+            json.getAsJsonObject("env").asMap()
+                    .forEach((name, value) -> variables.put(name, filled(value.getAsString())));
         }
-        notices.messages().clear();
-        return builder.start();
-    }
-
-    /// A started server.
-    private final class Running implements AutoCloseable {
-
-        private final Process process;
-
-        Running(Process process) {
-            this.process = process;
-        }
-
-        Process process() {
-            return process;
-        }
-
-        /// Waits until the server is ready or has ended.
-        boolean isReady(long seconds) {
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-            while (process.isAlive() && System.nanoTime() < deadline) {
-                try {
-                    String message = notices.messages().poll(50, TimeUnit.MILLISECONDS);
-                    if ("READY=1".equals(message)) {
-                        return true;
-                    }
-                } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                }
-            }
-            return false;
-        }
-
-        @Override
-        public void close() {
-            process.destroy();
-            process.onExit().join();
-        }
+        return Image.BUILT.kvd().through("sh", "-c", limit + "exec \"$@\"", "sh").in(directory)
+                .unset("ETCD.*").set("NOTIFY_SOCKET", notices.socket()).set(variables)
+                .start(arguments);
     }
 
     private List<String> texts(JsonElement array) {
@@ -166,8 +125,7 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
     }
 
     private void shell(String command) throws IOException {
-        new ProcessBuilder("sh", "-c", command).directory(directory.toFile()).start()
-                .onExit().join();
+        Command.of("sh", "-c", command).in(directory).run();
     }
 
     private static void close(AutoCloseable part) throws IOException {

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kv.harness.Certificate;
+import kv.harness.Certificate.Algorithm;
+import kv.harness.Command;
 
-/// Runs the recorded cases one after the other, and prints those whose result differs from etcd's,
-/// unless `start-differences.tsv` lists the difference. Skips the cases in
+/// Runs the recorded cases one after the other, and returns those whose result differs from
+/// etcd's, unless `start-differences.tsv` lists the difference. Skips the cases in
 /// `config-differences.tsv`, which `FlagsGoldenTest` checks, and two that need a second user.
 final class RecordedStarts {
 
@@ -26,24 +29,48 @@ final class RecordedStarts {
     private record Difference(String outcome, String text) {
     }
 
-    /// @param arguments the checkout, an empty directory, and a pattern for the names of the cases
-    public static void main(String[] arguments) throws IOException {
-        Path recorded = Path.of(arguments[0], "tests/golden/ops");
+    /// @param directory an empty one
+    /// @param names a pattern for the names of the cases
+    static String run(Path directory, String names) throws IOException {
+        Path recorded = Path.of(System.getProperty("kvd.root"), "tests/golden/ops");
         Map<String, Difference> differences = differences(recorded);
-        Path directory = Path.of(arguments[1]);
-        Path certificates = TestCertificates.create(directory.resolve("certs"));
+        StringBuilder problems = new StringBuilder();
+        Path certificates = createCertificates(directory.resolve("certs"));
         try (var notices = ReadyNotices.open(directory.resolve("notify"))) {
-            for (JsonObject json : cases(recorded, arguments[2])) {
+            for (JsonObject json : cases(recorded, names)) {
                 String name = json.get("id").getAsString();
                 Difference difference = differences.get(name);
                 Start start = new RecordedStart(json, directory.resolve(name), certificates,
                         notices).run(difference == null && outcome(json).equals("waits"));
                 String problem = problem(json, start, difference);
                 if (!problem.isEmpty()) {
-                    System.out.println(name + ": " + problem + "\n" + start.lastLine());
+                    problems.append(name + ": " + problem + "\n" + start.lastLine() + "\n");
                 }
             }
         }
+        return problems.toString();
+    }
+
+    /// Creates certificates and keys under the names that the cases use.
+    private static Path createCertificates(Path folder) throws IOException {
+        Certificate authority = Certificate.authority(folder.resolve("ca.pem"), Algorithm.RSA);
+        String hosts = "DNS:localhost,IP:127.0.0.1";
+        authority.issue("server.pem", "/O=kvd", hosts);
+        authority.issue("client.pem", "/CN=root", hosts);
+        authority.issue("peer.pem", "/O=kvd", hosts);
+        Command.script("""
+                openssl genrsa -out jwt.key 2048
+                openssl rsa -in jwt.key -pubout -out jwt.pub
+                openssl ecparam -name prime256v1 -genkey -noout -out ec.key
+                openssl ec -in ec.key -pubout -out ec.pub
+                echo a-secret-of-more-than-thirty-two-bytes >hs.key
+                echo garbage >garbage.pem
+                : >index
+                printf '[ca]\\ndefault_ca=d\\n[d]\\ndatabase=index\\ndefault_md=sha256\\n' >ca.cnf
+                openssl ca -config ca.cnf -gencrl -crldays 30 -keyfile ca.key -cert ca.pem \\
+                  -out empty.crl
+                """).in(folder).succeed();
+        return folder;
     }
 
     private static List<JsonObject> cases(Path recorded, String names) throws IOException {

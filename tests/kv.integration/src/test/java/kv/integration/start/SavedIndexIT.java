@@ -1,7 +1,6 @@
 package kv.integration.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -10,12 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,13 +41,12 @@ class SavedIndexIT {
 
     /// Starts the server, reads all earlier keys, puts further ones, and stops it.
     private void run(int newKeys, String expectedLine) throws IOException {
-        try (RunningServer server = RunningServer.start(directory);
-                Rpc rpc = new Rpc(server.clientUrl())) {
-            assertTrue(server.log().stream().anyMatch(line -> line.contains(expectedLine)));
+        try (Member server = Member.kvd(directory).start()) {
+            Rpc rpc = server.rpc();
+            server.process().awaitLine(expectedLine);
             for (int number = 0; number < values.size(); number++) {
-                RangeResponse response = rpc.unary("etcdserverpb.KV/Range",
-                        RangeRequest.newBuilder().setKey(key(number)).build(),
-                        RangeResponse.getDefaultInstance());
+                RangeResponse response = rpc.range(
+                        RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("key" + number)));
                 assertEquals(values.get(number), response.getKvs(0).getValue());
                 assertEquals(1 + values.size(), response.getHeader().getRevision());
             }
@@ -63,12 +59,7 @@ class SavedIndexIT {
     private void put(Rpc rpc) {
         byte[] value = new byte[1 << 20];
         random.nextBytes(value);
+        rpc.put("key" + values.size(), value);
         values.add(ByteString.copyFrom(value));
-        rpc.unary("etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(key(values.size() - 1))
-                .setValue(values.getLast()).build(), PutResponse.getDefaultInstance());
-    }
-
-    private static ByteString key(int number) {
-        return ByteString.copyFromUtf8("key" + number);
     }
 }

@@ -4,13 +4,10 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.integration.program.Await;
-import kv.integration.program.RunningServer;
-import kv.integration.wire.Rpc;
+import kv.harness.Await;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,27 +15,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class AutoCompactionIT {
 
-    private static final ByteString KEY = ByteString.copyFromUtf8("key");
+    private static final String KEY = "key";
     private static final int FIRST_PUT = 2;
 
     @Test
     void oldRevisionsAreCompactedAfterTheRetentionPeriod(@TempDir Path folder) throws IOException {
-        try (RunningServer server = RunningServer.start(
-                        folder.resolve("data"), "--auto-compaction-retention=500ms");
-                Rpc client = new Rpc(server.clientUrl())) {
-            for (int i = 0; i < 2; i++) {
-                client.unary("etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(KEY).build(),
-                        PutResponse.getDefaultInstance());
-            }
-            Await.until("the first revision is compacted", () -> isCompacted(client));
+        try (Member server = Member.kvd(folder).start("--auto-compaction-retention=500ms")) {
+            server.rpc().put(KEY, "");
+            server.rpc().put(KEY, "");
+
+            Await.until("the first revision is compacted", () -> isCompacted(server.rpc()));
         }
     }
 
     private static boolean isCompacted(Rpc client) {
         try {
-            client.unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
-                    .setKey(KEY).setRevision(FIRST_PUT).build(),
-                    RangeResponse.getDefaultInstance());
+            client.range(RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(KEY)).setRevision(FIRST_PUT));
             return false;
         } catch (StatusRuntimeException refusal) {
             return String.valueOf(refusal.getMessage()).contains("has been compacted");

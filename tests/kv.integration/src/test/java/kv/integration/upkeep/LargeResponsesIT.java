@@ -18,14 +18,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.integration.program.ClusterMember;
-import kv.integration.wire.Rpc;
+import kv.harness.Member;
+import kv.harness.Rpc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,16 +39,14 @@ class LargeResponsesIT {
 
     @Test
     void areSentInParts(@TempDir Path directory) throws Exception {
-        try (ClusterMember member = ClusterMember.kvd("kvd", directory).startedThrough(
-                List.of("env", "KVD_JVM_OPTS=-Xmx96m -XX:TieredStopAtLevel=1"));
-                var rpc = new Rpc(member.client(), 120)) {
-            member.start("--initial-cluster=" + ClusterMember.initialCluster(List.of(member)));
-            member.awaitLeader();
+        try (Member member = Member.kvd(directory).launchedBy(
+                        kvd -> kvd.set("KVD_JVM_OPTS", "-Xmx96m -XX:TieredStopAtLevel=1")).start();
+                var rpc = new Rpc(member.clientUrl(), 120)) {
             List<ByteString> keys = IntStream.range(0, KEYS).mapToObj(i -> put(rpc, i)).toList();
             assertEquals(keys, range(rpc, ALL));
             assertEquals(keys.reversed(),
                     range(rpc, ALL.toBuilder().setSortTarget(SortTarget.VALUE).build()));
-            assertTrue(jsonBytes(member.client()) > KEYS * VALUE_BYTES / 3 * 4);
+            assertTrue(jsonBytes(member.clientUrl()) > KEYS * VALUE_BYTES / 3 * 4);
             DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder()
                     .setKey(ALL.getKey()).setRangeEnd(ALL.getRangeEnd()).setPrevKv(true).build();
             assertEquals(keys, keys(rpc.unary(KV + "DeleteRange", deletion,
@@ -61,16 +56,13 @@ class LargeResponsesIT {
 
     /// Later keys get lower values.
     private static ByteString put(Rpc rpc, int number) {
-        ByteString key = ByteString.copyFromUtf8("k%03d".formatted(number));
-        ByteBuffer value = ByteBuffer.allocate(VALUE_BYTES).putInt(0, KEYS - number);
-        rpc.unary(KV + "Put", PutRequest.newBuilder().setKey(key)
-                .setValue(ByteString.copyFrom(value)).build(), PutResponse.getDefaultInstance());
-        return key;
+        String key = "k%03d".formatted(number);
+        rpc.put(key, ByteBuffer.allocate(VALUE_BYTES).putInt(0, KEYS - number).array());
+        return ByteString.copyFromUtf8(key);
     }
 
     private static List<ByteString> range(Rpc rpc, RangeRequest request) {
-        return keys(
-                rpc.unary(KV + "Range", request, RangeResponse.getDefaultInstance()).getKvsList());
+        return keys(rpc.range(request.toBuilder()).getKvsList());
     }
 
     private static List<ByteString> keys(List<KeyValue> pairs) {

@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.Member;
+import kv.harness.Outcome;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,20 +26,20 @@ class QuotaIT {
     @ValueSource(strings = {"rocksdb", "mapdb"})
     void freesSpaceAfterTheDocumentedSteps(String engine, @TempDir Path directory)
             throws IOException {
-        try (RunningServer server = RunningServer.start(directory,
+        try (Member server = Member.kvd(directory).start(
                 "--storage-engine=" + engine, "--quota-backend-bytes=" + QUOTA_BYTES)) {
-            Etcdctl etcdctl = new Etcdctl(server.clientUrl());
+            Command etcdctl = server.etcdctl();
             int puts = fill(etcdctl);
             assertTrue(puts * VALUE_BYTES > QUOTA_BYTES / 2, "full after " + puts);
             assertTrue(etcdctl.run("alarm", "list").output().contains("alarm:NOSPACE"));
             refuses(etcdctl, "put", "small", "x");
             refuses(etcdctl, "lease", "grant", "60");
             assertEquals(puts + "\n", etcdctl.run("del", "--prefix", "k").output());
-            accepts(etcdctl, "compact", Integer.toString(puts + 2));
-            accepts(etcdctl, "defrag");
+            etcdctl.succeed("compact", puts + 2);
+            etcdctl.succeed("defrag");
             refuses(etcdctl, "put", "small", "x");
-            accepts(etcdctl, "alarm", "disarm");
-            accepts(etcdctl, "put", "small", "x");
+            etcdctl.succeed("alarm", "disarm");
+            etcdctl.succeed("put", "small", "x");
             assertEquals("", etcdctl.run("alarm", "list").output());
             // The quota is reached earlier than the size of the values suggests, because RocksDB
             // briefly uses twice the space of data that it is flushing.
@@ -47,11 +48,11 @@ class QuotaIT {
     }
 
     /// Puts random, incompressible values until one is rejected. Returns the number of puts.
-    private static int fill(Etcdctl etcdctl) throws IOException {
+    private static int fill(Command etcdctl) throws IOException {
         byte[] value = new byte[VALUE_BYTES];
         new Random(1).nextBytes(value);
         for (int puts = 0; ; puts++) {
-            Etcdctl.Outcome outcome = etcdctl.run(value, "put", "k" + puts);
+            Outcome outcome = etcdctl.reading(value).run("put", "k" + puts);
             if (outcome.exitCode() != 0) {
                 assertTrue(outcome.output().contains(FULL), outcome::output);
                 return puts;
@@ -60,14 +61,9 @@ class QuotaIT {
         }
     }
 
-    private static void refuses(Etcdctl etcdctl, String... command) throws IOException {
-        Etcdctl.Outcome outcome = etcdctl.run(command);
+    private static void refuses(Command etcdctl, Object... command) throws IOException {
+        Outcome outcome = etcdctl.run(command);
         assertEquals(1, outcome.exitCode(), outcome::output);
         assertTrue(outcome.output().contains(FULL), outcome::output);
-    }
-
-    private static void accepts(Etcdctl etcdctl, String... command) throws IOException {
-        Etcdctl.Outcome outcome = etcdctl.run(command);
-        assertEquals(0, outcome.exitCode(), outcome::output);
     }
 }

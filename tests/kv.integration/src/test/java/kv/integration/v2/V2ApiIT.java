@@ -13,8 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
-import kv.integration.program.Etcdctl;
-import kv.integration.program.RunningServer;
+import kv.harness.Command;
+import kv.harness.HostedMember;
+import kv.harness.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +38,7 @@ class V2ApiIT {
 
     @Test
     void servesKeysAndExpiresThem(@TempDir Path directory) throws IOException {
-        try (RunningServer server = RunningServer.start(directory, "--enable-v2")) {
+        try (HostedMember server = HostedMember.start(directory, "--enable-v2")) {
             URI key = server.clientUrl().resolve("/v2/keys/dir/a");
             HttpResponse<String> put = send(key, "value=1&ttl=1", "none").join();
             assertEquals(201, put.statusCode());
@@ -47,7 +48,7 @@ class V2ApiIT {
             assertTrue(expired.startsWith("{\"action\":\"expire\",\"node\":{\"key\":\"/dir/a\""),
                     expired);
 
-            Etcdctl etcdctl = new Etcdctl(server.clientUrl());
+            Command etcdctl = Program.etcdctl(server.clientUrl());
             assertEquals(0, etcdctl.run("user", "add", "root:secret").exitCode());
             assertEquals(0, etcdctl.run("user", "grant-role", "root", "root").exitCode());
             assertEquals(0, etcdctl.run("auth", "enable").exitCode());

@@ -9,6 +9,7 @@ import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
+import kv.harness.Rpc;
 import kv.integration.wire.History.Change;
 
 /// The events that one watcher has received. It watches all keys with the prefix `key`. After each

@@ -16,6 +16,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.harness.Rpc;
 import kv.integration.wire.History.Operation;
 
 /// A client that gets, puts, deletes, and compares and swaps a few keys, and records the responses.

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import kv.integration.program.TestCertificate;
+import kv.harness.Certificate;
 
 /// Runs the steps of a recording against a server, in order. Calls may stay open over several
 /// steps. Used by one thread.
@@ -60,11 +60,11 @@ public final class Replay implements AutoCloseable {
     ///
     /// @param trusted the server's certificate
     /// @param own the client's certificate
-    public static Replay secure(URI server, TestCertificate trusted, TestCertificate own)
+    public static Replay secure(URI server, Certificate trusted, Certificate own)
             throws IOException {
         return new Replay(server, new Saved(), channel(server).sslContext(
-                GrpcSslContexts.forClient().trustManager(trusted.certificate().toFile())
-                        .keyManager(own.certificate().toFile(), own.key().toFile()).build()));
+                GrpcSslContexts.forClient().trustManager(trusted.file().toFile())
+                        .keyManager(own.file().toFile(), own.key().toFile()).build()));
     }
 
     /// Whether requests or responses of a method are a stream.

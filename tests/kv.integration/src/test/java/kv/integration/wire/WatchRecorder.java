@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
+import kv.harness.Rpc;
 
 /// Records the responses on one watch stream in a form that can be compared between servers.
 /// Servers may distribute events over responses differently, and may order responses of different

@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.harness.Rpc;
 
 /// Creates the same watchers on two servers and compares their events. Used by one thread.
 public final class WatchedPair {

@@ -8,7 +8,6 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,12 +28,13 @@ import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
-import kv.integration.program.Await;
-import kv.integration.program.ClusterMember;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Program;
 
 /// The members of a drill, and what an operator does with them. Each operation waits until it has
 /// taken effect, and fails as soon as a member ends that should be running.
-final class Cluster implements AutoCloseable {
+final class DrilledCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(150);
     private static final long SHORTEST_REST_MS = 20;
@@ -48,13 +48,14 @@ final class Cluster implements AutoCloseable {
     private final Path directory;
     private final boolean shortLogs;
     private final List<Node> members = new CopyOnWriteArrayList<>();
-    private final List<Node> created = new ArrayList<>();
+    private final Cluster processes;
 
     /// @param shortLogs whether members keep so few entries that others need snapshots
-    Cluster(Path directory, boolean shortLogs) {
+    DrilledCluster(Path directory, boolean shortLogs) {
         this.directory = directory;
         this.shortLogs = shortLogs;
         this.journal = new Journal(directory);
+        this.processes = new Cluster(directory, FLAGS);
     }
 
     List<Node> members() {
@@ -74,22 +75,20 @@ final class Cluster implements AutoCloseable {
     ///
     /// @param snapshot the data of the new cluster, if it has any
     void found(List<Program> programs, Optional<Path> snapshot) throws IOException {
-        members.forEach(this::kill);
-        members.clear();
+        for (Node node : members) {
+            kill(node);
+            forget(node);
+        }
         client.forgetTokens();
         for (Program program : programs) {
             members.add(create(program));
         }
         journal.step("  found a cluster of " + members);
         for (Node node : snapshot.isPresent() ? members : List.<Node>of()) {
-            ClusterMember.run(node.program.restorer().toString(), "snapshot", "restore",
-                    snapshot.get().toString(), "--name", node.name(),
-                    "--data-dir", node.process.directory().toString(),
-                    "--initial-cluster", initialCluster(),
-                    "--initial-advertise-peer-urls", node.process.peer().toString());
+            node.process.restore(snapshot.get());
         }
         for (Node node : members) {
-            launch(node, "new");
+            launch(node, List.of());
         }
         awaitServing();
         for (Node node : members) {
@@ -113,7 +112,7 @@ final class Cluster implements AutoCloseable {
         Node node = create(program);
         node.learner = learner;
         journal.step("  add " + node + " at " + at);
-        change(at, MemberAddRequest.newBuilder().addPeerURLs(node.process.peer().toString())
+        change(at, MemberAddRequest.newBuilder().addPeerURLs(node.process.peerUrl().toString())
                 .setIsLearner(learner).build(), "Peer URLs already exists");
         awaitPeerUrl(node);
         members.add(node);
@@ -147,13 +146,14 @@ final class Cluster implements AutoCloseable {
         node.process.changePeerUrl();
         node.updatedAsLearner |= node.learner;
         change(at, MemberUpdateRequest.newBuilder().setID(node.id)
-                .addPeerURLs(node.process.peer().toString()).build(), "Peer URLs already exists");
+                .addPeerURLs(node.process.peerUrl().toString()).build(),
+                "Peer URLs already exists");
         awaitPeerUrl(node);
     }
 
     void remove(Node node, Node at) throws IOException {
         journal.step("  remove " + node + " at " + at);
-        members.remove(node);
+        forget(node);
         change(at, MemberRemoveRequest.newBuilder().setID(node.id).build(), "member not found");
         for (Node voter : voters()) {
             await(voter + " knows about the removal",
@@ -177,22 +177,14 @@ final class Cluster implements AutoCloseable {
     /// Converts the directory of a stopped kvd member for an etcd, in place or by way of another.
     void migrate(Node node, Program etcd, boolean inPlace) throws IOException {
         journal.step("  migrate " + node + " to " + etcd + (inPlace ? " in place" : ""));
-        Path data = node.process.directory();
-        Path written = data.resolveSibling(node.name() + ".new");
-        ClusterMember.run(node.program.path().toString(), "migrate", "--data-dir=" + data,
-                "--target-version=" + etcd.minor(),
-                inPlace ? "--in-place" : "--to-etcd=" + written);
-        if (!inPlace) {
-            node.process.loseData();
-            Files.move(written, data);
-        }
+        node.process.migrateTo(etcd, inPlace);
         node.become(etcd);
     }
 
     /// Starts a member without waiting for it.
     void start(Node node) throws IOException {
         journal.step("  start " + node);
-        launch(node, "existing");
+        launch(node, List.of(Cluster.JOINING));
     }
 
     /// Starts a kvd, and returns whether it refuses to run. A refusal must name the way out.
@@ -202,7 +194,7 @@ final class Cluster implements AutoCloseable {
         await(node + " serves or ends", () -> !node.process.runs() || node.answers());
         node.started = node.process.runs();
         if (!node.started) {
-            assertEquals(1, node.process.awaitEnd(), "the exit code of " + node);
+            assertEquals(1, node.process.process().awaitEnd(), "the exit code of " + node);
             assertTrue(node.process.log().contains(wayOut), node + " must name " + wayOut);
         }
         return !node.started;
@@ -318,12 +310,8 @@ final class Cluster implements AutoCloseable {
     }
 
     /// The last lines that each member has logged.
-    String logs() throws IOException {
-        StringBuilder text = new StringBuilder();
-        for (Node node : members(node -> Files.exists(directory.resolve(node.name() + ".log")))) {
-            text.append("\n").append(node).append(" logged\n").append(node.process.log());
-        }
-        return text.toString();
+    String logs() {
+        return members + "\n" + processes.logs();
     }
 
     private StatusResponse status(Node node) {
@@ -333,7 +321,7 @@ final class Cluster implements AutoCloseable {
 
     /// Waits until all voters list a member with its peer URL, and notes its id.
     private void awaitPeerUrl(Node node) throws IOException {
-        String url = node.process.peer().toString();
+        String url = node.process.peerUrl().toString();
         for (Node voter : voters()) {
             await(voter + " knows the URL of " + node, () -> {
                 var found = list(voter).stream()
@@ -345,20 +333,16 @@ final class Cluster implements AutoCloseable {
     }
 
     private Node create(Program program) throws IOException {
-        created.add(new Node("m" + created.size(), program, directory));
-        return created.getLast();
+        return new Node(processes.add(program), program);
     }
 
-    private String initialCluster() {
-        return ClusterMember.initialCluster(members.stream().map(node -> node.process).toList());
+    private void forget(Node node) {
+        members.remove(node);
+        processes.remove(node.process);
     }
 
-    private void launch(Node node, String state) throws IOException {
-        List<String> flags = new ArrayList<>(FLAGS);
-        flags.addAll(shortLogs ? node.program.shortLog() : List.of());
-        flags.addAll(List.of("--initial-cluster", initialCluster(),
-                "--initial-cluster-state", state));
-        node.process.start(flags.toArray(String[]::new));
+    private void launch(Node node, List<String> flags) throws IOException {
+        node.process.launch(flags, shortLogs ? node.program.shortLog() : List.of());
         node.started = true;
     }
 
@@ -371,6 +355,6 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        created.forEach(node -> node.process.close());
+        processes.close();
     }
 }

@@ -1,4 +1,4 @@
-package kv.integration.program;
+package kv.harness;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package kv.integration.host;
+package kv.harness;
 
 import com.google.gson.Gson;
 import java.io.BufferedReader;
@@ -11,7 +11,7 @@ import kv.server.Kvd;
 /// Runs several servers one after the other in one JVM of the image. Unlike a process for each
 /// server, this loads and compiles the classes only once.
 ///
-/// `kv.integration.program.ServerHost` starts this program on the class path of the image.
+/// [HostedMember] starts this program on the class path of the image.
 /// A line of standard input with flags, a JSON array, starts a server, and the response is a line
 /// with its client URL. An empty line stops it, and the response is an empty line.
 final class SuccessiveServers {

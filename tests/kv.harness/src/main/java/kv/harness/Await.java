@@ -1,4 +1,4 @@
-package kv.integration.program;
+package kv.harness;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -11,7 +11,7 @@ public final class Await {
     /// The property `kvd.patience` multiplies time limits, for runs with much data.
     public static final int PATIENCE = Integer.getInteger("kvd.patience", 1);
 
-    private static final Duration LIMIT = Duration.ofSeconds(90L * PATIENCE);
+    static final Duration LIMIT = Duration.ofSeconds(90L * PATIENCE);
     private static final long POLL_MS = 20;
 
     private Await() {

@@ -1,12 +1,15 @@
-package kv.integration.wire;
+package kv.harness;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
@@ -16,14 +19,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
 
 /// Calls gRPC methods by name, with a client that is independent of kvd.
 public final class Rpc implements AutoCloseable {
 
-    private static final long DEADLINE_S = 30;
+    private static final long DEADLINE_S = 30L * Await.PATIENCE;
     private static final int MAX_MESSAGE_BYTES = 256 << 20;
 
     private final ManagedChannel channel;
@@ -36,14 +44,57 @@ public final class Rpc implements AutoCloseable {
 
     /// Creates a client whose calls have this time limit in seconds.
     public Rpc(URI server, long deadlineS) {
-        this(NettyChannelBuilder.forAddress(server.getHost(), server.getPort())
-                .usePlaintext().maxInboundMessageSize(MAX_MESSAGE_BYTES).build(), deadlineS);
+        this(channel(server).usePlaintext().build(), deadlineS);
     }
 
     /// Creates a client that owns this channel.
     public Rpc(ManagedChannel channel, long deadlineS) {
         this.channel = channel;
         this.deadlineS = deadlineS;
+    }
+
+    /// Creates a client that uses TLS and trusts one certificate.
+    static Rpc secure(URI server, Certificate trusted) {
+        try {
+            return new Rpc(channel(server).sslContext(GrpcSslContexts.forClient()
+                    .trustManager(trusted.file().toFile()).build()).build(), DEADLINE_S);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static NettyChannelBuilder channel(URI server) {
+        return NettyChannelBuilder.forAddress(server.getHost(), server.getPort())
+                .maxInboundMessageSize(MAX_MESSAGE_BYTES);
+    }
+
+    /// Puts a key, and returns the revision.
+    public long put(String key, String value) {
+        return put(key, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Puts a key, and returns the revision.
+    public long put(String key, byte[] value) {
+        return unary("etcdserverpb.KV/Put", PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value)).build(),
+                PutResponse.getDefaultInstance()).getHeader().getRevision();
+    }
+
+    /// Returns the value of a key that exists.
+    public String get(String key) {
+        return range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))).getKvs(0)
+                .getValue().toStringUtf8();
+    }
+
+    /// Reads keys.
+    public RangeResponse range(RangeRequest.Builder request) {
+        return unary("etcdserverpb.KV/Range", request.build(), RangeResponse.getDefaultInstance());
+    }
+
+    /// The beginning of a request for all keys.
+    public static RangeRequest.Builder allKeys() {
+        ByteString zero = ByteString.copyFrom(new byte[1]);
+        return RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero);
     }
 
     /// Calls a method with one response.
@@ -82,8 +133,11 @@ public final class Rpc implements AutoCloseable {
     }
 
     /// Retries a failed connection immediately, without the usual delay.
-    public void connectNow() {
+    ///
+    /// @return whether the client is connected already
+    public boolean connectNow() {
         channel.resetConnectBackoff();
+        return channel.getState(true) == ConnectivityState.READY;
     }
 
     private CallOptions options() {

@@ -1,0 +1,140 @@
+package kv.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Members that get each other as their `--initial-cluster`, as it is at each start. One thread
+/// changes the cluster; any thread may read its members.
+public final class Cluster implements AutoCloseable {
+
+    /// The flag of a member that joins a running cluster.
+    public static final String JOINING = "--initial-cluster-state=existing";
+
+    private final Path folder;
+    private final List<Object> flags;
+    private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final List<Member> removed = new ArrayList<>();
+
+    /// Creates a cluster without members.
+    ///
+    /// @param folder gets the data directory and the log of each member
+    /// @param flags for all members
+    public Cluster(Path folder, Object... flags) {
+        this.folder = folder;
+        this.flags = List.of(flags);
+    }
+
+    /// Creates a cluster of the kvd members m1, m2 and m3, not yet started.
+    public static Cluster ofThree(Path folder, Object... flags) throws IOException {
+        return new Cluster(folder, flags).add(3, Program.KVD);
+    }
+
+    /// Adds members whose names continue m1, m2, …, without starting them.
+    public Cluster add(int count, Program program) throws IOException {
+        for (int i = 0; i < count; i++) {
+            add(program);
+        }
+        return this;
+    }
+
+    /// Adds a member with the next name, without starting it or telling the running members.
+    public Member add(Program program) throws IOException {
+        String name = "m" + (members.size() + removed.size() + 1);
+        members.add(new Member(name, program, folder, this::initialCluster).with(flags));
+        return members.getLast();
+    }
+
+    /// Leaves a member out of later starts and checks, without stopping it or telling the others.
+    public void remove(Member member) {
+        members.remove(member);
+        removed.add(member);
+    }
+
+    /// The value of `--initial-cluster`.
+    public String initialCluster() {
+        return members.stream().map(Member::entry).collect(Collectors.joining(","));
+    }
+
+    /// The members, in the order in which they were added.
+    public List<Member> members() {
+        return List.copyOf(members);
+    }
+
+    /// The member with this number in its name.
+    public Member member(int number) {
+        return members.stream().filter(member -> member.name().equals("m" + number)).findFirst()
+                .orElseThrow();
+    }
+
+    /// Starts all members that do not run, and waits until each serves clients. If that fails,
+    /// the cluster is closed.
+    public Cluster start() throws IOException {
+        try {
+            for (Member member : members) {
+                if (!member.runs()) {
+                    member.launch();
+                }
+            }
+            for (Member member : members) {
+                member.awaitReady();
+            }
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+        return this;
+    }
+
+    /// Waits until all members follow the same leader.
+    public void awaitLeader() throws IOException {
+        for (Member member : members) {
+            member.awaitLeader();
+        }
+        Await.until("all follow one leader",
+                () -> members.stream().mapToLong(Member::leader).distinct().count() == 1);
+    }
+
+    /// Waits until a member leads, and returns it.
+    public Member leader() throws IOException {
+        List<Member> leaders = new ArrayList<>();
+        Await.until("a member leads",
+                () -> leaders.addAll(members.stream().filter(Member::leads).limit(1).toList()));
+        return leaders.getFirst();
+    }
+
+    /// Fails unless all members have the same data up to the first one's revision, and returns that
+    /// revision.
+    ///
+    /// @param when the stage of the test, for the message
+    public long requireEqualData(String when) throws IOException {
+        long revision = members.getFirst().revision();
+        int hash = members.getFirst().hashKv(revision);
+        for (Member member : members) {
+            assertEquals(hash, member.hashKv(revision), member.name() + ", " + when);
+        }
+        return revision;
+    }
+
+    /// The last lines that each member has logged.
+    public String logs() {
+        return members.stream().filter(member -> member.process() != null)
+                .map(member -> member.name() + " logged\n" + member.process().tail())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /// Kills the members. An orderly stop would wait for a new leader each time.
+    @Override
+    public void close() {
+        Stream.concat(members.stream(), removed.stream()).forEach(member -> {
+            member.kill();
+            member.close();
+        });
+    }
+}

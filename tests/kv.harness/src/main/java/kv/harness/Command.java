@@ -1,0 +1,176 @@
+package kv.harness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// A command line with its variables, working directory and input. Immutable, so one command can be
+/// the beginning of many.
+public final class Command {
+
+    private final List<String> words;
+    private final Consumer<ProcessBuilder> settings;
+    private final byte[] input;
+    private final Duration limit;
+
+    private Command(
+            List<String> words, Consumer<ProcessBuilder> settings, byte[] input, Duration limit) {
+        this.words = words;
+        this.settings = settings;
+        this.input = input;
+        this.limit = limit;
+    }
+
+    /// A program with its first arguments. It inherits the variables of the test.
+    public static Command of(Object... words) {
+        return new Command(words(words), _ -> { }, new byte[0], Await.LIMIT);
+    }
+
+    /// A script for `sh` that ends at its first failure. Further arguments are `$1`, `$2`, ….
+    public static Command script(String script) {
+        return of("sh", "-ec", script, "sh");
+    }
+
+    static List<String> words(Object... words) {
+        return Stream.of(words).flatMap(word -> word instanceof List<?> list
+                ? words(list.toArray()).stream() : Stream.of(word.toString())).toList();
+    }
+
+    /// Adds arguments.
+    public Command with(Object... arguments) {
+        return new Command(words(words, words(arguments)), settings, input, limit);
+    }
+
+    /// Puts another program in front, which gets this command as its last arguments.
+    public Command through(Object... wrapper) {
+        return new Command(words(words(wrapper), words), settings, input, limit);
+    }
+
+    /// Sets a variable.
+    public Command set(String variable, Object value) {
+        return set(Map.of(variable, value.toString()));
+    }
+
+    /// Sets variables.
+    public Command set(Map<String, String> variables) {
+        return changed(builder -> builder.environment().putAll(variables));
+    }
+
+    /// Removes the variables whose names match a pattern, also inherited ones.
+    public Command unset(String pattern) {
+        return changed(builder ->
+                builder.environment().keySet().removeIf(name -> name.matches(pattern)));
+    }
+
+    /// Sets the working directory.
+    public Command in(Path directory) {
+        return changed(builder -> builder.directory(directory.toFile()));
+    }
+
+    private Command changed(Consumer<ProcessBuilder> change) {
+        return new Command(words, settings.andThen(change), input, limit);
+    }
+
+    /// Sets the standard input of a run.
+    public Command reading(byte[] bytes) {
+        return new Command(words, settings, bytes, limit);
+    }
+
+    /// Sets the standard input of a run.
+    public Command reading(String text) {
+        return reading(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Gives a run another time limit than that of [Await].
+    public Command within(Duration longest) {
+        return new Command(words, settings, input, longest);
+    }
+
+    /// Runs the command, which must succeed, and returns its output and errors.
+    public String succeed(Object... arguments) throws IOException {
+        Outcome outcome = run(arguments);
+        assertEquals(0, outcome.exitCode(), () -> with(arguments) + "\n" + outcome.output());
+        return outcome.output();
+    }
+
+    /// Runs the command to its end.
+    ///
+    /// @throws IOException if it exceeds its time limit, after it was killed
+    public Outcome run(Object... arguments) throws IOException {
+        Process process = with(arguments).builder().start();
+        CompletableFuture<String> out = read(process.getInputStream());
+        CompletableFuture<String> err = read(process.getErrorStream());
+        Thread.ofPlatform().daemon().start(() -> writeInput(process));
+        try {
+            process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).join();
+        } catch (CompletionException late) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.toHandle().destroyForcibly();
+            throw new IOException(with(arguments) + " does not end; it printed\n"
+                    + out.join() + err.join(), late);
+        }
+        return new Outcome(process.exitValue(), out.join(), err.join());
+    }
+
+    private static CompletableFuture<String> read(InputStream stream) {
+        return CompletableFuture.supplyAsync(() -> {
+            try (stream) {
+                return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }, Thread.ofPlatform().daemon()::start);
+    }
+
+    private void writeInput(Process process) {
+        try (OutputStream stream = process.getOutputStream()) {
+            stream.write(input);
+        } catch (IOException _) {
+            // A program may end before it has read all of its input.
+        }
+    }
+
+    /// Starts the command without waiting for it.
+    public Running start(Object... arguments) throws IOException {
+        return with(arguments).startLoggingTo(temporaryLog());
+    }
+
+    /// Starts the command, and appends its output and errors to a file.
+    Running startLoggingTo(Path log) throws IOException {
+        long logged = log.toFile().length();
+        return new Running(builder().redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start(),
+                log, logged);
+    }
+
+    static Path temporaryLog() throws IOException {
+        Path log = Files.createTempFile("kvd-test", ".log");
+        log.toFile().deleteOnExit();
+        return log;
+    }
+
+    ProcessBuilder builder() {
+        var builder = new ProcessBuilder(words);
+        settings.accept(builder);
+        return builder;
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" ", words);
+    }
+}

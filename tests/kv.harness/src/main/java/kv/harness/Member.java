@@ -1,0 +1,358 @@
+package kv.harness;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import kv.api.pb.etcdserverpb.HashKVRequest;
+import kv.api.pb.etcdserverpb.HashKVResponse;
+import kv.api.pb.etcdserverpb.MoveLeaderRequest;
+import kv.api.pb.etcdserverpb.MoveLeaderResponse;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.pb.etcdserverpb.StatusResponse;
+
+/// A member of kvd or etcd with its data directory and ports, which it keeps while its processes
+/// come and go. One thread starts and stops it; any thread may send requests.
+///
+/// Changes to its program, flags or variables take effect at its next start.
+public final class Member implements AutoCloseable {
+
+    private final String name;
+    private final Path directory;
+    private final Path log;
+    private final Ports ports = new Ports();
+    private final List<Object> flags = new ArrayList<>();
+    private Supplier<String> initialCluster = this::entry;
+    private UnaryOperator<Command> launcher = UnaryOperator.identity();
+    private Program program;
+    private Urls urls;
+    private Certificate certificate;
+    private volatile Rpc rpc;
+    private volatile Running process;
+
+    /// @param peer the peer URL that others use; mostly `listen`
+    private record Urls(URI client, URI listen, URI peer) {
+    }
+
+    private Member(String name, Program program, Path directory, Path log) throws IOException {
+        this.name = name;
+        this.program = program;
+        this.directory = directory;
+        this.log = log;
+        URI peer = ports.reserveUrl();
+        this.urls = new Urls(ports.reserveUrl(), peer, peer);
+    }
+
+    /// A member of a cluster. Its directory and its log are in the folder, under its name.
+    Member(String name, Program program, Path folder, Supplier<String> initialCluster)
+            throws IOException {
+        this(name, program, folder.resolve(name), folder.resolve(name + ".log"));
+        this.initialCluster = initialCluster;
+    }
+
+    /// A kvd that is the only member of its cluster, not yet started.
+    ///
+    /// @param directory the data directory, which a later member may use again
+    public static Member kvd(Path directory) throws IOException {
+        return of(Program.KVD, directory);
+    }
+
+    /// As [#kvd(Path)], with [Program#etcd()].
+    public static Member etcd(Path directory) throws IOException {
+        return of(Program.etcd(), directory);
+    }
+
+    /// As [#kvd(Path)], with any program.
+    public static Member of(Program program, Path directory) throws IOException {
+        return new Member("default", program, directory, Command.temporaryLog());
+    }
+
+    /// Adds flags for all starts.
+    public Member with(Object... more) {
+        flags.addAll(List.of(more));
+        return this;
+    }
+
+    /// Changes the command of each start, in place of an earlier change: for example, to set
+    /// variables. A program in front of it must replace itself with the member (`exec`).
+    public Member launchedBy(UnaryOperator<Command> change) {
+        launcher = change;
+        return this;
+    }
+
+    /// Turns TLS on for clients and peers. Peers must have the same certificate.
+    public Member withTls(Certificate own) {
+        urls = new Urls(secure(urls.client), secure(urls.listen), secure(urls.peer));
+        certificate = own;
+        return with("--cert-file", own.file(), "--key-file", own.key(),
+                "--peer-cert-file", own.file(), "--peer-key-file", own.key(),
+                "--peer-trusted-ca-file", own.file());
+    }
+
+    private static URI secure(URI url) {
+        return URI.create("https://" + url.getAuthority());
+    }
+
+    /// Makes the other members use another URL, which must lead to [#listenUrl()].
+    public void advertise(URI peer) {
+        urls = new Urls(urls.client, urls.listen, peer);
+    }
+
+    /// Gives the member a new peer port.
+    public void changePeerUrl() throws IOException {
+        URI peer = ports.reserveUrl();
+        urls = new Urls(urls.client, peer, peer);
+    }
+
+    /// Runs another program with the same directory.
+    public void become(Program other) {
+        program = other;
+    }
+
+    /// Converts the directory of a stopped kvd for an etcd, in place or by way of another
+    /// directory, and becomes that etcd.
+    public void migrateTo(Program etcd, boolean inPlace) throws IOException {
+        Path written = directory.resolveSibling(name + ".new");
+        Command.of(program.path(), "migrate", "--data-dir", directory, "--target-version",
+                etcd.minor()).succeed(inPlace ? "--in-place" : "--to-etcd=" + written);
+        if (!inPlace) {
+            loseData();
+            Files.move(written, directory);
+        }
+        become(etcd);
+    }
+
+    /// Creates the data directory from a snapshot.
+    public Member restore(Path snapshot, Object... options) throws IOException {
+        program.restorer().with(snapshot, identity()).succeed(options);
+        return this;
+    }
+
+    /// Deletes the data directory of the stopped member.
+    public void loseData() throws IOException {
+        Command.of("rm", "-r", directory).succeed();
+    }
+
+    /// The flags that say who this member is and where its data are, as a restore takes them.
+    public List<String> identity() {
+        return Command.words("--name", name, "--data-dir", directory,
+                "--initial-cluster", initialCluster.get(),
+                "--initial-advertise-peer-urls", urls.peer);
+    }
+
+    /// The program with all flags of this member. Flags that are added have precedence.
+    public Command command() {
+        return launcher.apply(Command.of(program.path(), identity(),
+                "--listen-client-urls", urls.client, "--advertise-client-urls", urls.client,
+                "--listen-peer-urls", urls.listen, flags));
+    }
+
+    /// Starts the member without waiting for it.
+    ///
+    /// @param more flags for this start alone
+    public Member launch(Object... more) throws IOException {
+        process = command().with(more).startLoggingTo(log);
+        return this;
+    }
+
+    /// Starts the member and waits until it serves clients. If that fails, it is killed.
+    public Member start(Object... more) throws IOException {
+        launch(more);
+        try {
+            awaitReady();
+        } catch (IOException e) {
+            kill();
+            throw e;
+        }
+        return this;
+    }
+
+    /// Runs a member whose start should be refused to its end, and closes it.
+    public Outcome run(Object... more) throws IOException {
+        try (Member _ = this) {
+            return command().run(more);
+        }
+    }
+
+    /// Waits until the member serves clients, also the [#rpc()] that has lost an earlier process.
+    public void awaitReady() throws IOException {
+        process.awaitReady();
+        if (rpc != null) {
+            process.await("the client of " + name + " is connected", rpc::connectNow);
+        }
+    }
+
+    /// Waits until the member knows a leader.
+    public void awaitLeader() throws IOException {
+        process.await(name + " has a leader", () -> leader() != 0);
+    }
+
+    /// The process of the last start.
+    public Running process() {
+        return process;
+    }
+
+    /// Whether the member was started and has not ended.
+    public boolean runs() {
+        return process != null && process.runs();
+    }
+
+    /// Stops the member with SIGTERM, and returns the exit code.
+    public int stop() {
+        return process.stop();
+    }
+
+    /// Kills the member with SIGKILL, if it runs.
+    public void kill() {
+        if (runs()) {
+            process.kill();
+        }
+    }
+
+    /// What the member has logged since its last start.
+    public String log() {
+        return process == null ? "" : process.log();
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /// The data directory.
+    public Path directory() {
+        return directory;
+    }
+
+    /// The client URL. If a test sets its own, [Running#listeners(String)] has them.
+    public URI clientUrl() {
+        return urls.client;
+    }
+
+    /// The peer URL that other members use.
+    public URI peerUrl() {
+        return urls.peer;
+    }
+
+    /// The peer URL on which the member listens.
+    public URI listenUrl() {
+        return urls.listen;
+    }
+
+    /// The URL of the console, if the member was started with one.
+    public URI consoleUrl() throws IOException {
+        return process.listeners("console").getFirst();
+    }
+
+    /// The member's part of `--initial-cluster`.
+    String entry() {
+        return name + "=" + urls.peer;
+    }
+
+    /// etcdctl as a client of this member.
+    public Command etcdctl() {
+        return Program.etcdctl(urls.client);
+    }
+
+    /// A gRPC client of this member, which is closed with it.
+    public synchronized Rpc rpc() {
+        if (rpc == null) {
+            rpc = certificate == null ? new Rpc(urls.client) : Rpc.secure(urls.client, certificate);
+        }
+        return rpc;
+    }
+
+    public StatusResponse status() {
+        return rpc().unary("etcdserverpb.Maintenance/Status", StatusRequest.getDefaultInstance(),
+                StatusResponse.getDefaultInstance());
+    }
+
+    public long id() {
+        return status().getHeader().getMemberId();
+    }
+
+    /// The revision that the member has reached.
+    public long revision() {
+        return status().getHeader().getRevision();
+    }
+
+    /// The id of the leader according to this member; 0 if there is none or the member does not
+    /// respond.
+    public long leader() {
+        try {
+            return status().getLeader();
+        } catch (StatusRuntimeException down) {
+            rpc().connectNow();
+            return 0;
+        }
+    }
+
+    /// Whether this member responds and is the leader.
+    public boolean leads() {
+        try {
+            StatusResponse status = status();
+            return status.getLeader() == status.getHeader().getMemberId();
+        } catch (StatusRuntimeException down) {
+            return false;
+        }
+    }
+
+    /// Makes another member the leader in place of this one.
+    public void transferLeadershipTo(Member other) throws IOException {
+        rpc().unary("etcdserverpb.Maintenance/MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(other.id()).build(),
+                MoveLeaderResponse.getDefaultInstance());
+        Await.until(other.name + " leads", other::leads);
+    }
+
+    /// Waits until the member has reached a revision, and returns its hash of the data up to it.
+    public int hashKv(long revision) throws IOException {
+        List<HashKVResponse> answers = new ArrayList<>();
+        Await.until(name + " has revision " + revision, () -> {
+            try {
+                return answers.add(rpc().unary("etcdserverpb.Maintenance/HashKV",
+                        HashKVRequest.newBuilder().setRevision(revision).build(),
+                        HashKVResponse.getDefaultInstance()));
+            } catch (StatusRuntimeException later) {
+                if (later.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+                    throw later;
+                }
+                return false;
+            }
+        });
+        return answers.getFirst().getHash();
+    }
+
+    /// The page `/metrics`.
+    public String metrics() throws IOException {
+        try (InputStream page = urls.client.resolve("/metrics").toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /// The sum of a metric over all its labels; 0 if it does not exist.
+    public double metric(String metric) throws IOException {
+        return metrics().lines().filter(line -> line.matches(metric + "[{ ].*"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
+    }
+
+    /// Stops the member with SIGTERM, if it runs, and releases its ports.
+    @Override
+    public void close() {
+        if (rpc != null) {
+            rpc.close();
+        }
+        if (runs()) {
+            stop();
+        }
+        ports.close();
+    }
+}

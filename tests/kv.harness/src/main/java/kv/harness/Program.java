@@ -1,0 +1,87 @@
+package kv.harness;
+
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// A kvd or an etcd that members can run.
+///
+/// @param version the version of etcd, such as `3.4.23`; empty for kvd
+public record Program(Path path, String version) {
+
+    /// The kvd of this build.
+    public static final Program KVD = kvd(Image.BUILT);
+
+    private static final String GIVEN_ETCD = System.getProperty("kvd.etcd", "");
+
+    /// The kvd of an image.
+    public static Program kvd(Image image) {
+        return new Program(image.resolve("bin/kvd"), "");
+    }
+
+    /// The etcd in `-Dkvd.etcd=PATH`, or else Debian's.
+    public static Program etcd() throws IOException {
+        return GIVEN_ETCD.isEmpty() ? debianEtcd() : etcd(Path.of(GIVEN_ETCD));
+    }
+
+    /// Asks an etcd for its version.
+    public static Program etcd(Path path) throws IOException {
+        return new Program(path, Command.of(path).succeed("--version")
+                .replaceFirst("(?s).*?etcd Version: ([\\d.]+).*", "$1"));
+    }
+
+    /// The etcd in `-Dkvd.etcd=PATH`, if that is set.
+    public static Optional<Program> givenEtcd() throws IOException {
+        return GIVEN_ETCD.isEmpty() ? Optional.empty() : Optional.of(etcd(Path.of(GIVEN_ETCD)));
+    }
+
+    /// The etcd on the `PATH`.
+    public static Program debianEtcd() throws IOException {
+        ExternalProgram.require("etcdctl", "etcd-client");
+        return etcd(ExternalProgram.require("etcd", "etcd-server"));
+    }
+
+    /// Debian's etcdctl as a patient client of a server.
+    public static Command etcdctl(Object endpoint) {
+        return Command.of(ExternalProgram.require("etcdctl", "etcd-client"),
+                "--endpoints", endpoint, "--dial-timeout", "10s", "--command-timeout", "20s")
+                .set("ETCDCTL_API", 3);
+    }
+
+    public boolean isKvd() {
+        return version.isEmpty();
+    }
+
+    /// Whether this is an etcd that is older than a version.
+    public boolean before(String other) {
+        return !isKvd() && Version.parse(version).compareTo(Version.parse(other)) < 0;
+    }
+
+    /// The version of etcd without the patch level, such as `3.4`.
+    public String minor() {
+        return version.substring(0, version.lastIndexOf('.'));
+    }
+
+    /// The flags with which a member keeps so few entries that others soon need a snapshot. etcd
+    /// 3.4 forgets its entries only at a restart.
+    public List<String> shortLog() {
+        if (before("3.5.0")) {
+            return List.of("--snapshot-count=40");
+        }
+        return List.of("--snapshot-count=40", before("3.6.0")
+                ? "--experimental-snapshot-catchup-entries=10" : "--snapshot-catchup-entries=10");
+    }
+
+    /// The program that has the command `snapshot restore` for this one.
+    Command restorer() {
+        Path tool = isKvd() ? path : path.resolveSibling(before("3.5.0") ? "etcdctl" : "etcdutl");
+        return Command.of(tool, "snapshot", "restore");
+    }
+
+    @Override
+    public String toString() {
+        return isKvd() ? "kvd" : "etcd " + version;
+    }
+}

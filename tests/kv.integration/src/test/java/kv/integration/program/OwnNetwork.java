@@ -1,0 +1,46 @@
+package kv.integration.program;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/// Runs a test in another JVM, as root of a network namespace without a way out. There it may use
+/// any address and port. The test's only parameter is its temporary directory.
+public final class OwnNetwork implements InvocationInterceptor {
+
+    private static final Duration LIMIT = Duration.ofHours(3);
+
+    @Override
+    public void interceptTestMethod(Invocation<Void> invocation,
+            ReflectiveInvocationContext<Method> test, ExtensionContext context) throws IOException {
+        invocation.skip();
+        ExternalProgram.require("ip", "iproute2");
+        List<String> properties = System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("kvd."))
+                .map(name -> "-D" + name + "=" + System.getProperty(name)).toList();
+        System.out.print(Command.of(Path.of(System.getProperty("java.home"), "bin", "java"),
+                        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED", properties, "-cp", System.getProperty(
+                                "surefire.test.class.path", System.getProperty("java.class.path")))
+                .through(ExternalProgram.require("unshare", "util-linux"), "-rn")
+                .within(LIMIT).succeed(OwnNetwork.class.getName(), test.getTargetClass().getName(),
+                        test.getExecutable().getName(), test.getArguments().getFirst()));
+    }
+
+    /// @param arguments the class, the method and the directory
+    static void main(String[] arguments) throws IOException, ClassNotFoundException {
+        Command.of("ip", "link", "set", "lo", "up").succeed();
+        Class<?> type = Class.forName(arguments[0]);
+        ReflectionSupport.invokeMethod(
+                ReflectionSupport.findMethod(type, arguments[1], Path.class).orElseThrow(),
+                ReflectionSupport.newInstance(type), Path.of(arguments[2]));
+    }
+}
