@@ -10,6 +10,8 @@ FROM debian:stable-slim AS files
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates \
     && rm -r /var/lib/apt/lists
 COPY target/kvd /usr/lib/kvd
+# Refuses the image of `mvn verify`, which is not fully trained.
+RUN ! cat /usr/lib/kvd/lib/for-tests.txt 2>/dev/null
 COPY src/container/etcd /usr/local/bin/
 RUN cd /usr/local/bin && chmod 755 etcd && ln -s etcd etcdctl && ln -s etcd etcdutl \
     && ln -s /usr/lib/kvd/bin/kvd /usr/lib/kvd/bin/kvsh .

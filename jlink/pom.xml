@@ -17,6 +17,8 @@
   <properties>
     <image>${project.build.directory}/kvd</image>
     <mods>${project.build.directory}/mods</mods>
+    <!-- What the AOT caches are trained with: classes is enough for tests. See train.sh. -->
+    <image.training>classes</image.training>
     <!-- With true, the build creates no AOT caches: it is faster, but the image starts more slowly. -->
     <image.untrained>false</image.untrained>
     <!-- The thirty jars of the AWS SDK have no module descriptors. They become one module. -->
@@ -347,7 +349,13 @@
                 <argument>${project.basedir}/src/build/train.sh</argument>
                 <argument>${image}</argument>
                 <argument>${project.build.directory}/certificates</argument>
+                <argument>${image.training}</argument>
               </arguments>
+              <!-- An incomplete training only makes the image slower. CI does not accept it. -->
+              <successCodes>
+                <successCode>0</successCode>
+                <successCode>3</successCode>
+              </successCodes>
             </configuration>
           </execution>
           <execution>
@@ -478,9 +486,29 @@
   </build>
 
   <profiles>
+    <!-- A build without tests makes the image for use. -->
+    <profile>
+      <id>for-use</id>
+      <activation>
+        <property><name>skipTests</name></property>
+      </activation>
+      <properties>
+        <image.training>full</image.training>
+      </properties>
+    </profile>
+    <!-- The servers of long runs use the C2 compiler, and so the profiles. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <image.training>full</image.training>
+      </properties>
+    </profile>
     <!-- The image as a tarball and as a Debian package: mvn -DskipTests -Ppackages package. -->
     <profile>
       <id>packages</id>
+      <properties>
+        <image.training>full</image.training>
+      </properties>
       <build>
         <plugins>
           <plugin>

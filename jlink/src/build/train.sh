@@ -1,34 +1,52 @@
 #!/bin/sh
-# Creates the AOT caches of the launchers, which contain loaded classes and JIT profiles. This
-# training run starts three members, in a temporary directory and on free ports, and shells that
-# make the calls of Kubernetes. The cache comes from the first member, which is a
-# follower for one half of the load and the leader for the other. Most connections have TLS with
-# client certificates; those to the third member and to one port of the first have none.
-# Arguments: the image, the folder with the certificates of Certify.java.
+# Creates the AOT caches of the launchers, in a temporary directory and on free ports.
+# Arguments: the image, the folder with the certificates of Certify.java, and one of:
+#
+# full     Loaded classes and JIT profiles. Three members serve shells that make the calls of
+#          Kubernetes. The cache comes from the first member, which is a follower for one half of
+#          the load and the leader for the other. Most connections have TLS with client
+#          certificates; those to the third member and to one port of the first have none.
+# classes  Only the classes of one member, for tests: their servers do not use the C2 compiler.
+#
+# Exits with 3 if a cache is missing or the load had errors. The image then still works, but starts
+# more slowly.
 #
 # No member has a console, because every class in the cache is loaded at every start.
 #
-# The load must make all important methods hot enough for the C2 compiler: a method that ran in the
-# training without becoming hot gets its profile later than one that never ran. Lower thresholds
+# The full load must make all important methods hot enough for the C2 compiler: a method that ran in
+# the training without becoming hot gets its profile later than one that never ran. Lower thresholds
 # than in production make a load of some seconds sufficient.
 set -u
-image=$1 keys=$2
+image=$1 keys=$2 training=$3
 # shellcheck source=servers.sh
 . "$(dirname "$0")/servers.sh"
-writes=150
-hot="-XX:Tier4InvocationThreshold=500 -XX:Tier4MinInvocationThreshold=60
-    -XX:Tier4CompileThreshold=1500"
+c1=-XX:TieredStopAtLevel=1
+# The container's build and bench/run refuse an image with this file.
+notice=$image/lib/for-tests.txt
+case $training in
+    full)
+        writes=150 shell_writes=200 shell_compiler=
+        compiler="-XX:Tier4InvocationThreshold=500 -XX:Tier4MinInvocationThreshold=60
+            -XX:Tier4CompileThreshold=1500"
+        rm -f "$notice"
+        ;;
+    classes)
+        writes=10 shell_writes=50 shell_compiler=$c1 compiler=$c1
+        echo "This image is for tests and has no JIT profiles. Run ./mvnw -DskipTests package." \
+            >"$notice"
+        ;;
+    *) echo "the training is full or classes, not $training" >&2 && exit 2 ;;
+esac
+rm -f "$image"/lib/*.aot
 work=$(mktemp -d) || exit 1
 members=
 trap 'for pid in $members; do kill "$pid" 2>/dev/null; done; wait; rm -rf "$work"' EXIT
 trap 'exit 143' HUP INT TERM
 
-# The image also works without the caches, but starts more slowly. A test checks that they exist,
-# and check.sh that the server works.
 give_up() {
-    echo "no AOT cache: $1" >&2
+    echo "the training is incomplete: $1" >&2
     tail -n 5 "$work"/*.log >&2
-    exit 0
+    exit 3
 }
 
 page() {
@@ -71,35 +89,36 @@ await() {
     await_ready "$work/$1.log" "$2" || give_up "member $1 does not start"
 }
 
-# The other two use only the C1 compiler, to leave more CPU time to the first.
 # shellcheck disable=SC2086
 set -- $peers
 url1=https://127.0.0.1:$1 url2=https://127.0.0.1:$2 url3=http://127.0.0.1:$3
 secure=https://127.0.0.1:$4 client=http://127.0.0.1:$5
-cluster=m1=$url1,m2=$url2,m3=$url3
-member m1 "$url1" "-XX:AOTCacheOutput=$work/kvd.aot $hot" --listen-client-urls "$client,$secure" \
-    --cert-file "$keys/own.pem" --key-file "$keys/own.key" \
+cluster=m1=$url1
+[ "$training" = classes ] || cluster=$cluster,m2=$url2,m3=$url3
+member m1 "$url1" "-XX:AOTCacheOutput=$work/kvd.aot $compiler" \
+    --listen-client-urls "$client,$secure" --cert-file "$keys/own.pem" --key-file "$keys/own.key" \
     --trusted-ca-file "$keys/ca.pem" --client-cert-auth
-member m2 "$url2" -XX:TieredStopAtLevel=1
-member m3 "$url3" -XX:TieredStopAtLevel=1
-# shellcheck disable=SC2086
-set -- $members
-await m1 "$1"
-await m2 "$2"
-await m3 "$3"
-first=$1 others="$2 $3"
-second=http://$(address "$work/m2.log" 'serving client traffic')
-third=http://$(address "$work/m3.log" 'serving client traffic')
-[ "$second" != http:// ] && [ "$third" != http:// ] \
-    || give_up "the logs contain no listen addresses"
+first=$!
+if [ "$training" = full ]; then
+    # The other two use only the C1 compiler, to leave more CPU time to the first.
+    member m2 "$url2" "$c1"
+    member m3 "$url3" "$c1"
+    # shellcheck disable=SC2086
+    set -- $members
+    await m2 "$2"
+    await m3 "$3"
+    second=http://$(address "$work/m2.log" 'serving client traffic')
+    third=http://$(address "$work/m3.log" 'serving client traffic')
+    if [ "$second" = http:// ] || [ "$third" = http:// ]; then
+        give_up "the logs contain no listen addresses"
+    fi
+fi
+await m1 "$first"
 
 # keep NAME: puts a finished cache into the image.
 keep() {
-    if [ -s "$work/$1.aot" ]; then
-        cp "$work/$1.aot" "$image/lib/$1.aot"
-    else
-        echo "no AOT cache for $1" >&2
-    fi
+    [ -s "$work/$1.aot" ] || give_up "$1 has written no cache"
+    cp "$work/$1.aot" "$image/lib/$1.aot"
 }
 
 # The shells use them with https endpoints.
@@ -108,7 +127,7 @@ export ETCDCTL_CACERT="$keys/ca.pem" ETCDCTL_CERT="$keys/own.pem" ETCDCTL_KEY="$
 commands() {
     echo "lease grant 900"
     i=0
-    while [ "$i" -lt 200 ]; do
+    while [ "$i" -lt "$shell_writes" ]; do
         echo "put key$i value$i"
         echo "get key$i"
         i=$((i + 1))
@@ -119,7 +138,7 @@ commands() {
     printf 'status\nlog key1\nget key1 --endpoints %s\n' "$client"
     printf 'endpoint hashkv\nlease list\ncompaction 50\ndefrag\nhelp\nexit\n'
 }
-commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true" \
+commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true $shell_compiler" \
     HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$secure" >"$work/shell.out" 2>&1
 # The shells below already use it.
 keep kvsh
@@ -160,8 +179,9 @@ load() {
             >/dev/null 2>>"$work/load.log" &
         shells="$shells $!"
     done
-    # shellcheck disable=SC2086
-    wait $shells
+    for shell in $shells; do
+        wait "$shell" || echo "a shell has ended with the code $?" >>"$work/load.log"
+    done
     kill "$watcher" 2>/dev/null
     wait "$watcher" 2>/dev/null
 }
@@ -176,22 +196,21 @@ move() {
         || HOME="$work" "$image/bin/kvsh" --endpoints "$second" move-leader "$own" >/dev/null 2>&1 \
         || HOME="$work" "$image/bin/kvsh" --endpoints "$third" move-leader "$own" >/dev/null 2>&1
 }
-load load1 "$secure" "$second"
-move
-load load2 "$secure" "$client" "$third"
+if [ "$training" = full ]; then
+    load load1 "$secure" "$second"
+    move
+    load load2 "$secure" "$client" "$third"
+else
+    load load1 "$client"
+fi
 for path in health version metrics; do
     page "$client/$path"
 done
 
-# A load that fails would leave a cache without profiles.
-[ ! -s "$work/load.log" ] || { echo "errors in the training:" && head -n 5 "$work/load.log"; } >&2
-
 kill "$first"
 wait "$first"
-# shellcheck disable=SC2086
-kill $others 2>/dev/null
-wait
-members=
+members=${members#" $first"}
 keep kvd
-ls -l "$image"/lib/*.aot 2>/dev/null
-exit 0
+ls -l "$image"/lib/*.aot
+# A load that fails leaves a cache without profiles.
+[ ! -s "$work/load.log" ] || give_up "the load had errors"
