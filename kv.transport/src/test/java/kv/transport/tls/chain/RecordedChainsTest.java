@@ -29,12 +29,14 @@ import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.Certificates;
 import kv.transport.tls.file.TlsFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Makes real handshakes with each generated chain, and compares the outcome with that of etcd
 /// 3.7.1 in `tests/golden/tls`: first with Java's TLS alone, then between members with BoringSSL.
+@Tag("long")
 @Timeout(300)
 class RecordedChainsTest {
 
