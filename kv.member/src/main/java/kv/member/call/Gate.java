@@ -41,7 +41,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
         }
     }
 
-    /// The observers of a call that has ended.
+    /// The observers of a call that has ended. A response in parts ends with its last part.
     ///
     /// @param refusal null if the call has succeeded; then the audit already has its record
     void ended(TrackedCall call, KvException refusal) {

@@ -27,7 +27,7 @@ public interface Trace {
         // not traced
     }
 
-    /// A stream has sent a response.
+    /// The service has a response.
     default void response() {
         // not traced
     }

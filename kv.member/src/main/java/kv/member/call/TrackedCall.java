@@ -17,7 +17,7 @@ import kv.member.loop.Clock;
 import kv.store.auth.AuthState;
 
 /// One call from its arrival to its end: who makes it, and where its time goes. The [Gate] creates
-/// it, and the service gets it as its context. One thread at a time has it.
+/// it, and the service gets it as its context. One thread at a time takes notes on it.
 public class TrackedCall implements CallContext, ClientLimits.Use {
 
     private final CallContext context;
@@ -49,8 +49,8 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
         this(context, CallOrigin.PROCESS, "", null, Clock.SYSTEM, Trace.NONE);
     }
 
-    /// The call that a service has as its context. Only the member's own tasks pass another
-    /// context.
+    /// The call that a service has as its context. A context that has passed no gate gets a new
+    /// call each time, so notes on that one are lost.
     public static TrackedCall of(CallContext context) {
         return context instanceof TrackedCall call ? call : new TrackedCall(context);
     }

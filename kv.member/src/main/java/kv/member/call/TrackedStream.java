@@ -20,7 +20,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     /// Responses are counted in portions of this size, because one event may go to many streams.
     private static final int PORTION_BYTES = 4 << 10;
-    /// This is how most clients end a stream, so only the trace calls it a failure.
+    /// Ends the trace of a stream that has neither completed nor failed.
     private static final KvException CANCELED =
             new KvException(StatusCode.CANCELED, "context canceled");
 

@@ -104,6 +104,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         responseBytes = sizeBytes;
         responseKeys = keyCount;
         tookNs = stages().totalNs();
+        trace().response();
         if (external()) {
             gate.limits().sent(this, sizeBytes);
         }

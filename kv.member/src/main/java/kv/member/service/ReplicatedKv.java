@@ -146,12 +146,7 @@ public final class ReplicatedKv implements KvService {
     @Override
     public void rangeStream(
             CallContext call, RangeRequest request, ReplyStream<RangeStreamResponse> reply) {
-        try {
-            RequestChecks.checkStream(request);
-        } catch (KvException refusal) {
-            reply.fail(refusal); // the gate does not see what the service of a stream throws
-            return;
-        }
+        RequestChecks.checkStream(request);
         limits.meters().counts().range();
         Runnable begin = () -> new PieceSending<>(
                 call, reply, context.pool(), new Pieces.OfStream(

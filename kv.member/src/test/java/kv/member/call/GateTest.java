@@ -16,11 +16,13 @@ import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.method.KvMethods;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
@@ -176,7 +178,7 @@ class GateTest {
             reply.next(WatchResponse.getDefaultInstance());
             reply.next(WatchResponse.getDefaultInstance());
             return null;
-        }, CallOrigin.CLIENT).watch(ANY, new SlowStream());
+        }, CallOrigin.CLIENT).watch(ANY, new SlowStream<>());
         assertEquals(Map.of(SENDING + "control_stream_duration_seconds{}", 1.0,
                 SENDING + "progress_duration_seconds{}", 2.0), seconds);
     }
@@ -248,9 +250,48 @@ class GateTest {
         guarded(WatchService.class, (_, reply) -> {
             reply.next(WatchResponse.getDefaultInstance());
             return null;
-        }, CallOrigin.CLIENT).watch(call, new SlowStream());
+        }, CallOrigin.CLIENT).watch(call, new SlowStream<>());
         call.cancel();
         assertEquals(List.of("response", "end: context canceled"), traced);
+    }
+
+    @Test
+    void theTraceOfAStreamHasTheRefusalThatItsServiceThrows() {
+        thrown = true;
+        refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        timed(MaintenanceService.class)
+                .snapshot(ANY, SnapshotRequest.getDefaultInstance(), new SlowStream<>());
+        // Only the first end has an effect.
+        assertEquals(List.of("request", "end: " + refusal.getMessage()), traced.subList(0, 2));
+    }
+
+    @Test
+    void theTraceHearsOfAResponseInPartsBeforeItsClientHasThem() {
+        var reply = new Reply<PutResponse>() {
+            @Override
+            public void complete(PutResponse message) {
+                throw new AssertionError("it comes in parts");
+            }
+
+            @Override
+            public Optional<ReplyStream<PutResponse>> inParts(long sizeBytes, long keyCount) {
+                return Optional.of(new SlowStream<>());
+            }
+
+            @Override
+            public void fail(KvException reason) {
+                throw reason;
+            }
+        };
+        new Entrance(gate, CallOrigin.CLIENT).serve(ANY, KvMethods.PUT.fullName(), PUT, reply,
+                (_, parted) -> {
+                    ReplyStream<PutResponse> parts = parted.inParts(1 << 20, 1).orElseThrow();
+                    assertEquals(List.of("request", "response"), traced);
+                    parts.next(PutResponse.getDefaultInstance());
+                    parts.complete();
+                });
+        assertEquals("end: ok", traced.getLast());
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 0.0), seconds);
     }
 
     private final class LateCallers implements Callers {
@@ -290,7 +331,7 @@ class GateTest {
     }
 
     /// A reply stream that needs a second to write each response.
-    private final class SlowStream implements ReplyStream<WatchResponse> {
+    private final class SlowStream<M extends MessageLite> implements ReplyStream<M> {
 
         @Override
         public boolean ready() {
@@ -303,7 +344,7 @@ class GateTest {
         }
 
         @Override
-        public void next(WatchResponse message) {
+        public void next(M message) {
             nowNs += SECOND_NS;
         }
 

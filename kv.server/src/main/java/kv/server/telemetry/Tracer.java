@@ -20,7 +20,7 @@ public final class Tracer implements Trace.Starter {
 
     private static final double MILLION = 1e6;
     private static final long NS_PER_SECOND = 1_000_000_000;
-    /// Health checks and the v2 API are not traced.
+    /// Health checks are not traced, nor are methods that a plugin names.
     private static final Set<String> METHODS = Methods.ALL.stream()
             .filter(method -> method.service() != HealthService.class).map(Method::fullName)
             .collect(Collectors.toUnmodifiableSet());

@@ -72,7 +72,7 @@ class TracerTest {
     }
 
     @Test
-    void leavesOutHealthChecksAndTheV2Api() {
+    void leavesOutHealthChecksAndUnknownMethods() {
         for (String method : List.of(HealthMethods.CHECK.fullName(), "v2/PUT")) {
             traced(1_000_000).start(ClientCall.unlimited(), method, false).end(null);
         }
