@@ -30,6 +30,7 @@ record Pem(String label, byte[] bytes) {
             + "^-----END \\k<label>-----[ \\t]*\\r?$");
     private static final Pattern BOUNDARY = Pattern.compile("(?dm)^(?!#).*-----(BEGIN|END)");
     private static final Pattern TEXT = Pattern.compile("(?dm)^(?!#).*\\S");
+    private static final Pattern MARGIN = Pattern.compile("(?dm)^(\\xEF\\xBB\\xBF)?[ \\t]*");
     private static final int BASE64_GROUP = 4;
 
     /// Reads all blocks of a file.
@@ -40,16 +41,19 @@ record Pem(String label, byte[] bytes) {
     }
 
     /// Like [#read], for a file in which no block may be missed. Text may precede a block, and
-    /// lines that begin with `#` may be anywhere.
+    /// lines that begin with `#` may be anywhere. If no block begins in the first column, indentation
+    /// and byte order marks are ignored.
     ///
     /// @throws BadTlsFile also if a block is malformed, or the file ends before a further one
     static List<Pem> readWhole(TlsFile file) throws BadTlsFile {
         byte[] content = content(file);
-        List<Pem> blocks = parse(content);
-        String[] between = BLOCK.split(new String(content, StandardCharsets.ISO_8859_1), -1);
+        String found = new String(content, StandardCharsets.ISO_8859_1);
+        String pem = BLOCK.matcher(found).find() ? found : MARGIN.matcher(found).replaceAll("");
+        String[] between = BLOCK.split(pem, -1);
         if (between.length == 1) {
-            return blocks; // no PEM
+            return parse(content); // no PEM
         }
+        List<Pem> blocks = parse(pem.getBytes(StandardCharsets.ISO_8859_1));
         boolean undecoded = blocks.getFirst().label.isEmpty() || blocks.size() < between.length - 1;
         if (undecoded || Arrays.stream(between).anyMatch(text -> BOUNDARY.matcher(text).find())
                 || TEXT.matcher(between[between.length - 1]).find()) {

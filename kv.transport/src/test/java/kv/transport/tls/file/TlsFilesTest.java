@@ -206,6 +206,17 @@ class TlsFilesTest {
     }
 
     @Test
+    void readsRevocationListsThatAreIndentedOrHaveAByteOrderMark() throws IOException {
+        String list = revocationList("a", false).replace("Revokes a\n", "");
+        String mark = new String("\uFEFF".getBytes(StandardCharsets.UTF_8),
+                StandardCharsets.ISO_8859_1);
+        for (String written : List.of(mark + list, " " + list, list.indent(4))) {
+            assertEquals(1, countRevoked(written), written);
+            assertThrows(BadTlsFile.class, () -> countRevoked(written + written.substring(0, 99)));
+        }
+    }
+
+    @Test
     void skipsNoRevocationListUnlessItIsAComment() throws IOException {
         String first = revocationList("a", false);
         String second = revocationList("b", false);
