@@ -31,6 +31,11 @@ public record MemberView(
         return silence.equals(Optional.of(ErrorCode.INVALID_AUTH_TOKEN.text()));
     }
 
+    /// Whether the member was not asked, because the caller's login would have gone without TLS.
+    boolean lacksTls() {
+        return silence.filter(reason -> reason.contains("has no TLS")).isPresent();
+    }
+
     /// The member's id as etcd's tools print it, in hexadecimal.
     public String hexId() {
         return Long.toHexString(id);

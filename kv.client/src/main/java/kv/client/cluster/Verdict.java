@@ -130,7 +130,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
                 + (last ? "; if one more voting member fails, they stop." : ".");
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
-                remedy(silent)));
+                advice(silent)));
     }
 
     private static void lostLogins(ClusterView view, List<Verdict> faults) {
@@ -139,6 +139,15 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                     + names(view.membersWithoutLogin()) + ": a member loses it in a restart.",
                     "Log out and in again, to see the state of all members."));
         }
+    }
+
+    /// A member that was not asked may be healthy, so it must not be restarted or replaced.
+    private static String advice(List<MemberView> silent) {
+        List<MemberView> unasked = silent.stream().filter(MemberView::lacksTls).toList();
+        List<MemberView> others = silent.stream().filter(member -> !member.lacksTls()).toList();
+        return unasked.isEmpty() ? remedy(silent) : "Not asked, because the login would go without"
+                + " TLS: " + names(unasked) + ". Advertise an https URL there."
+                + (others.isEmpty() ? "" : " For " + names(others) + ": " + remedy(others));
     }
 
     /// A member that has ended refuses connections at once. One that hangs lets calls time out.

@@ -74,6 +74,17 @@ class VerdictTest {
     }
 
     @Test
+    void doesNotAdviseReplacingAMemberThatWasNotAsked() {
+        var plain = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"), Optional.empty(),
+                Optional.of("http://127.0.0.1:1 has no TLS, so the login is not sent there"));
+        String advice = "Not asked, because the login would go without TLS: m3. Advertise an https"
+                + " URL there.";
+        assertEquals(advice, Verdict.of(view(List.of(member(1, "3.7.1", 1), plain))).advice());
+        assertEquals(advice + " For m2: Start it again, or replace it if it is lost.",
+                Verdict.of(view(List.of(member(1, "3.7.1", 1), silent(2), plain))).advice());
+    }
+
+    @Test
     void doesNotCallAMemberUnreachableThatHasLostTheLogin() {
         var restarted = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"),
                 Optional.empty(), Optional.of("etcdserver: invalid auth token"));
