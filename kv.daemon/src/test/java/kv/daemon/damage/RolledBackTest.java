@@ -152,6 +152,14 @@ class RolledBackTest {
     }
 
     @Test
+    void aMemberOfAClusterIsToldToJoinAgain() throws IOException {
+        rollBack(YOUNG, 10, -1);
+        assertTrue(refusedStart().contains("remove this member and add it again"));
+        Files.delete(EtcdGuard.path(data));
+        assertTrue(refusedStart().contains("remove this member and add it again"));
+    }
+
+    @Test
     void theDatabaseMayGoIfTheEngineHasAppliedNoOtherWritesThanTheLogHas() throws IOException {
         rollBack(RESTORED, 0, 30);
         assertTrue(refusedStart().contains(MOVE_AWAY));

@@ -28,6 +28,11 @@ import kv.store.wal.WalDirectory;
 public record MixedDirectory(FileAccess files, DataDirectory directory, WalDirectory log,
         StorageProvider provider, StorageOptions options) {
 
+    /// In a cluster, neither history will do: the copied log may lack entries that the member has
+    /// acknowledged, and a restore founds another cluster.
+    private static final String IN_A_CLUSTER = "If the other members have a majority, remove this"
+            + " member and add it again with an empty directory.";
+
     /// Checks that kvd may continue with the engine and the log.
     ///
     /// @throws StoreRefusal if the directory has data of etcd, or the log is not the engine's
@@ -72,14 +77,15 @@ public record MixedDirectory(FileAccess files, DataDirectory directory, WalDirec
                     + " storage engine.");
         }
         return new StoreRefusal(database(), found + "; the log " + describe(origin),
-                "stop etcd if it runs, keep this file and the log together, and choose one history."
-                        + " " + etcdsData() + " " + kvdsData());
+                "stop etcd if it runs, keep this file and the log together. " + IN_A_CLUSTER
+                        + " Otherwise choose one history. " + etcdsData() + " " + kvdsData());
     }
 
     private StoreRefusal withoutDatabase(LogOrigin origin) {
         return new StoreRefusal(log.path(), describe(origin) + ", and etcd may have written it",
                 "if you have moved etcd's database away, put it back as " + database()
-                        + " and try again. " + kvdsData() + (origin == LogOrigin.UNKNOWN
+                        + " and try again. " + IN_A_CLUSTER + " " + kvdsData()
+                        + (origin == LogOrigin.UNKNOWN
                                 ? " Only if kvd has run here after etcd, move the files *.snap out"
                                         + " of " + directory.snapDirectory() + " instead." : ""));
     }
