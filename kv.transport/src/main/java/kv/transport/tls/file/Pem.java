@@ -41,8 +41,8 @@ record Pem(String label, byte[] bytes) {
     }
 
     /// Like [#read], for a file in which no block may be missed. Text may precede a block, and
-    /// lines that begin with `#` may be anywhere. If no block begins in the first column, indentation
-    /// and byte order marks are ignored.
+    /// lines that begin with `#` may be anywhere. If no block begins in the first column,
+    /// indentation and byte order marks are ignored.
     ///
     /// @throws BadTlsFile also if a block is malformed, or the file ends before a further one
     static List<Pem> readWhole(TlsFile file) throws BadTlsFile {
