@@ -73,8 +73,8 @@ public record MixedDirectory(FileAccess files, DataDirectory directory, WalDirec
                 + " were copied here";
         if (origin == LogOrigin.SAME_HISTORY) {
             return new StoreRefusal(database(), found, "stop etcd if it runs, and move the file"
-                    + " away to continue with the data of kvd. The log has the same history as the"
-                    + " storage engine.");
+                    + " away. The log has the same history as the storage engine, so kvd continues"
+                    + " with all writes in the log.");
         }
         return new StoreRefusal(database(), found + "; the log " + describe(origin),
                 "stop etcd if it runs, keep this file and the log together. " + IN_A_CLUSTER
