@@ -76,14 +76,15 @@ public record ClusterView(
     }
 
     /// What a member does: `leader`, `follower` or `learner`; `unreachable` if it has not returned
-    /// its status, `unknown` if it has refused the token, or `not started` if it has never run.
+    /// its status, `unknown` if it has refused the token or was not sent it, or `not started` if it
+    /// has never run.
     public String role(MemberView member) {
         if (member.name().isEmpty() && member.clientUrls().isEmpty()
                 && member.status().isEmpty()) {
             return "not started";
         }
         if (member.silence().isPresent()) {
-            return member.lostLogin() ? "unknown" : "unreachable";
+            return member.lostLogin() || member.lacksTls() ? "unknown" : "unreachable";
         }
         if (member.learner()) {
             return "learner";

@@ -21,7 +21,7 @@ final class MemberUrls {
                 ClusterService.class, (service, call, reply) ->
                         service.memberList(call, MemberListRequest.getDefaultInstance(), reply));
         return answer.getMembersList().stream()
-                .flatMap(member -> member.getClientURLsList().stream())
+                .flatMap(member -> kvsh.connection().callable(member.getClientURLsList()).stream())
                 .toList();
     }
 }

@@ -190,6 +190,16 @@ public final class Connection implements AutoCloseable {
         return await(session().servicesOf(endpoint), type, method);
     }
 
+    /// The URLs of one member at which it is called. Those to which the login must not go are left
+    /// out, unless the member has no other.
+    public List<String> callable(List<String> urls) {
+        if (signed(ClientCall.unlimited()).metadata().isEmpty()) {
+            return urls;
+        }
+        List<String> safe = urls.stream().filter(session()::takesLogin).toList();
+        return safe.isEmpty() ? urls : safe;
+    }
+
     /// Queries the state of all members of the cluster.
     ///
     /// @param limit time limit for the response of each member

@@ -38,4 +38,17 @@ class ConnectionTest {
         assertEquals(MemberCalls.password("root", "pw"),
                 connection.atMembers(members -> members.context().get().metadata()));
     }
+
+    @Test
+    void callsAMemberOnlyAtTheUrlsThatTakeTheLoginIfItHasAny() {
+        var connection = new Connection(_ -> stub(ClientSession.class,
+                (_, _, arguments) -> ((String) arguments[0]).startsWith("https:")));
+        connection.target(ClientOptions.to(List.of("https://a:1")), Duration.ofSeconds(5));
+        List<String> both = List.of("http://b:1", "https://b:2");
+        assertEquals(both, connection.callable(both));
+
+        connection.useToken("secret");
+        assertEquals(List.of("https://b:2"), connection.callable(both));
+        assertEquals(List.of("http://c:1"), connection.callable(List.of("http://c:1")));
+    }
 }
