@@ -1,7 +1,6 @@
 package kv.api.method;
 
 import com.google.protobuf.MessageLite;
-import kv.api.KvException;
 import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
@@ -14,8 +13,7 @@ import kv.api.service.RequestSink;
 /// [CallGate] first. Immutable.
 ///
 /// Exceptions of the gate and the service are passed on to the protocol, which ends the call: a
-/// [KvException] is returned to the client, any other is an internal error. If the service of
-/// an [OfServerStreaming] refuses its request, the stream fails instead.
+/// [kv.api.KvException] is returned to the client, any other is an internal error.
 ///
 /// @param <Q> the request message
 /// @param <R> the response message
@@ -63,11 +61,7 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
                 AdmittedStream<R> stream = gate.open(call, method.fullName(), reply, call::revoke);
                 call.onEnd(stream.ended());
                 stream.received().accept(request);
-                try {
-                    method.target().serve(service, stream.call(), request, stream.reply());
-                } catch (KvException refusal) {
-                    stream.reply().fail(refusal); // the gate would not see an exception
-                }
+                method.target().serve(service, stream.call(), request, stream.reply());
             }, reply::fail);
         }
     }

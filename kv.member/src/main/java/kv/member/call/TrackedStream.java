@@ -15,6 +15,9 @@ import kv.member.call.traffic.Traffic;
 /// A call with a stream of responses. Each of its requests counts as one, and its responses count
 /// for the prefix of the latest request with a key.
 ///
+/// A service refuses a stream with [#fail]. Its exception would go past the gate to the protocol,
+/// and the stream would look cancelled.
+///
 /// @param <R> the response message
 final class TrackedStream<R extends MessageLite> extends TrackedCall implements ReplyStream<R> {
 

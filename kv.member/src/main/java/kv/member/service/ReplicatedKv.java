@@ -146,7 +146,12 @@ public final class ReplicatedKv implements KvService {
     @Override
     public void rangeStream(
             CallContext call, RangeRequest request, ReplyStream<RangeStreamResponse> reply) {
-        RequestChecks.checkStream(request);
+        try {
+            RequestChecks.checkStream(request);
+        } catch (KvException refusal) {
+            reply.fail(refusal);
+            return;
+        }
         limits.meters().counts().range();
         Runnable begin = () -> new PieceSending<>(
                 call, reply, context.pool(), new Pieces.OfStream(

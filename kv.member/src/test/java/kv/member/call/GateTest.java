@@ -22,7 +22,6 @@ import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
-import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
@@ -256,13 +255,14 @@ class GateTest {
     }
 
     @Test
-    void theTraceOfAStreamHasTheRefusalThatItsServiceThrows() {
-        thrown = true;
+    void theTraceOfAStreamHasTheRefusalOfItsService() {
         refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        timed(MaintenanceService.class)
-                .snapshot(ANY, SnapshotRequest.getDefaultInstance(), new SlowStream<>());
+        guarded(WatchService.class, (_, reply) -> {
+            reply.fail(refusal);
+            return null;
+        }, CallOrigin.CLIENT).watch(ClientCall.unlimited(), new SlowStream<>());
         // Only the first end has an effect.
-        assertEquals(List.of("request", "end: " + refusal.getMessage()), traced.subList(0, 2));
+        assertEquals("end: " + refusal.getMessage(), traced.getFirst());
     }
 
     @Test

@@ -71,13 +71,12 @@ public final class SnapshotStreams implements Loop {
         }
     }
 
-    /// Sends the newest state to a client. Any thread.
-    ///
-    /// @throws KvException if too many snapshots are being sent
+    /// Sends the newest state to a client, unless too many are being sent. Any thread.
     public void send(CallContext call, ReplyStream<SnapshotResponse> reply) {
         if (running.incrementAndGet() > MAX_STREAMS) {
             running.decrementAndGet();
-            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+            reply.fail(new KvException(ErrorCode.TOO_MANY_REQUESTS));
+            return;
         }
         apply.run(() -> store.orderSnapshot(snapshot -> begin(call, reply, snapshot)));
     }

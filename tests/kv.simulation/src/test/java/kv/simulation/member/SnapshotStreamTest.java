@@ -3,7 +3,6 @@ package kv.simulation.member;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -181,8 +180,7 @@ class SnapshotStreamTest {
     @Test
     void acceptsAStreamAfterAnotherWasCancelled() {
         List<Receiver> waiting = fill();
-        KvException refusal = assertThrows(KvException.class, this::ask);
-        assertEquals(Optional.of(ErrorCode.TOO_MANY_REQUESTS), refusal.code());
+        assertEquals(Optional.of(ErrorCode.TOO_MANY_REQUESTS), ask().refusal.code());
 
         waiting.getFirst().call.cancel();
         Receiver next = ask();
