@@ -19,6 +19,8 @@
     <mods>${project.build.directory}/mods</mods>
     <!-- What the AOT caches are trained with: classes is enough for tests. See train.sh. -->
     <image.training>classes</image.training>
+    <!-- Compressing takes long, and the size of the image does not matter to tests. -->
+    <image.compression>zip-0</image.compression>
     <!-- With true, the build creates no AOT caches: it is faster, but the image starts more slowly. -->
     <image.untrained>false</image.untrained>
     <!-- The thirty jars of the AWS SDK have no module descriptors. They become one module. -->
@@ -301,7 +303,7 @@
                 <argument>--output=${image}</argument>
                 <argument>--module-path=${mods}</argument>
                 <argument>--add-modules=${roots.kvd},${roots.bound},${roots.server},${roots.jdk}</argument>
-                <argument>--compress=zip-6</argument>
+                <argument>--compress=${image.compression}</argument>
                 <argument>--no-header-files</argument>
                 <argument>--no-man-pages</argument>
                 <!-- The jar of Eclipse Collections is signed, which jlink otherwise rejects. -->
@@ -494,6 +496,7 @@
       </activation>
       <properties>
         <image.training>full</image.training>
+        <image.compression>zip-6</image.compression>
       </properties>
     </profile>
     <!-- The servers of long runs use the C2 compiler, and so the profiles. -->
@@ -501,6 +504,7 @@
       <id>long</id>
       <properties>
         <image.training>full</image.training>
+        <image.compression>zip-6</image.compression>
       </properties>
     </profile>
     <!-- The image as a tarball and as a Debian package: mvn -DskipTests -Ppackages package. -->
@@ -508,6 +512,7 @@
       <id>packages</id>
       <properties>
         <image.training>full</image.training>
+        <image.compression>zip-6</image.compression>
       </properties>
       <build>
         <plugins>

@@ -14,6 +14,11 @@
   <artifactId>kv.member</artifactId>
   <name>kv.member: the replicated member</name>
 
+  <properties>
+    <!-- Other modules wait for this one, so its tests use both cores. -->
+    <kvd.test.forks>2</kvd.test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

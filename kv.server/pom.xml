@@ -17,6 +17,8 @@
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <kvd.test.jvm>--add-reads kv.server=java.logging,java.net.http --add-modules java.net.http</kvd.test.jvm>
+    <!-- Other modules wait for this one, so its tests use both cores. -->
+    <kvd.test.forks>2</kvd.test.forks>
   </properties>
 
   <dependencies>

@@ -37,12 +37,14 @@ import kv.daemon.damage.Past.Written;
 import kv.server.Kvd;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A table file gets damaged under a running member. Whoever meets the damage stops the member,
 /// which tells why.
+@Tag("long")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DamageWhileRunningTest {
 

@@ -26,6 +26,7 @@ import kv.integration.wire.RandomRequests;
 import kv.integration.wire.RandomRequests.Asked;
 import kv.integration.wire.Saved;
 import kv.integration.wire.WatchedPair;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dkvd.episodes=40` selects the long run with 20,000 requests, `-Dkvd.seed=N` repeats a run, and
 /// `-Dkvd.etcd=PATH` uses another etcd than Debian's.
+@Tag("long")
 class DifferentialIT {
 
     private static final int EPISODES = Integer.getInteger("kvd.episodes", 2);

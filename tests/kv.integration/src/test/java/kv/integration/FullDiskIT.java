@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import kv.harness.Member;
 import kv.harness.Rpc;
 import kv.integration.program.SmallDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Fills the file system of a server. After the server has exited, the file system is enlarged and
 /// the same server starts again on it.
+@Tag("long")
 class FullDiskIT {
 
     private static final String VALUE = "v".repeat(1_000_000);

@@ -15,6 +15,7 @@ import kv.harness.Cluster;
 import kv.harness.Command;
 import kv.harness.Member;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// One of three members has a different value for one key. It must refuse to start if it is
 /// configured to check for corruption; otherwise the leader must detect the difference. After its
 /// removal from the cluster, it must exit.
+@Tag("long")
 @Timeout(300)
 class CorruptionIT {
 

@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends invalid input to the peer ports of three members under load. The members must reject and
 /// count it, without failing or accumulating memory, and must have the same data afterwards.
+@Tag("long")
 @Timeout(300)
 class PeerPortIT {
 

@@ -14,11 +14,13 @@ import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Uses the interactive shell in a real terminal. `-Dkvd.rewrite=true` records the first test as
 /// `docs/kvsh-session.svg`.
+@Tag("long")
 class TerminalIT {
 
     @AutoClose

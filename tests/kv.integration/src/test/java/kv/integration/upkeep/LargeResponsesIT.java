@@ -23,11 +23,13 @@ import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Member;
 import kv.harness.Rpc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Requests responses that are larger than the heap of the member.
+@Tag("long")
 @Timeout(180)
 class LargeResponsesIT {
 

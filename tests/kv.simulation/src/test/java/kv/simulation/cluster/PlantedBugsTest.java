@@ -7,11 +7,13 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import kv.simulation.plant.Bug;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Shows that the checkers detect planted bugs. Bugs that need many seeds are only tested in the
 /// long profile, which sets `kvd.bugs.seeds`.
+@Tag("long")
 class PlantedBugsTest {
 
     private static final Integer SEEDS = Integer.getInteger("kvd.bugs.seeds");
