@@ -288,6 +288,7 @@
             <configuration>
               <executable>${kvd.jdk.bin}java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/RaiseClassVersion.java</argument>
                 <argument>${mods}/picocli-${picocli.version}.jar</argument>
               </arguments>
@@ -300,6 +301,7 @@
             <configuration>
               <executable>${kvd.jdk.bin}jlink</executable>
               <arguments>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--output=${image}</argument>
                 <argument>--module-path=${mods}</argument>
                 <argument>--add-modules=${roots.kvd},${roots.bound},${roots.server},${roots.jdk}</argument>

@@ -27,12 +27,14 @@ import kv.store.schema.BigEndian;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.RevisionKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Restores so many rows that several threads read them.
+@Tag("long")
 class RestoredKeysTest {
 
     private static final int ROWS = 150_000;

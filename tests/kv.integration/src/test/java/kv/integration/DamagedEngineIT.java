@@ -11,12 +11,14 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kv.harness.Member;
 import kv.harness.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A bit flips in an engine file while the server is down. The server must not serve the data, and
 /// must name the file.
+@Tag("long")
 class DamagedEngineIT {
 
     private static final int VALUE_BYTES = 100_000;

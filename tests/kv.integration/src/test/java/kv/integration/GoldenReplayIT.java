@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kv.harness.HostedMember;
 import kv.integration.wire.Differences;
 import kv.integration.wire.Replay;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,24 +40,28 @@ class GoldenReplayIT {
     @TempDir
     private Path directory;
 
-    /// The recordings to repeat. Those of random requests run only in the long profile, because
-    /// [DifferentialIT] always sends random requests.
-    static Stream<String> scenarios() {
-        return Stream.concat(ordinary(), Boolean.getBoolean("kvd.replay.all")
-                ? Stream.of("random-1", "random-2", "random-3") : Stream.empty());
-    }
-
-    private static Stream<String> ordinary() {
-        return Stream.of("kv-range", "kv-put", "kv-delete", "kv-txn", "kv-txn-compare",
-                "kv-compact", "kv-rangestream", "lease", "limits", "metadata", "cluster",
-                "auth-admin", "auth-access", "lock-election",
-                "watch", "watch-history", "watch-ids", "watch-progress",
-                "gateway", "gateway-auth", "gateway-clients", "http", "maintenance", "alarm");
-    }
-
     @ParameterizedTest
-    @MethodSource("scenarios")
+    @ValueSource(strings = {"kv-range", "kv-put", "kv-delete", "kv-txn", "kv-txn-compare",
+        "kv-compact", "kv-rangestream", "metadata", "watch", "http"})
     void respondsLikeTheRecordedEtcd(String scenario) throws IOException, InterruptedException {
+        replay(scenario, "rocksdb");
+    }
+
+    /// The recordings that take longer. Those of random requests run only in the long profile,
+    /// because [DifferentialIT] sends random requests too.
+    static Stream<String> longScenarios() {
+        return Stream.concat(Stream.of("lease", "limits", "cluster", "auth-admin", "auth-access",
+                        "lock-election", "watch-history", "watch-ids", "watch-progress", "gateway",
+                        "gateway-auth", "gateway-clients", "maintenance", "alarm"),
+                Boolean.getBoolean("kvd.replay.all")
+                        ? Stream.of("random-1", "random-2", "random-3") : Stream.empty());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("longScenarios")
+    void respondsLikeTheRecordedEtcdInLongScenarios(String scenario)
+            throws IOException, InterruptedException {
         replay(scenario, "rocksdb");
     }
 

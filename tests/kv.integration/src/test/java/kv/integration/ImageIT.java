@@ -16,6 +16,7 @@ import kv.harness.Command;
 import kv.harness.Image;
 import kv.harness.Outcome;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the contents of the image, and how its launchers handle options.
+@Tag("long")
 class ImageIT {
 
     private static final Map<String, List<String>> VERSIONS = new HashMap<>();

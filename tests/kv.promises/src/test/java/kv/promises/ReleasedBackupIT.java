@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.harness.Image;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Continuous backups of a released version must restore, up to their end and to an earlier moment.
+@Tag("long")
 @Timeout(180)
 class ReleasedBackupIT {
 

@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 import kv.harness.Command;
 import kv.harness.ExternalProgram;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the alert rules for Prometheus.
+@Tag("long")
 class AlertRulesIT {
 
     private static final Path RULES = ContainerSpec.JLINK.resolve("deploy/alerts.yaml");

@@ -17,10 +17,12 @@ import kv.harness.Member;
 import kv.harness.Outcome;
 import kv.harness.Program;
 import kv.harness.Running;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `kvd grpc-proxy start` in front of a cluster with three members.
+@Tag("long")
 class GrpcProxyIT {
 
     private static String page(URI url) throws IOException {

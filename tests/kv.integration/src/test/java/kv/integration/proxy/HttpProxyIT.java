@@ -16,11 +16,13 @@ import kv.harness.Await;
 import kv.harness.Image;
 import kv.harness.Member;
 import kv.harness.Running;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the HTTP proxy: started with `--proxy`, and in place of a member with
 /// `--discovery-fallback`.
+@Tag("long")
 class HttpProxyIT {
 
     private final HttpClient http = HttpClient.newHttpClient();

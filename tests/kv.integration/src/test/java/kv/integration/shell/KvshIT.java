@@ -16,10 +16,12 @@ import kv.harness.Ports;
 import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `bin/kvsh` of the image with `bin/kvd`.
+@Tag("long")
 class KvshIT {
 
     @TempDir

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member uses the libraries for security and DNS only if it needs them. The AOT cache is off,
 /// because it loads all its classes.
+@Tag("long")
 class LoadedLibrariesIT {
 
     @Test

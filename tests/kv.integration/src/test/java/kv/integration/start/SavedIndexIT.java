@@ -13,10 +13,12 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.harness.Member;
 import kv.harness.Rpc;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Restarts a server with so much data that it saves its key index when it stops.
+@Tag("long")
 class SavedIndexIT {
 
     private static final int KEYS = 20;

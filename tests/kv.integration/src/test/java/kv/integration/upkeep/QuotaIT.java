@@ -10,12 +10,14 @@ import java.util.Random;
 import kv.harness.Command;
 import kv.harness.Member;
 import kv.harness.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the quota is reached, writes are rejected. The documented steps (delete, compact,
 /// defragment, disarm the alarm) must free the space at once.
+@Tag("long")
 class QuotaIT {
 
     private static final int QUOTA_BYTES = 12 * 1024 * 1024;

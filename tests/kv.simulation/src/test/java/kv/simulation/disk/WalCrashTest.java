@@ -17,11 +17,13 @@ import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
 import kv.store.wal.WalSnapshot;
 import kv.store.wal.WalState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the log on a disk that loses power at any change, becomes full or fails to sync, as the
 /// seed decides. Synced records must always remain; of the others, a prefix may remain.
+@Tag("long")
 class WalCrashTest {
 
     private static final int SEEDS_PER_TEST = 250;
