@@ -30,6 +30,7 @@ final class SegmentEngine implements StorageEngine {
     private final SegmentFiles files;
     private final ByteArrayOutputStream unsynced = new ByteArrayOutputStream();
     private volatile State state = new State(CommitPoint.NONE);
+    private volatile CompletableFuture<Integer> defragmented = CompletableFuture.completedFuture(0);
     private volatile boolean closed;
     private long largest;
 
@@ -59,6 +60,7 @@ final class SegmentEngine implements StorageEngine {
 
     @Override
     public synchronized void commit(WriteBatch batch) {
+        defragmented.join();
         if (batch.sequence() != lastCommit().sequence() + 1
                 && fault != Fault.ACCEPTS_A_BATCH_TWICE) {
             throw new IllegalArgumentException("out of order");
@@ -108,9 +110,9 @@ final class SegmentEngine implements StorageEngine {
     @Override
     public void defragment() {
         if (fault == Fault.BLOCKS_WHILE_IT_DEFRAGMENTS) {
-            synchronized (this) {
-                new CompletableFuture<>().completeOnTimeout(0, 150, TimeUnit.MILLISECONDS).join();
-            }
+            // Not the monitor: commits in a loop would keep it from this thread for a long time.
+            defragmented = new CompletableFuture<>();
+            defragmented.completeOnTimeout(0, 150, TimeUnit.MILLISECONDS).join();
         }
     }
 
