@@ -47,16 +47,10 @@ record Entrance(Gate gate, CallOrigin origin) implements CallGate {
         return gate.supervise(ask(context, method, null), revoked);
     }
 
-    /// Checks a call that a plugin only asks about. Nothing is served, so no limit applies.
+    /// Checks a call that a plugin only asks about.
     private TrackedCall ask(CallContext context, String method, MessageLite request) {
         var call = new TrackedCall(context, origin, method, request, gate.clock(), Trace.NONE);
-        if (origin == CallOrigin.CLIENT) {
-            gate.versions().count(call);
-        }
-        if (call.external()) {
-            gate.availability().check(call);
-        }
-        gate.access().check(call);
+        gate.admit(call, false);
         return call;
     }
 

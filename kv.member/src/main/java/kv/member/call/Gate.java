@@ -26,9 +26,13 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
     /// The steps of a call, after its [wait for the login][Access#awaitLogin] and before its
     /// service. Their order is that of the refusals, which is etcd's.
     ///
+    /// @param served false if a plugin only asks about the call: no limit or observer then needs
+    ///     its caller
     /// @throws KvException if the call is refused
-    void admit(TrackedCall call) {
-        access.identify(call);
+    void admit(TrackedCall call, boolean served) {
+        if (served) {
+            access.identify(call);
+        }
         if (call.origin() == CallOrigin.CLIENT) {
             versions.count(call);
         }
@@ -36,7 +40,7 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
             availability.check(call);
         }
         access.check(call);
-        if (call.external()) {
+        if (served && call.external()) {
             limits.admit(call);
         }
     }

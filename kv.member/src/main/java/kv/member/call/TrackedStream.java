@@ -50,7 +50,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     /// @throws KvException if the call is refused
     AdmittedStream<R> open(Consumer<KvException> revoked) {
         try {
-            gate.admit(this);
+            gate.admit(this, true);
         } catch (KvException refusal) {
             gate.ended(this, refusal);
             throw refusal;

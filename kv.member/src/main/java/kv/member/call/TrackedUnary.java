@@ -52,7 +52,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
 
     private void serve() {
         try {
-            gate.admit(this);
+            gate.admit(this, true);
             admitted = true;
             stages().enter(Stage.READ, arriving ? stages().startNs() : gate.clock().nowNs());
             trace().request(request());
