@@ -142,7 +142,8 @@ public final class Member {
             all.add(new AutoCompactor(CompactionSchedule.of(config.compaction()),
                     new AutoCompactor.Member(() -> loops.leadingTerm() != 0,
                             () -> state.store().view().revision(), new CompactionProposals(
-                                    context.proposer(), loops::leadingTerm, services.audit())),
+                                    context.proposer(), loops::leadingTerm,
+                                    services.gate().audit())),
                     world.clock(), thread));
         }
         if (config.timing().initialTickAdvance() && !loops.raft().campaignsAtStart()) {

@@ -108,7 +108,6 @@ public final class MemberServices {
     private final DataRoom room;
     private final ServiceContext context;
     private final Gate gate;
-    private final RuleAgreement agreement;
     private final VersionMonitor versions;
     private final LeaseLoop leases;
     private final LeaseRouting leaseRouting;
@@ -135,7 +134,7 @@ public final class MemberServices {
         survey.onResponses(all -> room.update(state.cluster().membership().members(), all));
         context = newContext(pool, growth);
         gate = newGate();
-        agreement = new RuleAgreement(
+        var agreement = new RuleAgreement(
                 survey, state.cluster(), this::features, kept::keepsFiles, context.proposer());
         versions = new VersionMonitor(
                 survey, agreement, loops::leadingTerm, state.cluster(), context.proposer());
@@ -348,10 +347,6 @@ public final class MemberServices {
         return context;
     }
 
-    Audit audit() {
-        return gate.audit();
-    }
-
     Gate gate() {
         return gate;
     }
@@ -363,14 +358,6 @@ public final class MemberServices {
     /// How far the stored data may grow.
     public DataRoom room() {
         return room;
-    }
-
-    MemberSurvey survey() {
-        return survey;
-    }
-
-    RuleAgreement agreement() {
-        return agreement;
     }
 
     VersionMonitor versions() {

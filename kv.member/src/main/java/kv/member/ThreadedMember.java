@@ -119,9 +119,9 @@ public final class ThreadedMember implements RunningMember {
     /// @throws kv.member.config.RefusedStart if it cannot
     public void requireCompatiblePeers(ClusterBootstrap bootstrap) {
         if (bootstrap.joins()) {
-            services.agreement().join(bootstrap.others());
+            services.versions().agreement().join(bootstrap.others());
         }
-        services.agreement().requireCompatible();
+        services.versions().agreement().requireCompatible();
     }
 
     /// Compares this member's data with that of the other members. Called before [#start()].
@@ -194,7 +194,7 @@ public final class ThreadedMember implements RunningMember {
 
     /// The audit, which has no sinks until the caller adds them.
     public Audit audit() {
-        return services.audit();
+        return services.gate().audit();
     }
 
     /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
@@ -224,7 +224,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public String reportedVersion() {
-        PeerVersion own = services.survey().own();
+        PeerVersion own = services.versions().survey().own();
         return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);
     }
 
