@@ -71,11 +71,11 @@ public final class Member {
             MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
         this.config = config;
         this.world = world;
-        var pool = new ReadPool(reads, world.memory().budget(Share.RESPONSES), world.clock());
+        var pool = new ReadPool(reads, world.memory().budget(Share.RESPONSES));
         indexFile = new IndexFile(world.files(), config.member().dataDirectory(), engines);
         state = MemberState.open(
                 config, bootstrap, engines, indexFile, world, () -> loops().raft().view());
-        loops = new MemberLoops(state, config, world, wakeups, pool.smallCalls());
+        loops = new MemberLoops(state, config, world, wakeups);
         connect(bootstrap);
         services = new MemberServices(config, world, state, loops, pool, wakeups.apply());
         context = services.context();

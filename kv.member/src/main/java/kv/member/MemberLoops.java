@@ -26,7 +26,6 @@ import kv.member.consensus.apply.EngineLoop;
 import kv.member.consensus.apply.EngineMeter;
 import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
-import kv.member.loop.SmallCalls;
 import kv.member.loop.Wakeup;
 import kv.member.storage.snapshot.RetiredEngines;
 import kv.member.storage.snapshot.SnapshotInstall;
@@ -81,8 +80,7 @@ public final class MemberLoops {
                 new Wakeups(Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE);
     }
 
-    MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups,
-            SmallCalls smallCalls) {
+    MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups) {
         store = state.store();
         TimingConfig timing = config.timing();
         long catchUpEntries = config.member().catchUpEntries();
@@ -114,7 +112,6 @@ public final class MemberLoops {
         MemberMetrics.bind(world.metrics(), install);
         outputs.install = install;
         outputs.wal = wal;
-        outputs.smallCalls = smallCalls;
         outputs.apply = apply;
         peers = new Peers(recoveredLog.memberId(), raft::tell, state.cluster()::membership,
                 world.metrics());
@@ -230,7 +227,6 @@ public final class MemberLoops {
         private ConsensusState consensus;
         private TimeoutReason timeouts;
         private SnapshotInstall install;
-        private SmallCalls smallCalls;
 
         @Override
         public void write(Ready.Persist write) {
@@ -280,11 +276,6 @@ public final class MemberLoops {
         @Override
         public boolean engineBehind() {
             return apply.engineBehind();
-        }
-
-        @Override
-        public boolean smallCallsBesides(String client) {
-            return smallCalls.besides(client);
         }
 
         @Override

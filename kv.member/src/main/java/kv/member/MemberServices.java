@@ -215,8 +215,7 @@ public final class MemberServices {
                         config.process().audit().maxBytes(), clock, world.metrics()),
                 new RequestTimes(world.metrics()), new SlowLog(clock, slowNs),
                 new WatchTimes(world.metrics()),
-                new Traffic(clock, world.memory().plan().threads(), slowNs),
-                context.pool().smallCalls(), world.traces());
+                new Traffic(clock, world.memory().plan().threads(), slowNs), world.traces());
     }
 
     private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {

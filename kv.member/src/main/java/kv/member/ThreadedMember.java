@@ -73,8 +73,7 @@ public final class ThreadedMember implements RunningMember {
 
     private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
-        reads = new ReadThreads(
-                world.clock(), world.memory().plan().processors(), failure::complete);
+        reads = new ReadThreads(world.clock(), failure::complete);
         raftThread = thread("kvd-raft", world);
         wal = thread("kvd-wal", world);
         apply = thread("kvd-apply", world);

@@ -10,13 +10,12 @@ import kv.member.call.audit.Audit;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.traffic.Traffic;
 import kv.member.loop.Clock;
-import kv.member.loop.SmallCalls;
 
 /// The one way to the services of a member. [#admit] lists the steps of a call, and [#ended] its
 /// observers. Any thread.
 public record Gate(Clock clock, Access access, ClientVersions versions, Availability availability,
         ClientLimits limits, Audit audit, RequestTimes requestTimes, SlowLog slowLog,
-        WatchTimes watchTimes, Traffic traffic, SmallCalls smallCalls, Trace.Starter traces) {
+        WatchTimes watchTimes, Traffic traffic, Trace.Starter traces) {
 
     /// Puts services behind this gate, for the calls of one origin.
     public Services guard(Services services, CallOrigin origin) {

@@ -126,12 +126,8 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
 
     @Override
     void countTraffic(boolean failed) {
-        int requestBytes = request().getSerializedSize();
-        if (!failed && responseBytes < TIMED_BYTES && requestBytes < TIMED_BYTES) {
-            gate.smallCalls().note(peer(), stages().sinceNs());
-        }
-        shard.countCall(Source.of(user(), peer(), request()), method(), requestBytes,
-                responseBytes, failed, stages());
+        shard.countCall(Source.of(user(), peer(), request()), method(),
+                request().getSerializedSize(), responseBytes, failed, stages());
     }
 
     /// Whether the call has reached its service.

@@ -6,7 +6,6 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.FairQueue;
 import kv.member.loop.Mailbox;
@@ -18,51 +17,35 @@ import kv.member.loop.Wakeup;
 /// one can pass another. Small proposals and those of the member itself never wait. The large ones
 /// of clients take turns by their size, and wait
 ///
-/// - while a window of them is not yet applied. It holds about what can be written in the time that
-///   a small proposal takes anyway, so it is larger with a slow disk or distant members;
+/// - while a window of them is not yet applied;
 /// - while the storage engine is behind, so that the rest of its batches is left for small ones.
-///   Small ones alone can keep it behind, so a window still starts twice a second;
-/// - for a pause after each proposal, if their client floods while others make small calls. The
-///   disk would otherwise never be idle when one of these needs it.
+///   Small ones alone can keep it behind, so a window still starts twice a second.
 final class ProposalQueue {
 
     private static final int MAX_PROPOSALS = 4096;
     private static final long MAX_BATCH_BYTES = 8L << 20;
     private static final int SMALL_BYTES = 4 << 10;
-    private static final long MIN_WINDOW_BYTES = 256 << 10;
-    private static final long NS_PER_BYTE = 8;
+    private static final long WINDOW_BYTES = 1L << 20;
     /// After this time a proposal no longer occupies the window, because it may have been lost.
     /// Large proposals wait no longer for the storage engine.
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    /// A client with so much waiting floods.
-    private static final long FLOOD_BYTES = 2L << 20;
-    /// The length of a flood's pause, as a multiple of the time that its last window took.
-    private static final int PAUSE_FACTOR = 3;
-    private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /// A proposal that has waited so long is not paced, so that it does not time out.
-    private static final long MAX_PACED_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Mailbox<PendingProposal> arrived;
     private final BooleanSupplier engineBehind;
-    private final Predicate<String> smallCallsBesides;
     private final Consumer<PendingProposal> cancel;
     private final FairQueue<PendingProposal> large = new FairQueue<>();
     private final Queue<Started> window = new ArrayDeque<>();
     private long windowBytes;
-    private final CommitTime commitTime = new CommitTime(MAX_BATCH_BYTES * NS_PER_BYTE);
     private long nextCheckNs = Long.MAX_VALUE;
     /// When [#large] was last empty or swept.
     private long sweptNs;
-    private long pausedUntilNs = Long.MIN_VALUE;
 
-    private record Started(PendingProposal proposal, long atNs, boolean paced) {
+    private record Started(PendingProposal proposal, long atNs) {
     }
 
     /// @param cancel refuses a proposal that will never start, because its client has left
-    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind,
-            Predicate<String> smallCallsBesides, Consumer<PendingProposal> cancel) {
-        this.smallCallsBesides = smallCallsBesides;
+    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind, Consumer<PendingProposal> cancel) {
         this.arrived = new Mailbox<>(wakeup);
         this.engineBehind = engineBehind;
         this.cancel = cancel;
@@ -92,9 +75,6 @@ final class ProposalQueue {
                 bytes += next.payload().sizeBytes();
             }
         }
-        if (bytes > 0) {
-            commitTime.offer(batch.getLast(), window.isEmpty());
-        }
         nextCheckNs = Long.MAX_VALUE;
         if (large.size() > 0) {
             startLarge(batch, nowNs);
@@ -106,12 +86,7 @@ final class ProposalQueue {
                 || nowNs - window.peek().atNs() > PATIENCE_NS)) {
             Started done = window.remove();
             windowBytes -= done.proposal().payload().sizeBytes();
-            if (done.paced()) {
-                pausedUntilNs =
-                        nowNs + Math.min((nowNs - done.atNs()) * PAUSE_FACTOR, MAX_PAUSE_NS);
-            }
         }
-        commitTime.check(nowNs);
     }
 
     private void startLarge(List<PendingProposal> batch, long nowNs) {
@@ -122,29 +97,15 @@ final class ProposalQueue {
             nextCheckNs = nowNs + ENGINE_CHECK_NS;
             return;
         }
-        long limitBytes = Math.max(MIN_WINDOW_BYTES, commitTime.usualNs() / NS_PER_BYTE);
-        while (windowBytes < limitBytes && large.size() > 0) {
-            boolean paced = floods(large.peek(), nowNs);
-            if (paced && windowBytes >= MIN_WINDOW_BYTES) {
-                return;
-            }
-            if (paced && nowNs < pausedUntilNs) {
-                nextCheckNs = pausedUntilNs;
-                return;
-            }
+        while (windowBytes < WINDOW_BYTES && large.size() > 0) {
             PendingProposal next = large.poll();
             if (!dismiss(next)) {
                 large.charge(next.client(), next.payload().sizeBytes());
                 windowBytes += next.payload().sizeBytes();
-                window.add(new Started(next, nowNs, paced));
+                window.add(new Started(next, nowNs));
                 batch.add(next);
             }
         }
-    }
-
-    private boolean floods(PendingProposal next, long nowNs) {
-        return large.size(next.client()) * (long) next.payload().sizeBytes() >= FLOOD_BYTES
-                && nowNs - next.startNs() < MAX_PACED_NS && smallCallsBesides.test(next.client());
     }
 
     /// Whether a large proposal is no longer wanted. If its client has given up, it must not start,
@@ -158,7 +119,7 @@ final class ProposalQueue {
 
     /// Whether [#fill] must be called as soon as a proposal is applied.
     boolean awaitsApply() {
-        return large.size() > 0 || commitTime.timing();
+        return large.size() > 0;
     }
 
     /// When [#fill] must be called although nothing has happened; [Long#MAX_VALUE] for never.

@@ -91,8 +91,7 @@ public final class RaftLoop implements Loop {
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.catchUpEntries());
         this.waiting = new WaitingProposals(registry, outputs::timeout);
-        this.proposals = new ProposalQueue(
-                wakeup, outputs::engineBehind, outputs::smallCallsBesides, this::cancel);
+        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind, this::cancel);
         this.reads = new Mailbox<>(wakeup);
         this.events = new RaftInbox(wakeup);
         this.readIndex = new ReadIndexBatches(

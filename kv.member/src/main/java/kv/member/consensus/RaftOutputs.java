@@ -57,9 +57,6 @@ public interface RaftOutputs {
     /// Whether the storage engine is so far behind that large entries would soon stop kvd-apply.
     boolean engineBehind();
 
-    /// Whether other connections than this one are making small calls.
-    boolean smallCallsBesides(String client);
-
     /// Chooses the error for a proposal that has timed out.
     ///
     /// @param startNs the time at which the proposal was made, from the member's clock

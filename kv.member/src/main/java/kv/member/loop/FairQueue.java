@@ -67,21 +67,10 @@ public final class FairQueue<T> {
     /// Removes the next item; null if there is none. The caller then calls [#charge], as soon as it
     /// knows the item's cost.
     public T poll() {
-        return poll(_ -> true);
-    }
-
-    /// Like [#poll()], but passes over the clients whose next item is not ready.
-    public T poll(Predicate<T> ready) {
-        for (Client client : waiting) {
-            if (ready.test(client.items.peek())) {
-                return take(client);
-            }
+        Client client = waiting.pollFirst();
+        if (client == null) {
+            return null;
         }
-        return null;
-    }
-
-    private T take(Client client) {
-        waiting.remove(client);
         level = Math.max(level, client.used);
         client.used++; // so that a new client comes before the next item of this one
         T item = client.items.remove();
@@ -92,11 +81,6 @@ public final class FairQueue<T> {
             waiting.add(client);
         }
         return item;
-    }
-
-    /// The item that [#poll()] would return; null if there is none.
-    public T peek() {
-        return waiting.isEmpty() ? null : waiting.first().items.peek();
     }
 
     /// Removes the items that are no longer wanted, at no cost to their clients.

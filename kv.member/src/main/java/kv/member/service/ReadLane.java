@@ -1,7 +1,6 @@
 package kv.member.service;
 
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import kv.store.range.RangeSize;
 
 /// The kinds of work that run outside the event loops. Each kind has its own threads, so that long
@@ -46,15 +45,9 @@ public enum ReadLane {
     /// it like a plain task.
     ///
     /// @param client the address of the client; [#OWN] for work of the member
-    /// @param yields tells whether it is a long read, and other clients make small calls now
-    record Task(ReadLane lane, String client, BooleanSupplier yields, Runnable work)
-            implements Runnable {
+    record Task(ReadLane lane, String client, Runnable work) implements Runnable {
 
         static final String OWN = "member";
-
-        Task(ReadLane lane, String client, Runnable work) {
-            this(lane, client, () -> false, work);
-        }
 
         @Override
         public void run() {

@@ -2,7 +2,6 @@ package kv.member.service;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -11,8 +10,6 @@ import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageException;
 import kv.member.call.TrackedCall;
-import kv.member.loop.Clock;
-import kv.member.loop.SmallCalls;
 import kv.member.loop.StallCheck;
 
 /// Runs reads that may block or take long outside the event loops, and reports their errors to the
@@ -21,7 +18,6 @@ public final class ReadPool {
 
     private final Executor threads;
     private final ResponseMemory memory;
-    private final SmallCalls smallCalls;
     private final StallCheck stalls = new StallCheck();
 
     /// @param threads the executor that runs the reads; may reject them
@@ -31,12 +27,6 @@ public final class ReadPool {
 
     /// @param responses the memory for the responses of all reads
     public ReadPool(Executor threads, MemoryBudget responses) {
-        this(threads, responses, Clock.SYSTEM);
-    }
-
-    /// @param clock tells how recent the small calls are
-    public ReadPool(Executor threads, MemoryBudget responses, Clock clock) {
-        smallCalls = new SmallCalls(clock);
         memory = new ResponseMemory(responses, this);
         this.threads = threads;
     }
@@ -65,10 +55,8 @@ public final class ReadPool {
     }
 
     private void run(String client, ReadLane lane, Runnable task, Consumer<KvException> refusal) {
-        BooleanSupplier yields = () -> (lane == ReadLane.LARGE || lane == ReadLane.HUGE)
-                && smallCalls.besides(client);
         try {
-            threads.execute(new ReadLane.Task(lane, client, yields, () -> guard(task, refusal)));
+            threads.execute(new ReadLane.Task(lane, client, () -> guard(task, refusal)));
         } catch (RejectedExecutionException full) {
             refusal.accept(new KvException(ErrorCode.TOO_MANY_REQUESTS));
         }
@@ -82,11 +70,6 @@ public final class ReadPool {
     /// Runs reads whose responses may be large.
     public ResponseMemory memory() {
         return memory;
-    }
-
-    /// The calls to which floods of reads and of writes yield.
-    public SmallCalls smallCalls() {
-        return smallCalls;
     }
 
     /// The task that ends reads whose client does not take the response.

@@ -27,11 +27,11 @@ public final class ReadThreads implements Executor, AutoCloseable {
 
     /// @param onFailure called when a task finds that the stored data is unreadable; stops the
     ///     member
-    public ReadThreads(Clock clock, int processors, Consumer<Throwable> onFailure) {
+    public ReadThreads(Clock clock, Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         for (ReadLane lane : ReadLane.values()) {
             pools.put(lane, threads(lane));
-            lanes.put(lane, new LaneThreads(lane, pools.get(lane), clock, processors));
+            lanes.put(lane, new LaneThreads(lane, pools.get(lane), clock));
         }
     }
 
@@ -53,7 +53,7 @@ public final class ReadThreads implements Executor, AutoCloseable {
         ReadLane.Task read = task instanceof ReadLane.Task given
                 ? given : new ReadLane.Task(ReadLane.SHORT, ReadLane.Task.OWN, task);
         lanes.get(read.lane()).execute(
-                new ReadLane.Task(read.lane(), read.client(), read.yields(), () -> guard(task)));
+                new ReadLane.Task(read.lane(), read.client(), () -> guard(task)));
     }
 
     private void guard(Runnable task) {

@@ -41,7 +41,6 @@ import kv.member.call.audit.Audit;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.traffic.Traffic;
 import kv.member.loop.Clock;
-import kv.member.loop.SmallCalls;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.MvccOptions;
@@ -96,7 +95,7 @@ class GateTest {
                 new ClientLimits(clock, () -> store.view().users()), audit,
                 new RequestTimes(metrics), new SlowLog(clock, Long.MAX_VALUE),
                 new WatchTimes(metrics), new Traffic(clock, 1, Long.MAX_VALUE),
-                new SmallCalls(clock), (_, _, _) -> new NotedTrace());
+                (_, _, _) -> new NotedTrace());
     }
 
     /// A service whose calls take two seconds each.

@@ -23,10 +23,8 @@ class ProposalQueueTest {
 
     private final List<String> left = new ArrayList<>();
     private boolean engineBehind;
-    private boolean smallCalls;
     private final ProposalQueue queue =
-            new ProposalQueue(Wakeup.NONE, () -> engineBehind, _ -> smallCalls,
-                    PendingProposal::claim);
+            new ProposalQueue(Wakeup.NONE, () -> engineBehind, PendingProposal::claim);
     private long nowNs;
 
     private PendingProposal put(String client, CommandPayload payload) {
@@ -51,15 +49,6 @@ class ProposalQueueTest {
         return batch;
     }
 
-    private void commitSmallOnes(int count, long latencyNs) {
-        for (int i = 0; i < count; i++) {
-            put("b:1", SMALL);
-            batch().forEach(PendingProposal::claim);
-            nowNs += latencyNs;
-            batch();
-        }
-    }
-
     @Test
     void smallProposalsAndThoseOfTheMemberPassAFlood() {
         List<PendingProposal> flood = flood(LARGE, 10);
@@ -79,56 +68,13 @@ class ProposalQueueTest {
     }
 
     @Test
-    void theWindowIsSmallWhereCommitsAreFast() {
-        commitSmallOnes(800, MS / 10);
-        flood(MEDIUM, 1_000);
+    void theNextWindowStartsAsSoonAsOneIsApplied() {
+        List<PendingProposal> flood = flood(MEDIUM, 1_000);
+        assertEquals(flood.subList(0, 64), batch());
+        assertEquals(List.of(put("b:1", SMALL)), batch());
 
-        assertEquals(16, batch().size());
-    }
-
-    @Test
-    void aFloodPausesBesideSmallCallsButAnotherClientDoesNot() {
-        smallCalls = true;
-        List<PendingProposal> flood = flood(LARGE, 10);
-        batch().forEach(PendingProposal::claim);
-        nowNs += 2 * MS;
-        assertEquals(List.of(), batch());
-        assertEquals(8 * MS, queue.nextCheckNs());
-
-        PendingProposal other = put("b:1", LARGE);
-        assertEquals(List.of(other), batch());
-        other.claim();
-        nowNs = 8 * MS;
-        assertEquals(flood.subList(1, 2), batch());
-    }
-
-    @Test
-    void aFloodDoesNotPauseUntilItsProposalsTimeOut() {
-        smallCalls = true;
-        List<PendingProposal> flood = flood(LARGE, 10);
-        nowNs += 1_990 * MS;
-        batch().forEach(PendingProposal::claim);
-        nowNs += 10 * MS;
-        assertEquals(flood.subList(1, 2), batch());
-    }
-
-    @Test
-    void theWindowIsLargeWhereCommitsAreSlow() {
-        commitSmallOnes(800, 50 * MS);
-        flood(MEDIUM, 1_000);
-
-        assertEquals(381, batch().size(), 1);
-    }
-
-    @Test
-    void aFloodThatSlowsCommitsDoesNotEnlargeItsWindow() {
-        commitSmallOnes(800, MS / 10);
-        flood(MEDIUM, 1_000);
-        List<PendingProposal> first = batch();
-        commitSmallOnes(100, 4 * MS);
-        first.forEach(PendingProposal::claim);
-
-        assertEquals(first.size(), batch().size());
+        flood.subList(0, 64).forEach(PendingProposal::claim);
+        assertEquals(flood.subList(64, 128), batch());
     }
 
     @Test

@@ -88,11 +88,6 @@ final class RecordedOutputs implements RaftOutputs {
     }
 
     @Override
-    public boolean smallCallsBesides(String client) {
-        return false;
-    }
-
-    @Override
     public boolean reaches(long id) {
         return true;
     }

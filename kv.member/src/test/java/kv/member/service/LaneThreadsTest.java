@@ -16,10 +16,8 @@ import org.junit.jupiter.api.Test;
 class LaneThreadsTest implements Clock {
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
-    private final LaneThreads lane = new LaneThreads(ReadLane.LARGE, threads::add, this, 2);
+    private final LaneThreads lane = new LaneThreads(ReadLane.LARGE, threads::add, this);
     private final List<String> served = new ArrayList<>();
-    private final Queue<Runnable> timers = new ArrayDeque<>();
-    private boolean yields;
     private long nowNs;
 
     @Override
@@ -34,15 +32,12 @@ class LaneThreadsTest implements Clock {
 
     @Override
     public void after(long delayMs, Runnable task) {
-        timers.add(() -> {
-            nowNs += delayMs * 1_000_000;
-            task.run();
-        });
+        throw new AssertionError("a lane never pauses");
     }
 
     private void read(String client, long tookNs, int count) {
         for (int i = 0; i < count; i++) {
-            lane.execute(new ReadLane.Task(ReadLane.LARGE, client, () -> yields, () -> {
+            lane.execute(new ReadLane.Task(ReadLane.LARGE, client, () -> {
                 nowNs += tookNs;
                 served.add(client);
             }));
@@ -69,49 +64,6 @@ class LaneThreadsTest implements Clock {
     }
 
     @Test
-    void besideSmallCallsAFloodGetsAQuarterOfOneThread() {
-        yields = true;
-        read("a:1", 500_000, 200);
-        runAll();
-        assertEquals(1, timers.size(), "it pauses");
-        int before = served.size();
-        read("b:1", 0, 1);
-        runAll();
-        assertEquals(List.of("b:1"), served.subList(before, served.size()));
-
-        while (!timers.isEmpty()) {
-            timers.remove().run();
-            assertEquals(1, threads.size(), served.size() < 190 ? 0 : 1);
-            runAll();
-        }
-        assertEquals(201, served.size());
-        assertEquals(400, nowNs / 1e6, 10);
-    }
-
-    @Test
-    void aPausingFloodHoldsUpNobodyElse() {
-        yields = true;
-        read("a:1", 500_000, 200);
-        read("b:1", 50_000_000, 3);
-        runAll();
-
-        assertEquals(1, timers.size(), "the flood pauses");
-        assertEquals(3, Collections.frequency(served, "b:1"));
-    }
-
-    @Test
-    void aBacklogIsNoLongerPacedWhenTheSmallCallsEnd() {
-        yields = true;
-        read("a:1", 500_000, 200);
-        runAll();
-        yields = false;
-        timers.remove().run();
-        runAll();
-
-        assertEquals(200, served.size());
-    }
-
-    @Test
     void clientsGetTheSameTime() {
         read("a:1", 10_000, 200);
         read("b:1", 1_000, 200);
@@ -132,7 +84,7 @@ class LaneThreadsTest implements Clock {
 
     @Test
     void twoPasswordsAreHashedAtATimeAndAThousandWait() {
-        var passwords = new LaneThreads(ReadLane.PASSWORD, threads::add, this, 2);
+        var passwords = new LaneThreads(ReadLane.PASSWORD, threads::add, this);
         Runnable hash = () -> passwords.execute(
                 new ReadLane.Task(ReadLane.PASSWORD, ReadLane.Task.OWN, () -> served.add("hash")));
         for (int i = 0; i < 1_002; i++) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ReadPoolTest {
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final ReadThreads threads = new ReadThreads(Clock.SYSTEM, 2, failure::complete);
+    private final ReadThreads threads = new ReadThreads(Clock.SYSTEM, failure::complete);
 
     @AfterEach
     void stop() {

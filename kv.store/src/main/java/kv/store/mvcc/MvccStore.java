@@ -251,6 +251,11 @@ public final class MvccStore {
         return state.keys().batches.backlogged();
     }
 
+    /// Whether kvd-engine is so far behind that only half a batch can still be applied. Any thread.
+    public boolean nearlyFull() {
+        return state.keys().batches.nearlyFull();
+    }
+
     /// Whether the changes applied so far must be passed to kvd-engine before the next entry. The
     /// size of an entry says nothing about that of its changes.
     public boolean batchFull() {

@@ -23,6 +23,7 @@ public final class PendingBatches {
     private final ConcurrentLinkedQueue<PendingBatch> queue = new ConcurrentLinkedQueue<>();
     private volatile long committedSequence;
     private volatile long sealedSequence;
+    private volatile boolean halfFull;
     private PendingBatch open;
     private long openedNs;
     private long sealedIndex;
@@ -75,6 +76,12 @@ public final class PendingBatches {
         return sealedSequence - committedSequence >= MAX_SEALED;
     }
 
+    /// Whether the open batch cannot be sealed, and half of it was used at the last [#sealIfDue].
+    /// Any thread.
+    public boolean nearlyFull() {
+        return backlogged() && halfFull;
+    }
+
     /// Whether the open batch has reached its limit in bytes.
     public boolean full() {
         return open.heldBytes() >= limits.sizeBytes;
@@ -105,6 +112,7 @@ public final class PendingBatches {
         if (openedNs == 0) {
             openedNs = nowNs;
         }
+        halfFull = open.heldBytes() >= limits.sizeBytes / 2;
         boolean due = open.operations() >= limits.operations
                 || full() || nowNs - openedNs >= limits.ageNs;
         return due && !backlogged() && seal();
@@ -130,6 +138,7 @@ public final class PendingBatches {
         queue.add(open);
         sealedIndex = open.consistentIndex();
         open = next;
+        halfFull = false;
         openedNs = 0;
     }
 

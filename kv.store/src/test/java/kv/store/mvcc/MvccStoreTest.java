@@ -332,6 +332,23 @@ class MvccStoreTest {
         }
 
         @Test
+        void isNearlyFullOnlyWhenTwoBatchesWaitAndHalfOfTheThirdIsUsed() {
+            for (String value : List.of("1", "2")) {
+                put("a", value);
+                live.store().seal();
+            }
+            assertFalse(live.store().nearlyFull());
+            WriteTxn txn = live.store().begin(3, 1);
+            txn.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"))
+                    .setValue(ByteString.copyFrom(new byte[600_000])).build());
+            txn.end();
+            live.store().sealIfDue(1);
+            assertTrue(live.store().nearlyFull());
+            live.engineTurn();
+            assertFalse(live.store().nearlyFull());
+        }
+
+        @Test
         void neverGetsAheadOfTheLog() {
             put("a", "1");
             live.store().seal();

@@ -134,10 +134,10 @@ public final class ApplyLoop implements Loop {
         applier.reload(before, store.view());
     }
 
-    /// Whether the storage engine is behind, so that only one more batch can be applied. Any
+    /// Whether the storage engine is behind, so that only half a batch can still be applied. Any
     /// thread.
     public boolean engineBehind() {
-        return store.backlogged();
+        return store.nearlyFull();
     }
 
     @Override

@@ -76,11 +76,6 @@ public class ForwardingOutputs implements RaftOutputs {
     }
 
     @Override
-    public boolean smallCallsBesides(String client) {
-        return real.smallCallsBesides(client);
-    }
-
-    @Override
     public boolean reaches(long id) {
         return real.reaches(id);
     }
