@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import kv.api.pb.raftpb.Message;
-import kv.api.pb.raftpb.MessageType;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 
@@ -62,10 +61,10 @@ final class PostLane {
         Map<String, String> headers = peer.self().requestHeaders();
         headers.put("Content-Type", "application/protobuf");
         byte[] body = message.toByteArray();
-        // Raft tolerates duplicates, except of proposals: the leader would append both.
-        boolean repeatable = message.getType() != MessageType.MsgProp;
+        // Not repeatable: a leader would append a proposal twice, and one of etcd could confirm a
+        // stale read with a second read-index request. Raft itself repeats what matters.
         peer.links().client()
-                .ask(new PeerRequest("POST", url, PATH, headers, body, TIMEOUT_MS, repeatable))
+                .ask(new PeerRequest("POST", url, PATH, headers, body, TIMEOUT_MS))
                 .whenCompleteAsync((answer, failure) -> {
                     posting--;
                     if (failure == null && answer.status() == NO_CONTENT) {

@@ -26,6 +26,8 @@ import kv.transport.TestPort;
 import kv.transport.peer.SnapshotSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests links between members in one process over real sockets.
 class PeerLinksTest {
@@ -86,9 +88,10 @@ class PeerLinksTest {
         }
     }
 
-    /// The leader would append both copies, and a write would be applied twice.
-    @Test
-    void doesNotPostAProposalAgainIfItsResponseIsLost() throws IOException {
+    /// A write would be applied twice, or a leader of etcd could confirm a stale read.
+    @ParameterizedTest
+    @EnumSource(names = {"MsgProp", "MsgReadIndex"})
+    void doesNotPostAMessageAgainIfItsResponseIsLost(MessageType type) throws IOException {
         AtomicInteger posts = new AtomicInteger();
         try (var one = TestMember.open(1); TestPort two = new TestPort().with("/raft", exchange -> {
             if (!exchange.method().equals("POST")) {
@@ -101,11 +104,11 @@ class PeerLinksTest {
             }
         }).open()) {
             one.links().connect(2, List.of(two.url()));
-            List<Message> proposal = List.of(
-                    Message.newBuilder().setType(MessageType.MsgProp).setTo(2).setFrom(1).build());
-            one.links().send(proposal);
+            List<Message> message = List.of(
+                    Message.newBuilder().setType(type).setTo(2).setFrom(1).build());
+            one.links().send(message);
             await("reached", () -> one.links().activeSinceNs(2) != NettyPeerLinks.NEVER);
-            one.links().send(proposal);
+            one.links().send(message);
             await("unreachable", () -> one.unreachable.contains(2L));
             assertEquals(2, posts.get());
         }
