@@ -146,7 +146,7 @@ public final class MemberServices {
                 loops.apply(), state.store(), pool::run, MemberMetrics.snapshots(world));
         leadership = new Leadership(loops.raft(), state.cluster()::membership,
                 loops.peers().links(), world.clock(), config.timing());
-        var reconfiguration = new Reconfiguration(context.proposer(), loops.raft()::tell);
+        var reconfiguration = new Reconfiguration(context.proposer());
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(reconfiguration, rules);
         var passwords = new Passwords(

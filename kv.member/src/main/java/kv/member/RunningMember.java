@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import kv.api.service.CallContext;
 import kv.api.service.Services;
 import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCalls;
@@ -60,7 +61,7 @@ public interface RunningMember extends AutoCloseable {
     ///
     /// @return a future with all members after the change; fails with a [kv.api.KvException] if the
     ///     promotion is refused
-    CompletableFuture<List<MemberRow>> promote(long id);
+    CompletableFuture<List<MemberRow>> promote(CallContext call, long id);
 
     /// The handler for the lease requests of other members.
     LeaderLeases leaderLeases();

@@ -12,6 +12,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
 import kv.api.spi.backup.BackupTarget;
@@ -305,8 +306,8 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
-    public CompletableFuture<List<MemberRow>> promote(long id) {
-        return services.promotion().promote(id, Optional.empty());
+    public CompletableFuture<List<MemberRow>> promote(CallContext call, long id) {
+        return services.promotion().promote(call, id, Optional.empty());
     }
 
     @Override

@@ -3,12 +3,10 @@ package kv.member.consensus;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import kv.member.consensus.command.PendingProposal;
 import kv.raft.Status;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
-import kv.raft.model.EntryKind;
 import kv.raft.model.Message;
 import kv.raft.model.SnapshotMeta;
 
@@ -42,12 +40,6 @@ public sealed interface RaftEvent {
     /// @param known called on kvd-raft when the others know about the removal and no longer need
     ///     this member's vote
     record Removed(Runnable known) implements RaftEvent {
-    }
-
-    /// A request to propose a change of the membership. The proposal is also in the proposal
-    /// registry.
-    record ProposeConfChange(PendingProposal proposal, EntryKind kind, ConfChange change)
-            implements RaftEvent {
     }
 
     /// Every entry up to this position is durable in the storage engine, so the log may be

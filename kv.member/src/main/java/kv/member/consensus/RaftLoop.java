@@ -1,7 +1,6 @@
 package kv.member.consensus;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
@@ -17,10 +16,10 @@ import kv.raft.RaftNode;
 import kv.raft.Status;
 import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
+import kv.raft.model.EntryKind;
 import kv.raft.model.InvariantError;
 import kv.raft.model.Message;
 import kv.raft.model.Outcome;
-import kv.raft.model.Payload;
 import kv.raft.model.ReadState;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
@@ -47,12 +46,12 @@ public final class RaftLoop implements Loop {
     private final Outbox outbox = new Outbox();
     private final LogWrites writes;
     private final CommittedEntries committed;
-    private final ArrayList<PendingProposal> batch = new ArrayList<>();
     private long nextTickNs;
     private final ConsensusState state = new ConsensusState();
-    private final ConfChangeQueue confChanges = new ConfChangeQueue();
     private final LeaderTransfers moves = new LeaderTransfers();
     private final LogRetention catchUp;
+    /// Run when the other members know that this one was removed; null unless it was.
+    private Runnable removalKnown;
 
     /// Time limits, and how much of the log to keep.
     ///
@@ -91,14 +90,15 @@ public final class RaftLoop implements Loop {
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.catchUpEntries());
         this.waiting = new WaitingProposals(registry, outputs::timeout);
-        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind, this::cancel);
+        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind);
         this.reads = new Mailbox<>(wakeup);
         this.events = new RaftInbox(wakeup);
         this.readIndex = new ReadIndexBatches(
                 timing.readRetryNs(), timing.firstReadContext());
     }
 
-    /// Proposes a command. The proposal must be in the registry. Any thread.
+    /// Proposes a command or a change of membership. The proposal must be in the registry. Any
+    /// thread.
     public void propose(PendingProposal proposal) {
         proposals.put(proposal);
     }
@@ -144,9 +144,16 @@ public final class RaftLoop implements Loop {
     public int doWork(long nowNs) {
         int work = tickIfDue(nowNs);
         work += events.drain(this::process);
-        confChanges.offer(node);
+        if (removalKnown != null && !node.isLeaving()) {
+            removalKnown.run();
+            removalKnown = null;
+        }
         moves.forwarded().retry(nowNs, node);
-        work += proposeBatch(nowNs);
+        work += proposals.collect(nowNs);
+        if (leaderInReach()) {
+            work += offer(proposals.takeChange(), nowNs);
+            work += offer(proposals.takeCommands(nowNs), nowNs);
+        }
         work += reads.drain(MAX_READS, readIndex::join);
         if (readIndex.ask(nowNs, node::readIndex)) {
             state.readAskedAgain();
@@ -169,7 +176,7 @@ public final class RaftLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        return batch.isEmpty() ? Math.min(nextTickNs, proposals.nextCheckNs()) : nextTickNs;
+        return Math.min(nextTickNs, proposals.nextCheckNs());
     }
 
     @Override
@@ -203,10 +210,8 @@ public final class RaftLoop implements Loop {
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
         writes.handOnHeldCommit();
         LeaderTransfers.stepDownIfDiskStalled(node, writes.tick(), timing.electionTicks());
-        waiting.tick(nowNs, proposal -> {
-            state.proposalFailed();
-            outbox.add(proposal.loop(), proposal);
-        });
+        waiting.tick(nowNs, this::failed);
+        proposals.sweep();
         readIndex.expire(nowNs, read -> {
             state.readFailed();
             refuse(read, ErrorCode.TIMEOUT);
@@ -245,9 +250,8 @@ public final class RaftLoop implements Loop {
             case RaftEvent.Listed(ConfState members) -> requireSame(members);
             case RaftEvent.Removed(Runnable known) -> {
                 node.leave();
-                confChanges.removed(known);
+                removalKnown = known;
             }
-            case RaftEvent.ProposeConfChange change -> confChanges.add(change);
             case RaftEvent.Synced(SnapshotMeta at) -> cutLog(at);
             case RaftEvent.Received(Message.Append append, Runnable taken) -> {
                 state.contact().received(append);
@@ -358,30 +362,35 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    /// Proposes the waiting commands as one batch. If there is no leader, or it cannot be reached,
-    /// they stay in the batch and are proposed again when there is a new leader.
-    private int proposeBatch(long nowNs) {
-        batch.removeIf(PendingProposal::answered);
-        if (!batch.isEmpty() && !state.view().hasLeader()) {
-            return 0;
-        }
-        proposals.fill(batch, nowNs);
-        batch.removeIf(this::refuseDeposed);
-        if (batch.isEmpty() || !leaderInReach()) {
-            return 0;
-        }
-        int taken = batch.size();
-        List<Payload> payloads = new ArrayList<>(taken);
-        for (PendingProposal proposal : batch) {
-            payloads.add(proposal.payload());
-        }
-        finishBatch(node.propose(payloads));
-        return batch.isEmpty() ? taken : 0;
-    }
-
     private boolean leaderInReach() {
         RaftView view = state.view();
-        return view.leads() || !view.hasLeader() || outputs.reaches(view.leader());
+        return view.leads() || view.hasLeader() && outputs.reaches(view.leader());
+    }
+
+    /// The one way into the Raft core for proposals of this member and its clients. What the core
+    /// cannot take now is offered, and so checked, again in the next turn.
+    ///
+    /// @return the number of proposals that no longer wait
+    private int offer(List<PendingProposal> batch, long nowNs) {
+        int taken = batch.size();
+        batch.removeIf(proposal -> proposal.answered()
+                || waiting.failIfGivenUp(proposal, nowNs, this::failed) || refuseDeposed(proposal));
+        if (batch.isEmpty()) {
+            return taken;
+        }
+        PendingProposal first = batch.getFirst();
+        Outcome outcome = first.change() == null
+                ? node.propose(batch.stream().map(PendingProposal::payload).toList())
+                : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());
+        if (!(outcome instanceof Outcome.Dropped(Outcome.Reason reason))) {
+            batch.forEach(proposal -> proposal.handOver(node.term()));
+        } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && first.change() == null) {
+            batch.forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
+        } else {
+            proposals.putBack(batch);
+            return taken - batch.size();
+        }
+        return taken;
     }
 
     /// Refuses a proposal that is valid only in a term in which this member no longer leads.
@@ -389,29 +398,8 @@ public final class RaftLoop implements Loop {
         if (proposal.leaderTerm() == 0 || proposal.leaderTerm() == node.leadingTerm()) {
             return false;
         }
-        if (waiting.take(proposal)) {
-            refuse(proposal, ErrorCode.LEADER_CHANGED);
-        }
+        takeAndRefuse(proposal, ErrorCode.LEADER_CHANGED);
         return true;
-    }
-
-    private void finishBatch(Outcome outcome) {
-        switch (outcome) {
-            case Outcome.Accepted _, Outcome.Forwarded _ -> handedOver();
-            case Outcome.Dropped(Outcome.Reason reason) -> {
-                switch (reason) {
-                    case NO_LEADER, LEADER_TRANSFER -> { }
-                    case UNCOMMITTED_LIMIT -> refuseBatch(ErrorCode.TOO_MANY_REQUESTS);
-                    case CONF_CHANGE_PENDING -> refuseBatch(ErrorCode.STOPPED);
-                }
-            }
-        }
-    }
-
-    private void handedOver() {
-        long term = node.term();
-        batch.forEach(proposal -> proposal.handOver(term));
-        batch.clear();
     }
 
     /// Processes the output of the node until it has none left.
@@ -460,18 +448,14 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    private void refuseBatch(ErrorCode reason) {
-        for (PendingProposal proposal : batch) {
-            if (waiting.take(proposal)) {
-                refuse(proposal, reason);
-            }
-        }
-        batch.clear();
+    private void failed(PendingProposal proposal) {
+        state.proposalFailed();
+        outbox.add(proposal.loop(), proposal);
     }
 
-    private void cancel(PendingProposal proposal) {
+    private void takeAndRefuse(PendingProposal proposal, ErrorCode reason) {
         if (waiting.take(proposal)) {
-            refuse(proposal, ErrorCode.CANCELED);
+            refuse(proposal, reason);
         }
     }
 

@@ -18,6 +18,8 @@ import kv.member.consensus.command.ProposalRegistry;
 ///    lost with the earlier leader. This is not certain, because the proposal may still be on its
 ///    way to the new leader, so it must not be proposed again. In etcd, the client waits until the
 ///    deadline.
+/// 3. A proposal that its client has given up fails instead of entering the Raft core. It could
+///    otherwise overwrite what that client has written since.
 final class WaitingProposals {
 
     /// Number of ticks to wait longer, in case the proposal was forwarded from the old leader to
@@ -72,6 +74,22 @@ final class WaitingProposals {
                 giveUpLost(refused);
             }
         }
+    }
+
+    /// Fails a proposal if its client has cancelled it, or its deadline has passed.
+    ///
+    /// @param refused receives the proposal if it has failed now
+    /// @return whether it was given up
+    boolean failIfGivenUp(PendingProposal proposal, long nowNs, Consumer<PendingProposal> refused) {
+        boolean overdue = proposal.overdue(nowNs);
+        if (!overdue && !proposal.cancelled()) {
+            return false;
+        }
+        if (take(proposal)) {
+            proposal.refuse(overdue ? late(proposal) : new KvException(ErrorCode.CANCELED));
+            refused.accept(proposal);
+        }
+        return true;
     }
 
     /// Chooses the error. A proposal that was never sent to a leader certainly has no effect, so it

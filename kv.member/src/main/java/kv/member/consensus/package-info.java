@@ -3,7 +3,8 @@
 ///
 /// A proposed write takes this path:
 ///
-/// 1. [RaftLoop] collects waiting proposals into a batch and passes it to the node.
+/// 1. [RaftLoop] takes a batch from the [ProposalQueue], drops what clients have given up, and
+///    passes the rest to the node.
 /// 2. [LogWrites] holds the resulting log write until it is durable.
 /// 3. [WalLoop] appends it to the log and syncs the file (fsync).
 /// 4. When a quorum has the entries on disk, [RaftLoop] passes them on to be applied.

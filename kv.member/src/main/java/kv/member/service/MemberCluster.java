@@ -116,7 +116,7 @@ public final class MemberCluster implements ClusterService {
                 request.getIsLearner(), "", List.of());
         rules.learners().check(context.cluster().membership(), member);
         changes.propose(member.learner() ? Kind.ADD_LEARNER : Kind.ADD_VOTER, member.id(),
-                rules.learners().addition(member), call.loop(), new Change<>(reply,
+                rules.learners().addition(member), call, new Change<>(reply,
                         members -> MemberAddResponse.newBuilder().setHeader(header())
                                 .setMember(message(member)).addAllMembers(members).build()));
     }
@@ -132,7 +132,7 @@ public final class MemberCluster implements ClusterService {
         if (rules.strict()) {
             rules.reconfiguration().checkRemove(context.cluster().membership(), request.getID());
         }
-        changes.propose(Kind.REMOVE, request.getID(), new byte[0], call.loop(), new Change<>(reply,
+        changes.propose(Kind.REMOVE, request.getID(), new byte[0], call, new Change<>(reply,
                 members -> MemberRemoveResponse.newBuilder()
                         .setHeader(header()).addAllMembers(members).build()));
     }
@@ -147,7 +147,7 @@ public final class MemberCluster implements ClusterService {
         checkSchemes(request.getPeerURLsList());
         MemberRow member = new MemberRow(
                 request.getID(), request.getPeerURLsList(), false, "", List.of());
-        changes.propose(Kind.UPDATE, member.id(), member.encode(), call.loop(), new Change<>(reply,
+        changes.propose(Kind.UPDATE, member.id(), member.encode(), call, new Change<>(reply,
                 members -> MemberUpdateResponse.newBuilder()
                         .setHeader(header()).addAllMembers(members).build()));
     }
@@ -156,7 +156,7 @@ public final class MemberCluster implements ClusterService {
     public void memberPromote(
             CallContext call, MemberPromoteRequest request, Reply<MemberPromoteResponse> reply) {
         Optional<String> token = Callers.token(call);
-        promotion.promote(request.getID(), token).whenCompleteAsync((members, failure) -> {
+        promotion.promote(call, request.getID(), token).whenCompleteAsync((members, failure) -> {
             if (failure == null) {
                 reply.complete(MemberPromoteResponse.newBuilder().setHeader(header())
                         .addAllMembers(messages(members)).build());

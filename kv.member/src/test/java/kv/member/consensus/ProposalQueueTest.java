@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.api.service.CallContext;
@@ -21,10 +20,8 @@ class ProposalQueueTest {
     private static final CommandPayload MEDIUM = CommandPayload.ofBytes(new byte[16 << 10]);
     private static final CommandPayload LARGE = CommandPayload.ofBytes(new byte[1 << 20]);
 
-    private final List<String> left = new ArrayList<>();
     private boolean engineBehind;
-    private final ProposalQueue queue =
-            new ProposalQueue(Wakeup.NONE, () -> engineBehind, PendingProposal::claim);
+    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind);
     private long nowNs;
 
     private PendingProposal put(String client, CommandPayload payload) {
@@ -32,8 +29,7 @@ class ProposalQueueTest {
                 0, payload, nowNs, Long.MAX_VALUE, Runnable::run, PendingProposal.Waiter.NONE);
         if (client != null) {
             proposal.madeBy((CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
-                    new Class<?>[] {CallContext.class}, (_, method, _) ->
-                            method.getName().equals("peer") ? client : left.contains(client)));
+                    new Class<?>[] {CallContext.class}, (_, _, _) -> client));
         }
         queue.put(proposal);
         return proposal;
@@ -44,9 +40,8 @@ class ProposalQueueTest {
     }
 
     private List<PendingProposal> batch() {
-        List<PendingProposal> batch = new ArrayList<>();
-        queue.fill(batch, nowNs);
-        return batch;
+        queue.collect(nowNs);
+        return queue.takeCommands(nowNs);
     }
 
     @Test
@@ -108,22 +103,21 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.forEach(PendingProposal::claim);
+        queue.sweep();
         nowNs += 600 * MS;
-        batch();
+        assertEquals(1, batch().size());
         batch();
 
         assertEquals(Long.MAX_VALUE, queue.nextCheckNs(), "nothing waits");
     }
 
-    /// It would overwrite what its client has written since.
     @Test
-    void aProposalWhoseClientHasGivenUpWhileItWaitedNeverStarts() {
-        List<PendingProposal> flood = flood(LARGE, 2);
-        batch();
-        left.add("a:1");
-        flood.getFirst().claim();
+    void aBatchThatIsPutBackKeepsItsPlace() {
+        List<PendingProposal> first = flood(SMALL, 2);
+        queue.putBack(batch());
+        PendingProposal later = put("a:1", SMALL);
 
-        assertEquals(List.of(), batch());
+        assertEquals(List.of(first.getFirst(), first.getLast(), later), batch());
     }
 
     @Test
@@ -140,6 +134,7 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.subList(0, 2).forEach(PendingProposal::claim);
+        queue.sweep();
 
         assertEquals(flood.subList(2, 3), batch());
     }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import kv.api.KvException;
+import kv.api.service.ClientCall;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalBudget;
@@ -41,6 +43,7 @@ class RaftLoopTest {
 
     private static final long TICK_NS = 100;
     private static final int ELECTION_TICKS = 10;
+    private static final ConfChange ADDITION = ConfChange.single(ConfChange.Kind.ADD_LEARNER, 4);
 
     private RecordedOutputs outside = new RecordedOutputs();
     private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
@@ -298,6 +301,49 @@ class RaftLoopTest {
         assertEquals(1, patient.handedTerm());
     }
 
+    /// They would overwrite what their clients have written since.
+    @Test
+    void proposalsOfAnyKindThatAreGivenUpWithoutALeaderAreNeverSentToTheNextOne() {
+        begin(1, 2, 3);
+        List<PendingProposal> givenUp = new ArrayList<>();
+        ClientCall cancelled = ClientCall.unlimited();
+        for (ClientCall call : List.of(cancelled, ClientCall.until(nowNs + 1))) {
+            givenUp.add(proposeFor(call, 1, null));
+            givenUp.add(proposeFor(call, 5_000, null));
+            givenUp.add(proposeFor(call, 2, ADDITION));
+        }
+        proposeFor(ClientCall.until(nowNs + 2), 3, ADDITION);
+        proposeFor(ClientCall.unlimited(), 4, null);
+        cancelled.cancel();
+        nowNs++;
+        receive(new Heartbeat(1, 2, 1, 0, Context.EMPTY));
+
+        assertEquals(List.of(3, 4), forwardedSizes().stream().sorted().toList());
+        assertTrue(givenUp.stream().allMatch(PendingProposal::answered));
+    }
+
+    @Test
+    void aProposalThatIsGivenUpDuringATransferIsNotSentToTheNextLeader() {
+        beginTransfer();
+        ClientCall call = ClientCall.unlimited();
+        proposeFor(call, 1, null);
+        proposeFor(ClientCall.unlimited(), 2, null);
+        call.cancel();
+        receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
+
+        assertEquals(List.of(2), forwardedSizes());
+    }
+
+    @Test
+    void commandsPassAChangeThatWaitsForAnEarlierOne() {
+        leadAndApplyFirstEntry();
+        List<PendingProposal> all = List.of(proposeFor(ClientCall.unlimited(), 1, ADDITION),
+                proposeFor(ClientCall.unlimited(), 1, ADDITION),
+                proposeFor(ClientCall.unlimited(), 1, null));
+
+        assertEquals(List.of(1L, 0L, 1L), all.stream().map(PendingProposal::handedTerm).toList());
+    }
+
     @Test
     void proposalsThatTimeOutWithoutALeaderDoNotPileUp() {
         begin(1, 2, 3);
@@ -387,6 +433,18 @@ class RaftLoopTest {
     private PendingProposal propose(long id, long timeoutNs) {
         var proposal = new PendingProposal(id, CommandPayload.ofBytes(new byte[1]), nowNs,
                 nowNs + timeoutNs, Runnable::run, PendingProposal.Waiter.NONE);
+        registry.add(proposal);
+        loop.propose(proposal);
+        turn();
+        return proposal;
+    }
+
+    /// @param change null for a command
+    private PendingProposal proposeFor(ClientCall call, int bytes, ConfChange change) {
+        var proposal = new PendingProposal(registry.size(), CommandPayload.ofBytes(new byte[bytes]),
+                nowNs, nowNs + 100 * TICK_NS, Runnable::run, PendingProposal.Waiter.NONE);
+        proposal.madeBy(call);
+        proposal.changes(change);
         registry.add(proposal);
         loop.propose(proposal);
         turn();

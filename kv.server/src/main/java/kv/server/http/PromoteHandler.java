@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
+import java.util.function.BiFunction;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.service.CallContext;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.store.schema.MemberRow;
@@ -20,12 +21,12 @@ public final class PromoteHandler implements HttpHandler {
     private static final String PREFIX = "/members/promote";
 
     private final String clusterId;
-    private final LongFunction<CompletableFuture<List<MemberRow>>> promote;
+    private final BiFunction<CallContext, Long, CompletableFuture<List<MemberRow>>> promote;
 
     /// @param clusterId the cluster's id in hexadecimal
     /// @param promote makes a learner a voting member
-    public PromoteHandler(
-            String clusterId, LongFunction<CompletableFuture<List<MemberRow>>> promote) {
+    public PromoteHandler(String clusterId,
+            BiFunction<CallContext, Long, CompletableFuture<List<MemberRow>>> promote) {
         this.clusterId = clusterId;
         this.promote = promote;
     }
@@ -55,7 +56,7 @@ public final class PromoteHandler implements HttpHandler {
     }
 
     private void promote(HttpExchange exchange, long id) {
-        promote.apply(id).whenComplete((members, failure) -> {
+        promote.apply(exchange.caller(), id).whenComplete((members, failure) -> {
             if (failure == null) {
                 exchange.respond(200, Map.of("Content-Type", "application/json",
                         "X-Etcd-Cluster-Id", clusterId), bytes(members));

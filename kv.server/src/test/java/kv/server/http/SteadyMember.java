@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.service.CallContext;
 import kv.api.service.Services;
 import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
@@ -105,7 +106,7 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
-    public CompletableFuture<List<MemberRow>> promote(long id) {
+    public CompletableFuture<List<MemberRow>> promote(CallContext call, long id) {
         return CompletableFuture.failedFuture(new KvException(ErrorCode.MEMBER_NOT_FOUND));
     }
 

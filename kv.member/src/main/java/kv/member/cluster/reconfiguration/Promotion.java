@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.service.CallContext;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.consensus.RaftEvent;
@@ -47,8 +48,9 @@ public final class Promotion {
     /// @param token the caller's token, for the leader
     /// @return a future with all members after the change; fails with a [KvException] if the
     ///     promotion is refused
-    public CompletableFuture<List<MemberRow>> promote(long id, Optional<String> token) {
-        return promoteHere(id).exceptionallyCompose(failure -> {
+    public CompletableFuture<List<MemberRow>> promote(
+            CallContext call, long id, Optional<String> token) {
+        return promoteHere(call, id).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             boolean elsewhere = cause instanceof KvException refusal
                     && refusal.code().filter(ErrorCode.NOT_LEADER::equals).isPresent();
@@ -60,14 +62,14 @@ public final class Promotion {
     ///
     /// @return a future with all members after the change; fails with a [KvException], for example
     ///     `not leader`
-    public CompletableFuture<List<MemberRow>> promoteHere(long id) {
+    private CompletableFuture<List<MemberRow>> promoteHere(CallContext call, long id) {
         CompletableFuture<List<MemberRow>> done = new CompletableFuture<>();
         done.whenComplete((_, failure) -> counts.ended(failure));
         raft.tell(new RaftEvent.Inspect(status -> {
             try {
                 check(status, id);
                 changes.propose(ConfChange.Kind.ADD_VOTER, id, MemberRow.promotion(id),
-                        Runnable::run, new Waiting(done));
+                        call, new Waiting(done));
             } catch (KvException refusal) {
                 done.completeExceptionally(refusal);
             }

@@ -8,6 +8,7 @@ import kv.api.service.CallContext;
 import kv.member.call.TrackedCall;
 import kv.member.call.audit.LeaseKeys;
 import kv.member.call.traffic.Stage;
+import kv.raft.model.ConfChange;
 import kv.store.range.ReadBudget;
 
 /// A command and the callback for its result. Exactly one party completes it: kvd-apply, the
@@ -27,6 +28,7 @@ public final class PendingProposal implements Runnable {
     private final AtomicBoolean answered = new AtomicBoolean();
     private long leaderTerm;
     private long handedTerm;
+    private ConfChange change;
     /// The response, or a [KvException].
     private Object result;
     /// Null unless a client waits.
@@ -66,9 +68,25 @@ public final class PendingProposal implements Runnable {
         return call == null ? null : call.peer();
     }
 
-    /// Whether the client has given up its call.
+    /// Whether a client has made it, and the deadline of its call or of the proposal has passed.
+    public boolean overdue(long nowNs) {
+        return call != null && (nowNs - deadlineNs >= 0
+                || call.deadlineNs() != Long.MAX_VALUE && nowNs - call.deadlineNs() >= 0);
+    }
+
+    /// Whether the client has cancelled its call.
     public boolean cancelled() {
         return call != null && call.cancelled();
+    }
+
+    /// Makes the proposal a change of membership. Called before the proposal is passed on.
+    public void changes(ConfChange members) {
+        change = members;
+    }
+
+    /// The change of membership; null for a command.
+    public ConfChange change() {
+        return change;
     }
 
     /// Makes the proposal valid only while this member leads in the given term. Called before the

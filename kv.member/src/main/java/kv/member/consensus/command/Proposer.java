@@ -12,6 +12,7 @@ import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.member.call.Callers;
 import kv.member.loop.Clock;
+import kv.raft.model.ConfChange;
 
 /// Passes commands to consensus. Any thread.
 ///
@@ -105,22 +106,24 @@ public final class Proposer {
         raft.accept(enter(id, payload, term, loop, waiter));
     }
 
-    /// Registers a membership change, which the caller itself passes to kvd-raft. It may use the
-    /// reserved memory.
+    /// Proposes a client's change of membership. It may use the reserved memory.
     ///
     /// @param content creates the log entry's content for a request id
     /// @throws KvException if even the memory reserved for such commands is in use
-    public PendingProposal register(
-            Executor loop, LongFunction<CommandPayload> content, PendingProposal.Waiter waiter) {
+    public void proposeChange(CallContext call, ConfChange change,
+            LongFunction<CommandPayload> content, PendingProposal.Waiter waiter) {
         long id = ids.next();
         CommandPayload payload = content.apply(id);
         if (!budget.admitInternal(payload.sizeBytes())) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
-        return enter(id, payload, 0, loop, waiter);
+        PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
+        proposal.madeBy(call);
+        proposal.changes(change);
+        raft.accept(proposal);
     }
 
-    /// The check that all commands pass, for callers of [#register].
+    /// The check that all commands pass, for callers of [#proposeChange].
     public ProposalCheck check() {
         return limits.check();
     }

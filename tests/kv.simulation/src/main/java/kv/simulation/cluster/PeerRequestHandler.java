@@ -30,8 +30,8 @@ final class PeerRequestHandler {
         this.member = member;
         clusterId = Long.toHexString(member.state().recoveredLog().clusterId());
         handlers = List.of(new LeaseHandler(member.services().leaseRouting()),
-                new PromoteHandler(clusterId,
-                        id -> member.services().promotion().promote(id, Optional.empty())));
+                new PromoteHandler(clusterId, (call, id) ->
+                        member.services().promotion().promote(call, id, Optional.empty())));
     }
 
     CompletableFuture<PeerAnswer> answer(PeerRequest request) {
