@@ -66,7 +66,8 @@ final class Campaign {
 
     private void await(ResponseHeader header) {
         if (!ended) {
-            queue.awaitTurn(place.getRev(), () -> complete(header));
+            queue.awaitFirst(place.getKey(), place.getRev(), _ -> complete(header),
+                    () -> fail(LeaderKeys.notLeader()));
         }
     }
 
@@ -99,6 +100,6 @@ final class Campaign {
     }
 
     private void leave() {
-        LeaderKeys.resign(services, place, resigned -> { });
+        LeaderKeys.resign(services.forCleanUp(), place, resigned -> { });
     }
 }

@@ -1,12 +1,14 @@
 package kv.member.service.concurrency;
 
 import com.google.protobuf.ByteString;
+import java.util.function.Consumer;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.mvccpb.Event;
 
@@ -55,9 +57,25 @@ final class KeyQueue {
                 .setStartRevision(fromRevision).build();
     }
 
+    /// Waits until a client's key is the first.
+    ///
+    /// @param lost runs instead of `first` if the key has lost its place meanwhile: its lease has
+    ///     ended, or it was deleted and perhaps created again
+    void awaitFirst(
+            ByteString key, long createRevision, Consumer<ResponseHeader> first, Runnable lost) {
+        RangeRequest own = RangeRequest.newBuilder().setKey(key).build();
+        awaitTurn(createRevision, () -> services.range(own, found -> {
+            if (found.getKvsCount() > 0 && found.getKvs(0).getCreateRevision() == createRevision) {
+                first.accept(found.getHeader());
+            } else {
+                lost.run();
+            }
+        }));
+    }
+
     /// Runs `turn` when all keys that were created before a revision are deleted. Watches only the
     /// newest of them, so that the deletion of a key wakes one waiting client and not all of them.
-    void awaitTurn(long createRevision, Runnable turn) {
+    private void awaitTurn(long createRevision, Runnable turn) {
         RangeRequest before = all().setSortOrder(SortOrder.DESCEND)
                 .setMaxCreateRevision(createRevision - 1).build();
         services.range(before, found -> {

@@ -29,9 +29,14 @@ final class LeaderKeys {
             if (response.getSucceeded()) {
                 proclaimed.accept(response.getHeader());
             } else {
-                refused.accept(new KvException(StatusCode.UNKNOWN, "election: not leader"));
+                refused.accept(notLeader());
             }
         });
+    }
+
+    /// The error for a candidate whose key is gone.
+    static KvException notLeader() {
+        return new KvException(StatusCode.UNKNOWN, "election: not leader");
     }
 
     /// Deletes the leader's key. Also succeeds if the key was already deleted, or created again by

@@ -80,16 +80,22 @@ final class LocalServices {
         this.refused = refused;
     }
 
+    /// The services for the clean-up of a call that has ended. They have the client's rights, but
+    /// do not depend on its patience.
+    LocalServices forCleanUp() {
+        return new LocalServices(backend, NestedCall.detached(call), refused);
+    }
+
     void range(RangeRequest request, Consumer<RangeResponse> answered) {
-        start(() -> backend.kv().range(new NestedCall(call), request, reply(answered)));
+        start(() -> backend.kv().range(NestedCall.within(call), request, reply(answered)));
     }
 
     void txn(TxnRequest request, Consumer<TxnResponse> answered) {
-        start(() -> backend.kv().txn(new NestedCall(call), request, reply(answered)));
+        start(() -> backend.kv().txn(NestedCall.within(call), request, reply(answered)));
     }
 
     void delete(DeleteRangeRequest request, Consumer<DeleteRangeResponse> answered) {
-        start(() -> backend.kv().deleteRange(new NestedCall(call), request, reply(answered)));
+        start(() -> backend.kv().deleteRange(NestedCall.within(call), request, reply(answered)));
     }
 
     /// Passes the lease that the client's request names to `opened`. If it names none, grants a
@@ -101,7 +107,7 @@ final class LocalServices {
         }
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(SESSION_SECONDS).build();
-        start(() -> backend.lease().leaseGrant(new NestedCall(call), request,
+        start(() -> backend.lease().leaseGrant(NestedCall.within(call), request,
                 reply(granted -> opened.accept(granted.getID()))));
     }
 
@@ -111,7 +117,7 @@ final class LocalServices {
     /// @param flow pauses the watch while the client cannot accept more
     NestedCall watch(
             WatchCreateRequest request, Consumer<WatchResponse> events, Flow flow) {
-        NestedCall part = new NestedCall(call);
+        NestedCall part = NestedCall.detached(call);
         start(() -> backend.watch().watch(part, new Events(part, events, flow))
                 .next(WatchRequest.newBuilder().setCreateRequest(request).build()));
         return part;

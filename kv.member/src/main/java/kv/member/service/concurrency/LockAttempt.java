@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -62,20 +61,13 @@ final class LockAttempt {
         if (first) {
             complete(response.getHeader());
         } else {
-            queue.awaitTurn(createRevision, this::confirm);
+            queue.awaitFirst(key, createRevision, this::complete, this::lost);
         }
     }
 
-    /// Checks that the client's key still exists. Its lease may have expired while the call was
-    /// waiting, which deletes the key.
-    private void confirm() {
-        services.range(RangeRequest.newBuilder().setKey(key).build(), found -> {
-            if (found.getKvsCount() == 0) {
-                fail(new KvException(StatusCode.UNKNOWN, "mutex: session is expired"));
-            } else {
-                complete(found.getHeader());
-            }
-        });
+    private void lost() {
+        queued = false; // a key with this name is now another call's
+        fail(new KvException(StatusCode.UNKNOWN, "mutex: session is expired"));
     }
 
     private void complete(ResponseHeader header) {
@@ -103,6 +95,7 @@ final class LockAttempt {
     }
 
     private void leave() {
-        services.delete(DeleteRangeRequest.newBuilder().setKey(key).build(), deleted -> { });
+        services.forCleanUp().delete(
+                DeleteRangeRequest.newBuilder().setKey(key).build(), deleted -> { });
     }
 }

@@ -5,15 +5,29 @@ import java.util.concurrent.Executor;
 import kv.api.service.CallContext;
 
 /// A call to one of this member's services, made on behalf of a client's call. It has the same
-/// caller and event loop, but can be cancelled separately. Confined to that event loop.
+/// caller and event loop, and can be cancelled separately. Confined to that event loop, except
+/// [#cancelled].
 final class NestedCall implements CallContext {
 
     private final CallContext whole;
+    /// Whether it continues when the client gives up.
+    private final boolean detached;
     private Runnable onCancel;
-    private boolean ended;
+    private volatile boolean ended;
 
-    NestedCall(CallContext whole) {
+    private NestedCall(CallContext whole, boolean detached) {
         this.whole = whole;
+        this.detached = detached;
+    }
+
+    /// Creates a call that is given up with the client's call.
+    static NestedCall within(CallContext whole) {
+        return new NestedCall(whole, false);
+    }
+
+    /// Creates a call without a deadline, which only [#end] cancels.
+    static NestedCall detached(CallContext whole) {
+        return new NestedCall(whole, true);
     }
 
     /// Cancels this call, but not the client's call. Does nothing if it has already ended.
@@ -33,7 +47,7 @@ final class NestedCall implements CallContext {
 
     @Override
     public long deadlineNs() {
-        return whole.deadlineNs();
+        return detached ? Long.MAX_VALUE : whole.deadlineNs();
     }
 
     @Override
@@ -58,7 +72,7 @@ final class NestedCall implements CallContext {
 
     @Override
     public boolean cancelled() {
-        return ended;
+        return ended || !detached && whole.cancelled();
     }
 
     @Override

@@ -21,6 +21,7 @@ final class ServedCall implements StreamCall {
     private final String commonName;
     private MessageLite message;
     private String refusal;
+    private boolean left;
     private Runnable onCancel = () -> { };
     private Runnable onEnd = () -> { };
 
@@ -71,6 +72,7 @@ final class ServedCall implements StreamCall {
 
     /// Called when the client disconnects.
     void leave() {
+        left = true;
         onCancel.run();
         onEnd.run();
     }
@@ -145,7 +147,7 @@ final class ServedCall implements StreamCall {
 
     @Override
     public boolean cancelled() {
-        return false;
+        return left;
     }
 
     @Override

@@ -1,0 +1,143 @@
+package kv.simulation.member;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.v3electionpb.CampaignRequest;
+import kv.api.pb.v3lockpb.LockRequest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Clients of a lock or an election that lose their place, or give up. They are not root.
+class KeyQueueTest {
+
+    private static final ByteString NAME = ByteString.copyFromUtf8("k");
+    private static final int TURNS = 300;
+
+    private final SimulatedMember world = new SimulatedMember(1, "--auth-token-ttl", "100000");
+    private final MemberUsers users = new MemberUsers(world);
+    private String token;
+
+    private enum Kind {
+        LOCK("mutex: session is expired"),
+        CAMPAIGN("election: not leader");
+
+        private final String lost;
+
+        Kind(String lost) {
+            this.lost = lost;
+        }
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        world.start();
+        users.connect();
+        users.add();
+        token = users.logIn("ann");
+        for (long lease = 1; lease <= 3; lease++) {
+            assertEquals("", users.call("etcdserverpb.Lease/LeaseGrant",
+                    LeaseGrantRequest.newBuilder().setID(lease).setTTL(100_000).build(), token));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaiterWhoseLeaseHasEndedDoesNotWin(Kind kind) throws Exception {
+        assertEquals("", users.end(ask(kind, 1)));
+        ServedCall second = await(kind, 2);
+        ServedCall third = await(kind, 3);
+        revoke(2);
+        revoke(1);
+
+        assertEquals(kind.lost, users.end(second));
+        assertEquals("", users.end(third));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaiterWhoseKeyWasCreatedAgainBehindAnotherDoesNotWin(Kind kind) throws Exception {
+        assertEquals("", users.end(ask(kind, 1)));
+        ServedCall second = await(kind, 2);
+        ServedCall third = await(kind, 3);
+        assertEquals("", users.call("etcdserverpb.KV/DeleteRange", DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k/2")).build(), token));
+        await(kind, 2);
+        revoke(1);
+
+        assertEquals(kind.lost, users.end(second));
+        assertEquals("", users.end(third));
+        assertEquals(List.of("k/2", "k/3"), keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaiterThatGivesUpLeavesTheQueue(Kind kind) throws Exception {
+        assertEquals("", users.end(ask(kind, 1)));
+        ServedCall second = await(kind, 2);
+        assertEquals(List.of("k/1", "k/2"), keys());
+        second.leave();
+
+        assertEquals(List.of("k/1"), keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClientThatGivesUpAtOnceNeverEntersTheQueue(Kind kind) throws Exception {
+        long before = queue().getHeader().getRevision();
+        ask(kind, 1).leave();
+
+        assertEquals(before, queue().getHeader().getRevision());
+    }
+
+    private ServedCall ask(Kind kind, long lease) throws Exception {
+        ServedCall call = new ServedCall(world, token);
+        if (kind == Kind.LOCK) {
+            users.start("v3lockpb.Lock/Lock",
+                    LockRequest.newBuilder().setName(NAME).setLease(lease).build(), call);
+        } else {
+            users.start("v3electionpb.Election/Campaign",
+                    CampaignRequest.newBuilder().setName(NAME).setLease(lease).build(), call);
+        }
+        return call;
+    }
+
+    private ServedCall await(Kind kind, long lease) throws Exception {
+        ServedCall call = ask(kind, lease);
+        settle();
+        assertFalse(call.ended(), call.refusal());
+        return call;
+    }
+
+    private void revoke(long lease) throws Exception {
+        assertEquals("", users.call("etcdserverpb.Lease/LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(lease).build(), token));
+    }
+
+    private void settle() {
+        for (int turn = 0; turn < TURNS; turn++) {
+            world.turn();
+        }
+    }
+
+    private List<String> keys() throws Exception {
+        return queue().getKvsList().stream().map(row -> row.getKey().toStringUtf8()).toList();
+    }
+
+    private RangeResponse queue() throws Exception {
+        settle();
+        ServedCall call = new ServedCall(world, token);
+        assertEquals("", users.call("etcdserverpb.KV/Range",
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k/"))
+                        .setRangeEnd(ByteString.copyFromUtf8("k0")).build(), call));
+        return (RangeResponse) call.message();
+    }
+}
