@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.MessageLite;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -18,6 +21,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
+import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.http.V2Handler;
 import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +98,44 @@ class KeySpaceTest {
             assertTrue(text.contains("\"prevNode\":{\"key\":\"/a\",\"value\":\"" + (i - 1) + "\""),
                     text);
         }
+    }
+
+    @Test
+    void aCommandWhoseClientHasLeftHasNoEffectButTheOthersOfItsTransactionHave() throws Exception {
+        V2Handler member = member();
+        cluster.loseLeader();
+        TestExchange first = send(member, put("/v2/keys/first", "1"));
+        cluster.awaitHeld();
+        Runnable leaveQueued = sendLeaving(member, put("/v2/keys/queued", "1"));
+        Runnable leaveHeld = sendLeaving(member, put("/v2/keys/held", "1"));
+        TestExchange patient = send(member, put("/v2/keys/patient", "1"));
+        send(member, TestExchange.get("/v2/keys/")).ended(); // the commands before it are queued
+        leaveQueued.run();
+        synchronized (cluster) {
+            cluster.elect();
+            cluster.loseLeader();
+        }
+        cluster.awaitHeld();
+        leaveHeld.run();
+        cluster.elect();
+
+        assertEquals(201, first.ended().status());
+        assertEquals(201, patient.ended().status());
+        assertEquals(List.of("_kvd/v2/keys/first", "_kvd/v2/keys/patient", "_kvd/v2/log"),
+                cluster.dump().lines().map(line -> line.split(" ")[0]).toList());
+    }
+
+    /// Sends a request, and returns what disconnects its client.
+    private static Runnable sendLeaving(V2Handler member, TestExchange request) {
+        List<Runnable> onClose = new CopyOnWriteArrayList<>();
+        member.handle((HttpExchange) Proxy.newProxyInstance(HttpExchange.class.getClassLoader(),
+                new Class<?>[] {HttpExchange.class}, (proxy, method, args) ->
+                        switch (method.getName()) {
+                            case "onClose" -> onClose.add((Runnable) args[0]);
+                            case "caller" -> InvocationHandler.invokeDefault(proxy, method);
+                            default -> method.invoke(request, args);
+                        }));
+        return () -> onClose.forEach(Runnable::run);
     }
 
     @Test

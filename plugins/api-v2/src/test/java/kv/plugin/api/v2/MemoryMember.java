@@ -48,6 +48,8 @@ final class MemoryMember implements KvService, WatchService {
     private long revision = 1;
     private int transactions;
     private boolean broken;
+    /// The transactions that wait for a leader; null while there is one.
+    private List<Runnable> held;
 
     ResponseHeader header() {
         return ResponseHeader.newBuilder().setClusterId(CLUSTER_ID)
@@ -62,6 +64,25 @@ final class MemoryMember implements KvService, WatchService {
     /// Sets whether further transactions are refused.
     synchronized void refuse(boolean refused) {
         broken = refused;
+    }
+
+    /// Makes transactions wait until [#elect].
+    synchronized void loseLeader() {
+        held = new ArrayList<>();
+    }
+
+    /// Waits until a transaction waits for a leader.
+    synchronized void awaitHeld() throws InterruptedException {
+        while (held.isEmpty()) {
+            wait();
+        }
+    }
+
+    /// Continues the transactions that wait for a leader.
+    synchronized void elect() {
+        List<Runnable> waiting = held;
+        held = null;
+        waiting.forEach(Runnable::run);
     }
 
     /// All keys and values as text.
@@ -89,8 +110,13 @@ final class MemoryMember implements KvService, WatchService {
 
     @Override
     public synchronized void txn(CallContext call, TxnRequest request, Reply<TxnResponse> reply) {
-        if (broken) {
-            reply.fail(new KvException(ErrorCode.TIMEOUT));
+        if (held != null) {
+            held.add(() -> txn(call, request, reply));
+            notifyAll();
+            return;
+        }
+        if (broken || call.cancelled()) {
+            reply.fail(new KvException(broken ? ErrorCode.TIMEOUT : ErrorCode.CANCELED));
             return;
         }
         Compare guard = request.getCompare(0);

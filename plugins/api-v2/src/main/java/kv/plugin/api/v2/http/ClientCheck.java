@@ -36,7 +36,7 @@ record ClientCheck(CallGate gate, AuthService users) {
 
     /// Runs `allowed` or the other action, possibly later and on another thread.
     void check(HttpExchange exchange, Consumer<Client> allowed, Runnable refused) {
-        var anonymous = new Call(exchange, Optional.empty());
+        var anonymous = new Call(exchange, exchange.caller(), Optional.empty());
         if (admits(anonymous)) {
             allowed.accept(client(anonymous));
             return;
@@ -50,7 +50,7 @@ record ClientCheck(CallGate gate, AuthService users) {
         users.authenticate(anonymous, login.get(), new Reply<>() {
             @Override
             public void complete(AuthenticateResponse message) {
-                var call = new Call(exchange, Optional.of(message.getToken()));
+                var call = new Call(exchange, anonymous.sender(), Optional.of(message.getToken()));
                 Runnable serve = () -> call.loop().execute(() -> allowed.accept(client(call)));
                 gate.begin(call, () -> (admits(call) ? serve : refused).run(),
                         refusal -> refused.run());
@@ -94,8 +94,10 @@ record ClientCheck(CallGate gate, AuthService users) {
     /// The call for which the gate checks the permission.
     ///
     /// @param exchange the client's request
+    /// @param sender is cancelled when the client disconnects
     /// @param token the client's token after its login; empty before that
-    private record Call(HttpExchange exchange, Optional<String> token) implements CallContext {
+    private record Call(HttpExchange exchange, CallContext sender, Optional<String> token)
+            implements CallContext {
 
         @Override
         public Executor loop() {
@@ -120,12 +122,12 @@ record ClientCheck(CallGate gate, AuthService users) {
 
         @Override
         public boolean cancelled() {
-            return false;
+            return sender.cancelled();
         }
 
         @Override
         public void onCancel(Runnable action) {
-            // ignored: the check is short, so it continues if the client disconnects
+            sender.onCancel(action);
         }
     }
 }

@@ -1,6 +1,5 @@
 package kv.plugin.api.v2.http;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -32,13 +31,13 @@ record KeysHandler(KeySpace keys) {
         }
         client.pass(exchange, KeyRequest.key(exchange, PREFIX),
                 request instanceof KeyRequest.Run run && run.command().alone(),
-                gate -> serve(exchange, request, client.allowed(), gate),
+                gate -> serve(exchange, request, client, gate),
                 refusal -> refuse(exchange, client.allowed().getAsBoolean()
                         ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())
                         : new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials")));
     }
 
-    private void serve(HttpExchange exchange, KeyRequest request, BooleanSupplier allowed,
+    private void serve(HttpExchange exchange, KeyRequest request, Client client,
             Reply<RangeResponse> gate) {
         switch (request) {
             case KeyRequest.Wait wait -> {
@@ -46,9 +45,9 @@ record KeysHandler(KeySpace keys) {
                 watch(exchange, wait);
             }
             case KeyRequest.Run run when run.local() ->
-                    keys.read(run.command(), new Response(exchange, allowed, false, gate));
+                    keys.read(run.command(), new Response(exchange, client, false, gate));
             case KeyRequest.Run run -> keys.run(run.command(), run.action(),
-                    new Response(exchange, allowed, run.quiet(), gate));
+                    new Response(exchange, client, run.quiet(), gate));
         }
     }
 
@@ -84,21 +83,26 @@ record KeysHandler(KeySpace keys) {
     private final class Response implements Caller {
 
         private final HttpExchange exchange;
-        private final BooleanSupplier allowed;
+        private final Client client;
         private final boolean quiet;
         private final Reply<RangeResponse> gate;
 
-        Response(HttpExchange exchange, BooleanSupplier allowed, boolean quiet,
+        Response(HttpExchange exchange, Client client, boolean quiet,
                 Reply<RangeResponse> gate) {
             this.exchange = exchange;
-            this.allowed = allowed;
+            this.client = client;
             this.quiet = quiet;
             this.gate = gate;
         }
 
         @Override
         public boolean allowed() {
-            return allowed.getAsBoolean();
+            return client.allowed().getAsBoolean();
+        }
+
+        @Override
+        public boolean gone() {
+            return client.call().cancelled();
         }
 
         @Override

@@ -2,6 +2,7 @@ package kv.plugin.api.v2.member;
 
 import com.google.protobuf.MessageLite;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -57,8 +58,12 @@ public final class MemberAccess {
     }
 
     /// Changes keys in a transaction (`Txn`).
-    public void txn(TxnRequest request, Consumer<TxnResponse> done, Consumer<KvException> failed) {
-        start(() -> kv.txn(call(), request, reply(done, failed)), failed);
+    ///
+    /// @param givenUp whether the transaction must no longer be proposed; asked on any thread
+    public void txn(TxnRequest request, BooleanSupplier givenUp, Consumer<TxnResponse> done,
+            Consumer<KvException> failed) {
+        var call = new MemberCall(executor, givenUp);
+        start(() -> kv.txn(call, request, reply(done, failed)), failed);
     }
 
     /// Requests the status of this member (`Status`).
@@ -96,14 +101,14 @@ public final class MemberAccess {
     /// @param failed called once if the watch ends for another reason
     public MemberCall watch(WatchCreateRequest request, Consumer<WatchResponse> next,
             Consumer<KvException> failed) {
-        var call = new MemberCall(executor);
+        MemberCall call = call();
         start(() -> watch.watch(call, new Responses(call, next, failed)).next(
                 WatchRequest.newBuilder().setCreateRequest(request).build()), failed);
         return call;
     }
 
     private MemberCall call() {
-        return new MemberCall(executor);
+        return new MemberCall(executor, () -> false);
     }
 
     /// Starts a call. A service may throw an exception immediately, which is passed to `failed`.

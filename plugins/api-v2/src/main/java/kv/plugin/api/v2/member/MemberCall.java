@@ -2,6 +2,7 @@ package kv.plugin.api.v2.member;
 
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import kv.api.service.CallContext;
 
 /// A call that this plugin makes on behalf of the member itself, with the permissions of root. The
@@ -9,12 +10,15 @@ import kv.api.service.CallContext;
 public final class MemberCall implements CallContext {
 
     private final Executor loop;
+    private final BooleanSupplier givenUp;
     private Runnable onCancel = () -> { };
     private boolean cancelled;
 
     /// @param loop the executor that runs the callbacks for responses
-    MemberCall(Executor loop) {
+    /// @param givenUp whether a client for which the call is made has left
+    MemberCall(Executor loop, BooleanSupplier givenUp) {
         this.loop = loop;
+        this.givenUp = givenUp;
     }
 
     @Override
@@ -45,7 +49,7 @@ public final class MemberCall implements CallContext {
 
     @Override
     public synchronized boolean cancelled() {
-        return cancelled;
+        return cancelled || givenUp.getAsBoolean();
     }
 
     @Override

@@ -11,6 +11,11 @@ public interface Caller {
         return true;
     }
 
+    /// Whether the client has disconnected, so that the command must not be proposed. Any thread.
+    default boolean gone() {
+        return false;
+    }
+
     /// Called when the changes of the command are committed.
     void done(Result result);
 

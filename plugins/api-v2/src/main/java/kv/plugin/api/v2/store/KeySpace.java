@@ -140,6 +140,11 @@ public final class KeySpace implements AutoCloseable {
             }
 
             @Override
+            public boolean gone() {
+                return caller.gone();
+            }
+
+            @Override
             public void done(Result result) {
                 if (kind == Action.GET) {
                     statistics.success(kind); // the others are counted when they are applied

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
@@ -92,8 +93,12 @@ final class Writer {
         if (last.committed) {
             last.outcomes.forEach(outcome -> outcome.settle().run());
         } else {
-            last.outcomes.reversed().forEach(outcome -> waiting.addFirst(outcome.request()));
+            repeat(last);
         }
+    }
+
+    private void repeat(Attempt attempt) {
+        attempt.outcomes.reversed().forEach(outcome -> waiting.addFirst(outcome.request()));
     }
 
     private void refuseLate() {
@@ -107,7 +112,13 @@ final class Writer {
         var draft = new Draft(tree, nowNs.getAsLong());
         running = new Attempt(replica.logRevision());
         while (!waiting.isEmpty() && fits(waiting.element().command(), draft)) {
-            running.outcomes.add(run(waiting.remove(), draft));
+            Request next = waiting.remove();
+            if (next.caller().gone()) {
+                next.caller().refused(
+                        new V2Failure(V2Error.RAFT_INTERNAL, ErrorCode.CANCELED.text()));
+            } else {
+                running.outcomes.add(run(next, draft));
+            }
         }
         commit(running, operations(draft));
     }
@@ -140,7 +151,10 @@ final class Writer {
                 .addAllSuccess(changes)
                 .addFailure(RequestOp.newBuilder().setRequestRange(
                         RangeRequest.newBuilder().setKey(StoredKeys.LOG).setCountOnly(true)));
-        member.txn(txn.build(), response -> answered(attempt, response, changes.isEmpty()),
+        List<Caller> callers =
+                attempt.outcomes.stream().map(one -> one.request().caller()).toList();
+        member.txn(txn.build(), () -> callers.stream().anyMatch(Caller::gone),
+                response -> answered(attempt, response, changes.isEmpty()),
                 refusal -> failed(attempt, refusal));
     }
 
@@ -153,11 +167,16 @@ final class Writer {
         proceed();
     }
 
-    /// Called when a transaction has failed and it is unknown whether its changes were committed.
+    /// Called when a transaction has failed. It is unknown whether its changes were committed,
+    /// unless it was cancelled: then it is repeated without the clients that have left.
     private void failed(Attempt attempt, KvException refusal) {
         running = null;
-        attempt.outcomes.forEach(outcome -> outcome.request().caller().refused(
-                new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())));
+        if (refusal.code().filter(ErrorCode.CANCELED::equals).isPresent()) {
+            repeat(attempt);
+        } else {
+            attempt.outcomes.forEach(outcome -> outcome.request().caller().refused(
+                    new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())));
+        }
         proceed();
     }
 
