@@ -20,6 +20,7 @@ public final class MemberObserver implements ConsensusInterceptor {
     private final int machine;
     private final RaftChecker raft;
     private final CommittedLog committedLog;
+    private final GivenUpChecker givenUp;
     private final TreeMap<Long, Long> log = new TreeMap<>();
     private long applied;
     private long given;
@@ -29,10 +30,12 @@ public final class MemberObserver implements ConsensusInterceptor {
 
     private static final int LOOKS_BETWEEN_INSPECTIONS = 64;
 
-    public MemberObserver(int machine, RaftChecker raft, CommittedLog committedLog) {
+    public MemberObserver(
+            int machine, RaftChecker raft, CommittedLog committedLog, GivenUpChecker givenUp) {
         this.machine = machine;
         this.raft = raft;
         this.committedLog = committedLog;
+        this.givenUp = givenUp;
     }
 
     /// Called when the member was opened from its disk.
@@ -64,7 +67,7 @@ public final class MemberObserver implements ConsensusInterceptor {
 
     @Override
     public RaftOutputs outputs(RaftOutputs real) {
-        return new ForwardingOutputs(real) {
+        return new ForwardingOutputs(givenUp.outputs(machine, real)) {
             @Override
             public void write(Ready.Persist write) {
                 term = write.hardState().term();

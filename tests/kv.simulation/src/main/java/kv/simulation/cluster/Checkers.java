@@ -2,6 +2,7 @@ package kv.simulation.cluster;
 
 import kv.simulation.checker.ClientChecker;
 import kv.simulation.checker.CommittedLog;
+import kv.simulation.checker.GivenUpChecker;
 import kv.simulation.checker.LeaseChecker;
 import kv.simulation.checker.MemberObserver;
 import kv.simulation.checker.RaftChecker;
@@ -9,17 +10,17 @@ import kv.simulation.world.World;
 
 /// The checkers of one run, without those for watchers, because each watch client has its own.
 record Checkers(CommittedLog committedLog, RaftChecker raft, ClientChecker clients,
-        LeaseChecker leases) {
+        LeaseChecker leases, GivenUpChecker givenUp) {
 
     /// @param fastest how much faster than simulated time a member's clock may run, in per mille
     static Checkers of(World world, int fastest) {
         LeaseChecker leases = new LeaseChecker(world, fastest);
         CommittedLog committedLog = new CommittedLog(world, leases::ends);
         return new Checkers(committedLog, new RaftChecker(world, committedLog),
-                new ClientChecker(world, committedLog.model()), leases);
+                new ClientChecker(world, committedLog.model()), leases, new GivenUpChecker(world));
     }
 
     MemberObserver observer(int machine) {
-        return new MemberObserver(machine, raft, committedLog);
+        return new MemberObserver(machine, raft, committedLog, givenUp);
     }
 }

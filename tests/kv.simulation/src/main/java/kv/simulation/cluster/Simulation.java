@@ -42,6 +42,7 @@ public final class Simulation {
     private final FaultInjector faults;
     private final Administrator administrator;
     private final LeaseClient leases;
+    private final ImpatientClient impatient;
     private final RightsClient rights;
     private final Optional<BackupChecker> backups;
     private final List<Integer> hashes = new ArrayList<>();
@@ -66,6 +67,7 @@ public final class Simulation {
         administrator = settings.spares() > 0 ? new Administrator(cluster, replaces) : null;
         faults = new FaultInjector(cluster, settings.spares() > 0 && !replaces);
         faults.restartMachines();
+        impatient = new ImpatientClient(cluster);
         backups = cluster.target().map(target ->
                 new BackupChecker(world, cluster.checkers().committedLog(), target.stored()));
     }
@@ -98,6 +100,7 @@ public final class Simulation {
         runFor(CALM_NS);
         clients.forEach(KeyClient::stop);
         leases.stop();
+        impatient.stop();
         if (rights != null) {
             rights.stop();
         }

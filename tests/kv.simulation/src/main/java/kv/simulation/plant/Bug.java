@@ -161,6 +161,19 @@ public enum Bug {
         }
     },
 
+    /// A write is proposed although its client has given up.
+    GIVEN_UP_PROPOSED {
+        @Override
+        public PlantedBug plant() {
+            return new PlantedBug() {
+                @Override
+                public Services services(Services real) {
+                    return BuggyServices.ignoresGivingUp(real);
+                }
+            };
+        }
+    },
+
     /// A watcher is not informed when a compaction removes events that it has not received.
     EVENT_LOST_AT_COMPACTION {
         @Override

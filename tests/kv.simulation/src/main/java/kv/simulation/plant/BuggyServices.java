@@ -15,6 +15,7 @@ import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.simulation.world.ImpatientCall;
 
 /// Wraps the services of a member with planted bugs.
 final class BuggyServices {
@@ -29,6 +30,17 @@ final class BuggyServices {
         return real.with(KvService.class, instead(KvService.class, kv, (proxy, method, args) -> {
             if (method.getName().equals("range")) {
                 args[1] = ((RangeRequest) args[1]).toBuilder().setSerializable(true).build();
+            }
+            return call(kv, method, args);
+        }));
+    }
+
+    /// Creates services that do not notice when a client gives up a write.
+    static Services ignoresGivingUp(Services real) {
+        KvService kv = real.find(KvService.class).orElseThrow();
+        return real.with(KvService.class, instead(KvService.class, kv, (proxy, method, args) -> {
+            if (args[0] instanceof ImpatientCall impatient) {
+                args[0] = impatient.patient();
             }
             return call(kv, method, args);
         }));

@@ -1,0 +1,80 @@
+package kv.simulation.checker;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.command.CommandPayload;
+import kv.raft.model.Message;
+import kv.raft.model.Payload;
+import kv.raft.model.Ready;
+import kv.simulation.world.World;
+
+/// Checks that no member proposes what its client has given up.
+///
+/// A request is recognized by a mark in its bytes. It is first seen in the turn in which it enters
+/// the Raft core of the member that has received it: as an entry, or as a message to the leader.
+public final class GivenUpChecker {
+
+    private static final Pattern MARK = Pattern.compile("impatient[0-9]+x");
+    private static final int SEARCHED_BYTES = 256;
+
+    private final World world;
+    /// For each mark that was not seen yet, whether its client has given up.
+    private final Map<String, BooleanSupplier> unseen = new HashMap<>();
+    private long marks;
+
+    /// Creates the checker of one run.
+    public GivenUpChecker(World world) {
+        this.world = world;
+    }
+
+    /// Creates the text that a request must have near its beginning. It is a valid host name.
+    public String mark(BooleanSupplier givenUp) {
+        String mark = "impatient" + ++marks + "x";
+        unseen.put(mark, givenUp);
+        return mark;
+    }
+
+    /// Wraps the outputs of a member's Raft core.
+    RaftOutputs outputs(int machine, RaftOutputs real) {
+        return new ForwardingOutputs(real) {
+            @Override
+            public void write(Ready.Persist write) {
+                write.entries().forEach(entry -> sees(machine, entry.payload()));
+                forwards(machine, write.messages());
+                super.write(write);
+            }
+
+            @Override
+            public void send(List<Message> messages) {
+                forwards(machine, messages);
+                super.send(messages);
+            }
+        };
+    }
+
+    private void forwards(int machine, List<Message> messages) {
+        for (Message message : messages) {
+            if (message instanceof Message.Propose propose) {
+                propose.proposals().forEach(proposal -> sees(machine, proposal.payload()));
+            }
+        }
+    }
+
+    private void sees(int machine, Payload payload) {
+        if (unseen.isEmpty() || !(payload instanceof CommandPayload command)) {
+            return;
+        }
+        Matcher mark = MARK.matcher(new String(command.bytes(), 0,
+                Math.min(command.sizeBytes(), SEARCHED_BYTES), StandardCharsets.ISO_8859_1));
+        BooleanSupplier givenUp = mark.find() ? unseen.remove(mark.group()) : null;
+        world.invariants().require(givenUp == null || !givenUp.getAsBoolean(),
+                "what is given up is not proposed",
+                () -> "m" + machine + " proposes " + mark.group());
+    }
+}
