@@ -441,10 +441,10 @@ class RaftLoopTest {
 
     /// @param change null for a command
     private PendingProposal proposeFor(ClientCall call, int bytes, ConfChange change) {
-        var proposal = new PendingProposal(registry.size(), CommandPayload.ofBytes(new byte[bytes]),
+        CommandPayload payload = CommandPayload.ofChange(new byte[bytes], change);
+        var proposal = new PendingProposal(registry.size(), payload,
                 nowNs, nowNs + 100 * TICK_NS, Runnable::run, PendingProposal.Waiter.NONE);
         proposal.madeBy(call);
-        proposal.changes(change);
         registry.add(proposal);
         loop.propose(proposal);
         turn();

@@ -5,7 +5,6 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.member.cluster.ConfChanges;
 import kv.member.cluster.Membership;
-import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
 import kv.raft.model.ConfChange;
@@ -31,8 +30,7 @@ public final class Reconfiguration {
         }
         ConfChange.Step step = new ConfChange.Step(kind, id);
         proposer.proposeChange(call, new ConfChange(ConfChange.Transition.AUTO, List.of(step)),
-                request -> CommandPayload.ofBytes(ConfChanges.encode(request, step, context)),
-                outcome);
+                request -> ConfChanges.encode(request, step, context), outcome);
     }
 
     /// Receives the result of a change.

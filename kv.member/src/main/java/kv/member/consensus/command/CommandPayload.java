@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.loop.LoopThread;
+import kv.raft.model.ConfChange;
 import kv.raft.model.Payload;
 
 /// The content of a log entry: an encoded `InternalRaftRequest`, or the older format of members up
@@ -18,6 +19,7 @@ public final class CommandPayload implements Payload {
 
     private final byte[] bytes;
     private InternalRaftRequest known;
+    private ConfChange change;
 
     private CommandPayload(byte[] bytes, InternalRaftRequest known) {
         this.bytes = bytes;
@@ -27,6 +29,13 @@ public final class CommandPayload implements Payload {
     /// Creates a payload from the encoded command in the log or in a message. It is decoded later.
     public static CommandPayload ofBytes(byte[] bytes) {
         return new CommandPayload(bytes, null);
+    }
+
+    /// Creates the payload for a change of membership that this member proposes.
+    public static CommandPayload ofChange(byte[] bytes, ConfChange change) {
+        CommandPayload payload = ofBytes(bytes);
+        payload.change = change;
+        return payload;
     }
 
     /// Decodes a proposal that another member has forwarded.
@@ -69,6 +78,11 @@ public final class CommandPayload implements Payload {
     /// The encoded command. Shared with the log; must not be changed.
     public byte[] bytes() {
         return bytes;
+    }
+
+    /// The change that was given to [#ofChange]; null for any other payload.
+    ConfChange change() {
+        return change;
     }
 
     /// The decoded command. Called on `kvd-apply`, whose stack is large enough for the deepest

@@ -28,7 +28,6 @@ public final class PendingProposal implements Runnable {
     private final AtomicBoolean answered = new AtomicBoolean();
     private long leaderTerm;
     private long handedTerm;
-    private ConfChange change;
     /// The response, or a [KvException].
     private Object result;
     /// Null unless a client waits.
@@ -79,14 +78,9 @@ public final class PendingProposal implements Runnable {
         return call != null && call.cancelled();
     }
 
-    /// Makes the proposal a change of membership. Called before the proposal is passed on.
-    public void changes(ConfChange members) {
-        change = members;
-    }
-
     /// The change of membership; null for a command.
     public ConfChange change() {
-        return change;
+        return payload.change();
     }
 
     /// Makes the proposal valid only while this member leads in the given term. Called before the

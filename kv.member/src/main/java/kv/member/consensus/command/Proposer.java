@@ -111,15 +111,14 @@ public final class Proposer {
     /// @param content creates the log entry's content for a request id
     /// @throws KvException if even the memory reserved for such commands is in use
     public void proposeChange(CallContext call, ConfChange change,
-            LongFunction<CommandPayload> content, PendingProposal.Waiter waiter) {
+            LongFunction<byte[]> content, PendingProposal.Waiter waiter) {
         long id = ids.next();
-        CommandPayload payload = content.apply(id);
+        CommandPayload payload = CommandPayload.ofChange(content.apply(id), change);
         if (!budget.admitInternal(payload.sizeBytes())) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
         proposal.madeBy(call);
-        proposal.changes(change);
         raft.accept(proposal);
     }
 
