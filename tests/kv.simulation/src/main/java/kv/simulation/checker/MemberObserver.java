@@ -21,6 +21,7 @@ public final class MemberObserver implements ConsensusInterceptor {
     private final RaftChecker raft;
     private final CommittedLog committedLog;
     private final GivenUpChecker givenUp;
+    private final SameDataChecker sameData;
     private final TreeMap<Long, Long> log = new TreeMap<>();
     private long applied;
     private long given;
@@ -30,12 +31,13 @@ public final class MemberObserver implements ConsensusInterceptor {
 
     private static final int LOOKS_BETWEEN_INSPECTIONS = 64;
 
-    public MemberObserver(
-            int machine, RaftChecker raft, CommittedLog committedLog, GivenUpChecker givenUp) {
+    public MemberObserver(int machine, RaftChecker raft, CommittedLog committedLog,
+            GivenUpChecker givenUp, SameDataChecker sameData) {
         this.machine = machine;
         this.raft = raft;
         this.committedLog = committedLog;
         this.givenUp = givenUp;
+        this.sameData = sameData;
     }
 
     /// Called when the member was opened from its disk.
@@ -135,6 +137,7 @@ public final class MemberObserver implements ConsensusInterceptor {
         if (now != applied) {
             long leap = now - applied;
             applied = now;
+            sameData.published(machine, member.state().store().view());
             committedLog.published("m" + machine, member.state().store().view());
             if (leap > LOOKS_BETWEEN_INSPECTIONS || ++looks % LOOKS_BETWEEN_INSPECTIONS == 0) {
                 committedLog.inspect("m" + machine, member.state().store().view());

@@ -36,6 +36,7 @@ final class Administrator {
     private final boolean replaces;
     private long requests;
     private boolean over;
+    private boolean joined;
 
     /// @param replaces whether to replace healthy members too
     Administrator(Cluster cluster, boolean replaces) {
@@ -49,6 +50,11 @@ final class Administrator {
     /// From now on, adds and removes no members, but still adjusts the machines to the member list.
     void end() {
         over = true;
+    }
+
+    /// Whether a new member has been started.
+    boolean joined() {
+        return joined;
     }
 
     private void next() {
@@ -146,6 +152,7 @@ final class Administrator {
                         + Long.toHexString(member.getID()));
                 cluster.join(machine, row(member),
                         members.stream().map(Administrator::row).toList(), clusterId);
+                joined = true;
             }
         }
     }

@@ -29,6 +29,10 @@ final class Cluster {
 
     /// In one of this many runs, the clocks of the members run at different speeds.
     private static final int UNEVEN = 3;
+    /// One in this many clusters that are not restored has a [Past].
+    private static final int WITH_PAST = 4;
+    /// Keeps the whole log of a run, so that a late member could replay the past.
+    private static final int ALL_ENTRIES = 1_000_000;
     private static final long RETENTION_MS = 10_000;
 
     private final World world;
@@ -41,6 +45,7 @@ final class Cluster {
     private final int snapshotCount;
     private final int catchUpEntries;
     private final List<Machine> machines = new ArrayList<>();
+    private boolean hasPast;
 
     static {
         QUIET.setLevel(Level.OFF);
@@ -72,6 +77,21 @@ final class Cluster {
         if (settings.restored()) {
             restore();
         }
+    }
+
+    /// Gives some of the clusters a [Past]. Called before a machine starts.
+    void choosePast() {
+        hasPast = !settings.restored() && snapshotCount % WITH_PAST == 0;
+        if (hasPast) {
+            for (Machine machine : machines.subList(0, settings.members())) {
+                machine.configure(configuration(machine.number(), founders(), "new"));
+                machine.givePast();
+            }
+        }
+    }
+
+    boolean hasPast() {
+        return hasPast;
     }
 
     private void restore() {
@@ -142,7 +162,8 @@ final class Cluster {
                 "--initial-advertise-peer-urls", SimulatedNetwork.url(number),
                 "--initial-cluster-state", state, "--client-cert-auth",
                 "--snapshot-count", Integer.toString(snapshotCount),
-                "--snapshot-catchup-entries", Integer.toString(catchUpEntries)));
+                "--snapshot-catchup-entries",
+                Integer.toString(hasPast ? ALL_ENTRIES : catchUpEntries)));
         flags.addAll(List.of(more));
         flags.addAll(plant.flags());
         if (settings.backup()) {

@@ -58,6 +58,7 @@ final class Machine implements NetworkHost, Clock {
     private ClusterBootstrap bootstrap;
     private Running running;
     private long life;
+    private boolean hasPast;
 
     /// What all machines of a run share.
     ///
@@ -106,6 +107,12 @@ final class Machine implements NetworkHost, Clock {
         heap = new CrashingHeaps(disk, random.nextLong());
         config = newConfig;
         bootstrap = begin;
+        hasPast = false;
+    }
+
+    /// Makes the member one that has joined beside an older etcd, see [Past].
+    void givePast() {
+        hasPast = true;
     }
 
     /// Changes the flags for the next start.
@@ -218,9 +225,8 @@ final class Machine implements NetworkHost, Clock {
         DataDirectory directory = DataDirectory.open(disk, config.member().dataDirectory());
         disk.syncDirectory(config.member().dataDirectory().getParent());
         directory.claimEngine(heap.name());
-        Engines engines = DirectoryEngines.check(disk, directory, heap, StorageOptions.small(),
-                new WalDirectory(disk, config.member().walDirectory(),
-                        shared.limits().segmentBytes()));
+        Engines engines =
+                DirectoryEngines.check(disk, directory, heap, StorageOptions.small(), log());
         MemberObserver observer = shared.checkers().observer(number);
         SplittableRandom elections = new SplittableRandom(random.nextLong());
         Wakeup[] threads = new Wakeup[4];
@@ -232,7 +238,7 @@ final class Machine implements NetworkHost, Clock {
                 new PlantedInterceptor(observer, shared.plant()), shared.limits(),
                 new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)), Map.of(),
                 Trace.Starter.NONE), wakeups, this::read);
-        observer.opened(member);
+        opened(member, observer);
         EventLoop loop = new EventLoop();
         List<SimulatedThread> created = new ArrayList<>(threads(member, loop));
         for (int i = 0; i < threads.length; i++) {
@@ -246,6 +252,22 @@ final class Machine implements NetworkHost, Clock {
                 world.trace().add("m" + number + " learns that it was removed"));
         created.forEach(SimulatedThread::start);
         member.publish(new CompletableFuture<>());
+    }
+
+    private WalDirectory log() {
+        var log = new WalDirectory(disk, logDirectory(), shared.limits().segmentBytes());
+        if (hasPast) {
+            Past.write(log, bootstrap);
+        }
+        return log;
+    }
+
+    private void opened(Member member, MemberObserver observer) {
+        if (hasPast) {
+            Past.assume(member);
+        }
+        shared.plant().opened(member);
+        observer.opened(member);
     }
 
     private BackupWriter backUp(Member member, FailingTarget target) {

@@ -51,6 +51,7 @@ public final class Simulation {
         this.settings = settings;
         world = World.of(seed);
         cluster = new Cluster(world, settings);
+        cluster.choosePast();
         for (Machine machine : cluster.machines()) {
             if (machine.provisioned()) {
                 world.timeline().after(
@@ -63,7 +64,8 @@ public final class Simulation {
         watchers.add(new WatchClient(cluster, "w1", ByteString.copyFromUtf8("k1")));
         watchers.add(new WatchClient(cluster, "w2", ByteString.copyFromUtf8("t0")));
         leases = new LeaseClient(cluster);
-        boolean replaces = world.random().nextBoolean() || settings.restored();
+        boolean replaces =
+                world.random().nextBoolean() || settings.restored() || cluster.hasPast();
         administrator = settings.spares() > 0 ? new Administrator(cluster, replaces) : null;
         faults = new FaultInjector(cluster, settings.spares() > 0 && !replaces);
         faults.restartMachines();
@@ -106,6 +108,8 @@ public final class Simulation {
         }
         watchers.forEach(WatchClient::settle);
         if (administrator != null) {
+            // Faults prevent most additions, and only a new member shows what a past does.
+            await("new member", () -> !cluster.hasPast() || administrator.joined());
             administrator.end();
         }
         await("one leader that all members follow", this::agreed);

@@ -3,6 +3,8 @@ package kv.simulation.plant;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.service.Services;
+import kv.member.Member;
+import kv.member.cluster.version.ApplyRules;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.command.PendingProposal;
 import kv.raft.model.Message;
@@ -150,6 +152,23 @@ public enum Bug {
         @Override
         public PlantedBug plant() {
             return of(BuggyOutputs::appliesWrongValue);
+        }
+    },
+
+    /// Every second member that starts has a guess of its own about the rules of old entries.
+    RULES_GUESSED {
+        @Override
+        public PlantedBug plant() {
+            return new PlantedBug() {
+                private int starts;
+
+                @Override
+                public void opened(Member member) {
+                    if (++starts % 2 == 0) {
+                        member.state().cluster().assume(ApplyRules.CURRENT);
+                    }
+                }
+            };
         }
     },
 

@@ -3,6 +3,7 @@ package kv.simulation.plant;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.service.Services;
+import kv.member.Member;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.command.PendingProposal;
 import kv.simulation.disk.SimulatedDisk;
@@ -32,6 +33,11 @@ public interface PlantedBug {
     /// Changes a disk before its first use.
     default void disk(SimulatedDisk disk) {
         // By default, the disk is not changed.
+    }
+
+    /// Changes a member at each start, before it applies an entry.
+    default void opened(Member member) {
+        // By default, the member is not changed.
     }
 
     /// Changes the bytes of a sent snapshot. The receiver gets the result.

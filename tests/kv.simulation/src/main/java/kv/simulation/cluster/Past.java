@@ -1,0 +1,108 @@
+package kv.simulation.cluster;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import kv.api.pb.authpb.Permission;
+import kv.api.pb.authpb.UserAddOptions;
+import kv.api.pb.etcdserverpb.AuthDisableRequest;
+import kv.api.pb.etcdserverpb.AuthEnableRequest;
+import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
+import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
+import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.Metadata;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestHeader;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.membershippb.ClusterVersionSetRequest;
+import kv.member.Member;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.ConfChanges;
+import kv.member.cluster.version.ApplyRules;
+import kv.member.cluster.version.Deviation;
+import kv.raft.model.EntryKind;
+import kv.simulation.checker.Rights;
+import kv.store.schema.MemberRow;
+import kv.store.wal.EncodedEntry;
+import kv.store.wal.Wal;
+import kv.store.wal.WalDirectory;
+import kv.store.wal.WalState;
+
+/// The past of a cluster under an older etcd, which has applied a transaction that 3.7.1 denies.
+/// The first members have received these entries from etcd, and assume its rules. Members that join
+/// later see no etcd, and must still get the same data. Stateless.
+final class Past {
+
+    private static final ApplyRules RULES = new ApplyRules(Set.of(Deviation.TXN_PUT_KEY_ONLY));
+    private static final String WRITER = "writer";
+    private static final ByteString KEY = ByteString.copyFromUtf8("past");
+    /// Begins at 1, and counts the changes of users and roles below.
+    private static final long AUTH_REVISION = 7;
+
+    private Past() {
+    }
+
+    /// Creates the log of one of the first members, unless it has one.
+    static void write(WalDirectory log, ClusterBootstrap bootstrap) {
+        if (log.holdsLog()) {
+            return;
+        }
+        List<EncodedEntry> entries = new ArrayList<>();
+        for (MemberRow member : bootstrap.members()) {
+            add(entries, EntryKind.CONF_CHANGE, ConfChanges.founding(member));
+        }
+        commands().forEach(
+                command -> add(entries, EntryKind.NORMAL, command.build().toByteArray()));
+        ByteString ids = Metadata.newBuilder().setNodeID(bootstrap.self().id())
+                .setClusterID(bootstrap.clusterId()).build().toByteString();
+        Wal.create(log, ids, entries, new WalState(1, 0, entries.size())).close();
+    }
+
+    /// Gives one of the first members the rules that it would assume beside that etcd.
+    static void assume(Member member) {
+        member.state().cluster().assume(RULES);
+    }
+
+    private static void add(List<EncodedEntry> entries, EntryKind kind, byte[] content) {
+        entries.add(EncodedEntry.of(entries.size() + 1, 1, kind.ordinal(), content));
+    }
+
+    /// A user who may write a key, but not read it, asks for its previous value.
+    private static List<InternalRaftRequest.Builder> commands() {
+        return List.of(
+                by(Rights.ROOT).setClusterVersionSet(
+                        ClusterVersionSetRequest.newBuilder().setVer("3.6.0")),
+                addUser(Rights.ROOT),
+                grantRole(Rights.ROOT),
+                addUser(WRITER),
+                by(Rights.ROOT).setAuthRoleAdd(AuthRoleAddRequest.newBuilder().setName(WRITER)),
+                grantRole(WRITER),
+                by(Rights.ROOT).setAuthRoleGrantPermission(AuthRoleGrantPermissionRequest
+                        .newBuilder().setName(WRITER).setPerm(Permission.newBuilder()
+                                .setPermType(Permission.Type.WRITE).setKey(KEY))),
+                by(Rights.ROOT).setAuthEnable(AuthEnableRequest.getDefaultInstance()),
+                by(WRITER).setTxn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder()
+                                .setKey(KEY).setValue(KEY).setPrevKv(true)))),
+                by(Rights.ROOT).setAuthDisable(AuthDisableRequest.getDefaultInstance()));
+    }
+
+    private static InternalRaftRequest.Builder addUser(String name) {
+        return by(Rights.ROOT).setAuthUserAdd(AuthUserAddRequest.newBuilder().setName(name)
+                .setOptions(UserAddOptions.newBuilder().setNoPassword(true)));
+    }
+
+    private static InternalRaftRequest.Builder grantRole(String name) {
+        return by(Rights.ROOT).setAuthUserGrantRole(
+                AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
+    }
+
+    private static InternalRaftRequest.Builder by(String user) {
+        return InternalRaftRequest.newBuilder().setHeader(
+                RequestHeader.newBuilder().setUsername(user).setAuthRevision(AUTH_REVISION));
+    }
+}
