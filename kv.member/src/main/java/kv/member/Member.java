@@ -213,7 +213,7 @@ public final class Member {
     private Origin origin(BackupConfig backup) {
         return new Origin(state.clusterId(), state.id(), Version.own(),
                 backup.retentionMs(), new ApplyInputs(config.timing().minLeaseTtlSeconds(),
-                        config.limits().maxLearners(), state.cluster().assumedRules().encode()));
+                        config.limits().maxLearners(), ""));
     }
 
     /// Announces this member's name and addresses to the cluster.

@@ -86,7 +86,7 @@ public final class MemberLoops {
         long catchUpEntries = config.member().catchUpEntries();
         Outputs outputs = new Outputs();
         RecoveredLog recoveredLog = state.recoveredLog();
-        LogTail tail = tail(recoveredLog, world);
+        LogTail tail = tail(state, world);
         RaftNode node = new RaftNode(raftConfig(recoveredLog.memberId(), timing, world), tail,
                 recoveredLog.applied().index());
         raft = new RaftLoop(node, tail, raftTiming(state, timing, catchUpEntries, world),
@@ -108,7 +108,8 @@ public final class MemberLoops {
                 state.engines()::retire, world.clock(), wakeups.engine());
         SnapshotInstall install = new SnapshotInstall(new SnapshotInstall.Parts(world.files(),
                 config.member().memberDirectory().resolve("snap"), state.engines(),
-                state.store(), apply, engine, retired, raft::tell, state.cluster()::lastingRules));
+                state.store(), apply, engine, retired, raft::tell,
+                state.cluster().standingRules()::forEtcd));
         MemberMetrics.bind(world.metrics(), install);
         outputs.install = install;
         outputs.wal = wal;
@@ -125,8 +126,9 @@ public final class MemberLoops {
                 links, TimeUnit.MILLISECONDS.toNanos(timing.electionMs()));
     }
 
-    private static LogTail tail(RecoveredLog recoveredLog, MemberEnvironment world) {
-        LogTail tail = recoveredLog.tail(world.limits().tailBytes());
+    private static LogTail tail(MemberState state, MemberEnvironment world) {
+        LogTail tail = state.recoveredLog().tail(world.limits().tailBytes());
+        tail.withhold(state.cluster().standingRules()::index);
         tail.limitBacklog(world.limits().backlogBytes());
         world.memory().measure(Share.LOG, tail::heldBytes);
         return tail;

@@ -116,10 +116,13 @@ public final class ThreadedMember implements RunningMember {
     /// Checks that this member can run beside the releases of etcd that the other members run.
     /// Called before [#start()].
     ///
+    /// @param converts whether this start converts a directory of etcd
     /// @throws kv.member.config.RefusedStart if it cannot
-    public void requireCompatiblePeers(ClusterBootstrap bootstrap) {
+    public void requireCompatiblePeers(ClusterBootstrap bootstrap, boolean converts) {
         if (bootstrap.joins()) {
             services.versions().agreement().join(bootstrap.others());
+        } else if (converts) {
+            services.versions().agreement().takeOver();
         }
         services.versions().agreement().requireCompatible();
     }

@@ -1,6 +1,5 @@
 package kv.member.cluster;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -11,7 +10,6 @@ import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.cluster.version.Deviation;
-import kv.member.cluster.version.EntryFields;
 import kv.member.log.Log;
 import kv.raft.model.ConfChange;
 import kv.store.mvcc.WriteTxn;
@@ -32,15 +30,13 @@ public final class Cluster {
     private static final PeerVersion FIRST_NAMED_STORAGE = new PeerVersion(3, 6);
 
     private final LearnerLimit learners;
+    private final StandingRules standing = new StandingRules();
     private volatile RefusedLearners refused;
     private volatile Membership membership;
     private volatile ClusterRows.Downgrade downgrade;
     private volatile String storageVersion;
     /// The list in the tables while it differs from the membership; otherwise null.
     private Membership misstored;
-    private volatile ApplyRules rules;
-    private boolean rulesSet;
-    private volatile ApplyRules assumed = ApplyRules.CURRENT;
     private Consumer<Membership> listener = changed -> { };
     private LongConsumer lateLearners = id -> { };
 
@@ -54,23 +50,7 @@ public final class Cluster {
         this.membership = read(stored);
         this.downgrade = downgrade(stored);
         this.storageVersion = storageVersion(stored);
-        readRules(stored);
-    }
-
-    /// At cluster version 3.4 the rules are always stored, except by kvd at level 0. The entries
-    /// that it has left in the log must get the results that it gave them.
-    private void readRules(TableRows stored) {
-        boolean at34 = ApplyRules.at(membership.version()).equals(ApplyRules.ETCD_34);
-        follow(stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES))
-                .map(row -> ApplyRules.decode(new String(row, StandardCharsets.US_ASCII)))
-                .orElse(at34 ? ApplyRules.CURRENT : ApplyRules.ETCD_34));
-    }
-
-    /// The rules of 3.4 stand for those of the cluster version. So they end with that version at
-    /// all members, whether or not a member has applied an entry that set them.
-    private void follow(ApplyRules given) {
-        rulesSet = !given.equals(ApplyRules.ETCD_34);
-        rules = rulesSet ? given : ApplyRules.at(membership.version());
+        standing.read(stored, membership.version());
     }
 
     /// Earlier releases of kvd stored etcd's member list as it came in a snapshot. Such a list is
@@ -105,7 +85,7 @@ public final class Cluster {
         membership = read(stored);
         downgrade = downgrade(stored);
         storageVersion = storageVersion(stored);
-        readRules(stored);
+        standing.read(stored, membership.version());
         listener.accept(membership);
     }
 
@@ -128,7 +108,12 @@ public final class Cluster {
 
     /// The rules by which the next entry is applied. Any thread.
     public ApplyRules rules() {
-        return rules;
+        return standing.inEffect();
+    }
+
+    /// Where these rules come from. Any thread.
+    public StandingRules standingRules() {
+        return standing;
     }
 
     /// The storage version, such as `3.7.0`. Any thread.
@@ -166,7 +151,7 @@ public final class Cluster {
             throw refusal;
         }
         if (decoded.change().steps().getFirst().kind() == ConfChange.Kind.UPDATE
-                && rules.has(Deviation.UPDATE_UNMARKS_LEARNER)) {
+                && rules().has(Deviation.UPDATE_UNMARKS_LEARNER)) {
             membership = membership.withUnmarked(List.of(id));
         }
         if (neededPlugin && !PeerUrls.needPlugin(membership)) {
@@ -194,9 +179,6 @@ public final class Cluster {
             writeConfState(txn);
             lateLearners.accept(id);
             listener.accept(membership);
-        }
-        if (rulesSet) {
-            storeRules(txn); // level 0 has stored none, and a snapshot must contain them
         }
     }
 
@@ -232,46 +214,12 @@ public final class Cluster {
         txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION),
                 ClusterRows.version(version));
         PeerVersion.parse(version).ifPresent(spoken -> storeInFormOf(spoken, txn));
-        if (!rulesSet) {
-            rules = ApplyRules.at(version);
-            if (rules.equals(ApplyRules.ETCD_34)) {
-                storeRules(txn);
-            } else if (!assumed.equals(ApplyRules.CURRENT) && after34(version)) {
-                applyRules(assumed, txn);
-            }
-        }
-    }
-
-    private static boolean after34(String version) {
-        return PeerVersion.parse(version).filter(one -> one.compareTo(EntryFields.ETCD_34) > 0)
-                .isPresent();
-    }
-
-    /// Sets the rules of a joining member for entries from before the first kvd member: those of
-    /// the etcd members, which have applied these entries. Called before any entry is applied.
-    public void assume(ApplyRules ofEtcd) {
-        assumed = ofEtcd;
-    }
-
-    /// The rules that [#assume] has set. Any thread.
-    public ApplyRules assumedRules() {
-        return assumed;
-    }
-
-    /// The rules that stay in effect after a snapshot of etcd, which contains none. Any thread.
-    public ApplyRules lastingRules() {
-        return membership.version().isEmpty() ? assumed : rules;
+        standing.applyVersion(version, txn);
     }
 
     /// Applies new rules. Unless they are those of 3.4, they outlast the cluster version.
     public void applyRules(ApplyRules agreed, WriteTxn txn) {
-        follow(agreed);
-        storeRules(txn);
-    }
-
-    private void storeRules(WriteTxn txn) {
-        txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES),
-                (rulesSet ? rules : ApplyRules.ETCD_34).row());
+        standing.set(agreed, membership.version(), txn);
     }
 
     /// Stores the storage version that etcd uses at this cluster version, so that an etcd of that

@@ -2,6 +2,7 @@ package kv.member.consensus;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import kv.raft.model.Entry;
 import kv.raft.model.InvariantError;
 import kv.raft.model.LogStorage;
@@ -36,6 +37,7 @@ public final class LogTail implements LogStorage {
     private final LoadedEntries loaded;
     private long applied;
     private long backlogBytes = Long.MAX_VALUE;
+    private LongSupplier withheld = () -> 0;
 
     /// Creates the log of a starting member.
     ///
@@ -195,6 +197,22 @@ public final class LogTail implements LogStorage {
     public void applied(long index) {
         applied = Math.max(applied, index);
         evict(index, limitBytes);
+        dropWithheld();
+    }
+
+    /// Hides the entries up to an index from the Raft core as soon as they are applied, so that it
+    /// sends a snapshot in their place. They stay in the segments.
+    public void withhold(LongSupplier lastIndex) {
+        withheld = lastIndex;
+        dropWithheld();
+    }
+
+    private void dropWithheld() {
+        long last = withheld.getAsLong();
+        if (last > terms.base() && last <= applied) {
+            // The sender of a snapshot takes the configuration from the state.
+            compact(new SnapshotMeta(last, term(last), snapshot.confState()));
+        }
     }
 
     /// Sets the size above which [#committed] removes entries. There is no limit by default.

@@ -38,13 +38,13 @@ final class LogReplay {
                 ApplyRules.CURRENT);
     }
 
-    /// @param assumed see [Cluster#assume]
+    /// @param assumed see [kv.member.cluster.StandingRules#assume]
     LogReplay(MvccStore store, LearnerLimit learners, ApplyRules assumed) {
         this.store = store;
         store.neverAwaitCompactions();
         TableRows tables = store.view().tables();
         Cluster cluster = new Cluster(tables, learners);
-        cluster.assume(assumed);
+        cluster.standingRules().assume(assumed);
         MetricRegistry none = MetricRegistry.none();
         RequestMeters meters = new RequestMeters(
                 Clock.SYSTEM, new KeyCounts(none), new SlowRequests(none, Long.MAX_VALUE));

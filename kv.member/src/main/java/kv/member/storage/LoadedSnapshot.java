@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
@@ -45,39 +47,54 @@ public final class LoadedSnapshot {
             database.check();
             Membership known = members.orElseGet(() -> MemberTables
                     .listed(TableRows.load(new BoltRows(database))).reconciled(at.confState()));
-            EngineLoader.load(database, engine, contents(database, known,
-                    new WalPosition(at.index(), at.term()), rules), loaded -> { });
+            Map<byte[], byte[]> cluster = clusterRows(database);
+            // At 3.4, an engine without this row would count as one that level 0 has written.
+            ApplyRules initial = ApplyRules.at(known.version()).equals(ApplyRules.ETCD_34)
+                    ? ApplyRules.BY_VERSION : rules;
+            if (!initial.equals(ApplyRules.CURRENT)) {
+                cluster.putIfAbsent(ClusterRows.key(ClusterRows.APPLY_RULES), initial.row());
+            }
+            EngineLoader.load(database, engine,
+                    contents(cluster, known, new WalPosition(at.index(), at.term())), _ -> { });
         } catch (BoltDamage | UnlistedMember | IllegalArgumentException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
         }
     }
 
-    /// The content of a database, with another position, other members and their cluster version.
-    /// The version in the file may be that of a later entry, or of a former cluster.
-    public static EngineLoader.Contents contents(
-            BoltFile database, Membership members, WalPosition at) {
-        return contents(database, members, at, ApplyRules.CURRENT);
+    /// The content of an etcd member's own database. etcd has applied the entries up to `at`, so
+    /// the rules count from there.
+    ///
+    /// @param logged the rules that its log has set by then, if it says so
+    public static EngineLoader.Contents takenOver(
+            BoltFile database, Membership members, WalPosition at, Optional<ApplyRules> logged) {
+        Map<byte[], byte[]> cluster = clusterRows(database);
+        byte[] rules = ClusterRows.key(ClusterRows.APPLY_RULES);
+        logged.ifPresent(set -> cluster.put(rules, set.row()));
+        cluster.putIfAbsent(rules, ApplyRules.BY_VERSION.row());
+        cluster.put(ClusterRows.key(ClusterRows.RULES_INDEX), MetaRows.number(at.index()));
+        return contents(cluster, members, at);
     }
 
-    private static EngineLoader.Contents contents(
-            BoltFile database, Membership members, WalPosition at, ApplyRules standing) {
-        List<Row> rows = new ArrayList<>();
+    /// The version in a file may be that of a later entry, or of a former cluster. Its index of the
+    /// rules belongs to another member's log.
+    private static Map<byte[], byte[]> clusterRows(BoltFile database) {
+        Map<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
         database.root().bucket(MetaRows.key(Table.CLUSTER.bucket())).ifPresent(
                 cluster -> cluster.forEach((key, value) -> {
-                    if (!Arrays.equals(key, ClusterRows.key(ClusterRows.CLUSTER_VERSION))) {
-                        rows.add(new Row(Table.CLUSTER, key, value));
-                    }
+                    rows.put(key, value);
                     return true;
                 }));
+        rows.remove(ClusterRows.key(ClusterRows.CLUSTER_VERSION));
+        rows.remove(ClusterRows.key(ClusterRows.RULES_INDEX));
+        return rows;
+    }
+
+    /// The content of a database, with another position, other members and their cluster version.
+    private static EngineLoader.Contents contents(
+            Map<byte[], byte[]> cluster, Membership members, WalPosition at) {
+        List<Row> rows = new ArrayList<>();
+        cluster.forEach((key, value) -> rows.add(new Row(Table.CLUSTER, key, value)));
         rows.addAll(MemberTables.rows(members));
-        byte[] rules = ClusterRows.key(ClusterRows.APPLY_RULES);
-        // At 3.4, an engine without this row would count as one that kvd at level 0 has written.
-        ApplyRules initial = ApplyRules.at(members.version()).equals(ApplyRules.ETCD_34)
-                ? ApplyRules.ETCD_34 : standing;
-        if (!initial.equals(ApplyRules.CURRENT)
-                && rows.stream().noneMatch(row -> Arrays.equals(row.key(), rules))) {
-            rows.add(new Row(Table.CLUSTER, rules, initial.row()));
-        }
         rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(at.index())));
         rows.add(meta(MetaRows.TERM, MetaRows.number(at.term())));
         return new EngineLoader.Contents(

@@ -47,6 +47,19 @@ class LogTailTest {
     }
 
     @Test
+    void hidesWithheldEntriesOnceTheyAreApplied() {
+        LogTail log = tail(NO_LIMIT, entry(4, 1), entry(5, 2), entry(6, 2));
+        log.withhold(() -> 5);
+        log.applied(4);
+        assertEquals(List.of(5L, 6L), indexes(log.entries(5, 7, NO_LIMIT)));
+
+        log.applied(6);
+        assertInstanceOf(LogStorage.Compacted.class, log.entries(5, 7, NO_LIMIT));
+        assertEquals(new SnapshotMeta(5, 2, ConfState.EMPTY), log.snapshot());
+        assertEquals(List.of(6L), indexes(log.entries(6, 7, NO_LIMIT)));
+    }
+
+    @Test
     void returnsEntriesUpToTheLimitButAtLeastOne() {
         LogTail log = tail(NO_LIMIT, entry(4, 1), entry(5, 1), entry(6, 1));
         long one = entry(4, 1).sizeBytes();

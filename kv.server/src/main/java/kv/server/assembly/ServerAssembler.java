@@ -191,7 +191,7 @@ final class ServerAssembler {
         ThreadedMember server =
                 assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
         backup.ifPresent(target -> server.backUpTo(target, Clock.SYSTEM));
-        server.requireCompatiblePeers(founding);
+        server.requireCompatiblePeers(founding, converts);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();
         }

@@ -11,6 +11,8 @@ public final class ClusterRows {
     public static final String DOWNGRADE = "downgrade";
     /// Key of the row with the rules by which kvd members apply entries. etcd ignores it.
     public static final String APPLY_RULES = "kvdApplyRules";
+    /// Key of the row with the index at which this member got these rules. etcd ignores it.
+    public static final String RULES_INDEX = "kvdRulesIndex";
 
     private ClusterRows() {
     }

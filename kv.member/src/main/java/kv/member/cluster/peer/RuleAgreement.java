@@ -36,7 +36,8 @@ public final class RuleAgreement {
     private final Proposer proposer;
     private final AtomicReference<String> warned = new AtomicReference<>("");
     private volatile boolean begun;
-    private volatile boolean joining;
+    /// Whether this is the first start of a member that joins, or takes over from etcd.
+    private volatile boolean first;
 
     /// @param features returns the features that are on
     /// @param converted returns whether this member has converted a directory of etcd
@@ -53,8 +54,14 @@ public final class RuleAgreement {
     /// Makes a member with an empty log apply the cluster's earlier entries as its etcd members
     /// do. Waits for their responses. Called on the starting thread, before the loops run.
     public void join(List<MemberRow> peers) {
-        joining = true;
-        cluster.assume(survey.askNewPeers(peers).join().rules(ApplyRules.CURRENT, ""));
+        first = true;
+        cluster.standingRules()
+                .assume(survey.askNewPeers(peers).join().rules(ApplyRules.CURRENT, ""));
+    }
+
+    /// Called on the starting thread if this start converts a directory of etcd.
+    public void takeOver() {
+        first = true;
     }
 
     /// Checks the stored state against the other members, and waits for their responses. Called on
@@ -68,8 +75,8 @@ public final class RuleAgreement {
     }
 
     private void requireCompatible(Programs programs) {
-        // A joining member has only assumed that its peers always ran their present releases.
-        ApplyRules followed = joining ? ApplyRules.CURRENT : cluster.rules();
+        // At a first start, nothing shows that the peers always ran their present releases.
+        ApplyRules followed = first ? ApplyRules.CURRENT : cluster.rules();
         programs.refusal(features.get(), followed).ifPresent(reason -> {
             throw RefusedStart.because("cannot run beside a member with this release of etcd",
                     reason).advise("do that, and start this member again; see docs/upgrades.md");
@@ -78,15 +85,22 @@ public final class RuleAgreement {
 
     /// Checks the state again after the log is replayed, and from then on follows the members.
     ///
+    /// Other rules than those of the cluster version are proposed even if they are in effect here,
+    /// because this member may only have assumed them. So no member keeps such rules to itself.
+    ///
     /// @return the command that must be applied before clients are served, if there is one; fails
     ///     with a [RefusedStart] as [#requireCompatible()] does
     public CompletableFuture<Optional<InternalRaftRequest.Builder>> begin() {
+        cluster.standingRules().assume(ApplyRules.CURRENT);
         return survey.ask().thenApply(programs -> {
             if (!converted.getAsBoolean()) {
                 requireCompatible(programs);
             }
             begun = true;
-            return change(programs);
+            ApplyRules standing = cluster.rules();
+            boolean usual = standing.equals(ApplyRules.at(cluster.membership().version()));
+            return change(programs)
+                    .or(() -> usual ? Optional.empty() : Optional.of(standing.command()));
         });
     }
 

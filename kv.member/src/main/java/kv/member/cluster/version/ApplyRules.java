@@ -15,7 +15,7 @@ import kv.transport.peer.PeerVersion;
 
 /// The deviations that kvd members follow when they apply entries, so that they decide as the etcd
 /// members do. They depend on the log alone: on the last entry that has set them or, if there is
-/// none or it has set [#ETCD_34], on the cluster version.
+/// none or it has set [#BY_VERSION], on the cluster version.
 ///
 /// @param deviations the deviations from the rules of etcd 3.7.1
 public record ApplyRules(Set<Deviation> deviations) {
@@ -25,6 +25,10 @@ public record ApplyRules(Set<Deviation> deviations) {
 
     /// The rules of etcd 3.4.23, the release in Debian.
     public static final ApplyRules ETCD_34 = of(Release.of("3.4.23"));
+
+    /// In an entry or a row, the rules of 3.4 stand for those of the cluster version. So they end
+    /// with that version at all members, whether or not a member has applied an entry with them.
+    public static final ApplyRules BY_VERSION = ETCD_34;
 
     /// The level of kvd from which members follow deviations.
     static final int LEVEL = 1;

@@ -5,7 +5,8 @@
 ///   understood, and in which releases it has a [Deviation].
 /// - [ApplyRules] are the deviations that the members currently follow. They are replicated state.
 /// - [Program] is what a member runs, and [Programs] what all of them run. This is local knowledge:
-///   it decides about proposals, and never about how an entry is applied.
+///   it decides about proposals. Only a member that joins beside etcd applies entries by it, see
+///   [kv.member.cluster.StandingRules#assume].
 ///
 /// Read [EntryFields] first.
 package kv.member.cluster.version;

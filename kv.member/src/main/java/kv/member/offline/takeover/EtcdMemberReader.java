@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import kv.member.cluster.Membership;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
+import kv.store.wal.EncodedEntry;
 import kv.store.wal.Wal;
 import kv.store.wal.WalContents;
 import kv.store.wal.WalDirectory;
@@ -42,8 +44,10 @@ final class EtcdMemberReader {
     /// @throws StoreRefusal if the files are damaged or do not fit together
     EtcdMember read(boolean running) throws IOException {
         DatabaseMark mark = DatabaseMark.of(files, snapDirectory.resolve("db"));
-        WalContents found = running ? Wal.inspectInUse(log, mark.index(), ReplayedMembers::concerns)
-                : Wal.inspect(log, mark.index(), ReplayedMembers::concerns);
+        Predicate<EncodedEntry> needed =
+                entry -> ReplayedMembers.concerns(entry) || LoggedRules.concerns(entry);
+        WalContents found = running ? Wal.inspectInUse(log, mark.index(), needed)
+                : Wal.inspect(log, mark.index(), needed);
         // The state record may be older than the database, because etcd does not always sync it.
         long committed = Math.max(found.state().commit(), mark.index());
         long index = Math.max(mark.index(),
@@ -54,7 +58,8 @@ final class EtcdMemberReader {
         var replayed = new ReplayedMembers(files, snapDirectory, log.path(), newest);
         Membership members = listed.isPresent() ? listed.get() : replayed.at(found, index);
         return new EtcdMember(newest.database(), new WalPosition(index, term(found, index)),
-                members, replayed.after(members, found, index), found.metadata());
+                members, replayed.after(members, found, index), found.metadata(),
+                LoggedRules.at(found, index));
     }
 
     private DatabaseMark received(DatabaseMark old, long index) throws IOException {

@@ -7,7 +7,6 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.log.Log;
-import kv.member.storage.LoadedSnapshot;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader;
@@ -127,9 +126,7 @@ public final class EtcdTakeover implements AutoCloseable {
             file.check();
             files.createDurably(place);
             try (StorageEngine engine = provider.open(place, options)) {
-                EngineLoader.load(file, engine,
-                        LoadedSnapshot.contents(file, member.members(), member.at()),
-                        progress::loaded);
+                EngineLoader.load(file, engine, member.contents(file), progress::loaded);
             }
             files.syncDirectory(place);
         } catch (BoltDamage damaged) {

@@ -10,7 +10,6 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.consensus.RecoveredLog;
 import kv.member.offline.TrialReplay;
-import kv.member.storage.LoadedSnapshot;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader.Contents;
 import kv.store.file.DataDirectory;
@@ -104,7 +103,7 @@ enum LogOrigin {
         }
         EtcdMember member = taken.get();
         try (BoltFile file = BoltFile.open(files, member.database())) {
-            var contents = LoadedSnapshot.contents(file, member.members(), member.at());
+            var contents = member.contents(file);
             return new TrialReplay(file, withRulesOf(engine, contents)).leadsTo(engine, entries);
         }
     }

@@ -26,9 +26,9 @@ import kv.store.schema.V2Document;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSource;
 
-/// Sends the current state to a member when the log no longer has the entries that it needs. The
-/// snapshot is at the newest applied entry, which may be newer than the index that the Raft core
-/// has requested. Any thread.
+/// Sends the current state to a member when the log no longer has the entries that it needs, or
+/// withholds them. The snapshot is at the newest applied entry, which may be newer than the index
+/// that the Raft core has requested. Any thread.
 public final class SnapshotSender {
 
     private static final Log LOG = Log.of(SnapshotSender.class);

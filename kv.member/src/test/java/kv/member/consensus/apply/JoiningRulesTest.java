@@ -9,6 +9,7 @@ import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.cluster.version.Deviation;
+import kv.raft.model.ConfChange;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class JoiningRulesTest {
     @Test
     void appliesThemAsItsPeersDoAlsoAfterARestart() {
         join("3.5.16");
-        assertTrue(world.cluster.lastingRules().has(Deviation.NESTED_TXN_UNCHECKED));
+        assertTrue(world.cluster.standingRules().forEtcd().has(Deviation.NESTED_TXN_UNCHECKED));
         world.setVersion("3.0.0");
         world.setVersion("3.4.0");
         assertEquals(ApplyRules.ETCD_34, world.cluster.rules());
@@ -43,5 +44,38 @@ class JoiningRulesTest {
         join("3.5.33");
         world.setVersion("3.5.0");
         assertEquals(ApplyRules.CURRENT, world.cluster.rules());
+    }
+
+    @Test
+    void writesWhatItHasAssumedToTheLog() {
+        join("3.5.16");
+        addBoth();
+        world.setVersion("3.5.0");
+        ApplyRules assumed = world.cluster.rules();
+        assertEquals(world.store.appliedIndex(), world.cluster.standingRules().index());
+
+        world.publish();
+        world.commit();
+        assertEquals(assumed, world.cluster.rules());
+        assertEquals(world.store.appliedIndex(), world.cluster.standingRules().index(),
+                "the last entry has set them");
+    }
+
+    /// The members that have not joined beside this etcd have no such assumption.
+    @Test
+    void assumesNothingOnceItHasCaughtUp() {
+        join("3.4.44");
+        addBoth();
+        world.setVersion("3.4.0");
+        world.publish();
+        world.commit();
+        world.apply(ApplyRules.BY_VERSION.command());
+        world.setVersion("3.7.0");
+        assertEquals(ApplyRules.CURRENT, world.cluster.rules());
+    }
+
+    private void addBoth() {
+        world.add(1, ConfChange.Kind.ADD_VOTER);
+        world.add(2, ConfChange.Kind.ADD_VOTER);
     }
 }

@@ -148,6 +148,17 @@ class OlderRulesTest {
     }
 
     @Test
+    void aTakeoverIsRefusedThereEvenIfItsLogHasTheRules() {
+        world.setVersion("3.5.0");
+        world.others = "3.5.16";
+        world.publish();
+        world.commit();
+        world.features.add(Deviation.Feature.USERS);
+        world.versions.agreement().takeOver();
+        assertThrows(RefusedStart.class, world.versions.agreement()::requireCompatible);
+    }
+
+    @Test
     void aMemberThatHasConvertedTheDirectoryOfEtcdIsNoLongerRefused() {
         world.setVersion("3.5.0");
         world.others = "3.5.16";

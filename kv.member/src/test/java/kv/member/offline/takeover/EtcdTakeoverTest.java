@@ -103,6 +103,7 @@ class EtcdTakeoverTest {
             assertEquals(golden.hash(hash.revision()).orElseThrow(), hash);
             Cluster cluster = new Cluster(TableRows.load(engine), new LearnerLimit(1));
             assertEquals(ApplyRules.at(cluster.membership().version()), cluster.rules());
+            assertEquals(Math.max(1, log.applied().index()), cluster.standingRules().index());
         }
     }
 

@@ -64,7 +64,7 @@ final class Past {
 
     /// Gives one of the first members the rules that it would assume beside that etcd.
     static void assume(Member member) {
-        member.state().cluster().assume(RULES);
+        member.state().cluster().standingRules().assume(RULES);
     }
 
     private static void add(List<EncodedEntry> entries, EntryKind kind, byte[] content) {

@@ -165,7 +165,7 @@ public enum Bug {
                 @Override
                 public void opened(Member member) {
                     if (++starts % 2 == 0) {
-                        member.state().cluster().assume(ApplyRules.CURRENT);
+                        member.state().cluster().standingRules().assume(ApplyRules.CURRENT);
                     }
                 }
             };

@@ -1,0 +1,45 @@
+package kv.member.offline.takeover;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.Optional;
+import kv.member.cluster.version.ApplyRules;
+import kv.member.consensus.command.CommandPayload;
+import kv.raft.model.EntryKind;
+import kv.store.wal.EncodedEntry;
+import kv.store.wal.WalContents;
+
+/// Finds the rules of apply that kvd members have set in the log of an etcd member. etcd has
+/// ignored these entries, so its database has no rules, or those of an old snapshot. Stateless.
+final class LoggedRules {
+
+    /// The first byte of a checkpoint of leases. The second is its length.
+    private static final byte CHECKPOINT = 0x5a;
+
+    private LoggedRules() {
+    }
+
+    /// Whether an entry may set rules: it is a checkpoint of no lease.
+    static boolean concerns(EncodedEntry entry) {
+        byte[] content = entry.content();
+        return entry.type() == EntryKind.NORMAL.ordinal() && content.length > 1
+                && content[0] == CHECKPOINT && content[1] == 0;
+    }
+
+    /// Returns the rules after an entry; empty if the log does not say.
+    ///
+    /// @param found content of the log, with all entries that [#concerns] accepts
+    static Optional<ApplyRules> at(WalContents found, long index) {
+        return found.entries().reversed().stream()
+                .filter(entry -> entry.index() <= index && concerns(entry)
+                        && ReplayedMembers.continuesAfter(found, entry.index()))
+                .flatMap(entry -> setBy(entry).stream()).findFirst();
+    }
+
+    private static Optional<ApplyRules> setBy(EncodedEntry entry) {
+        try {
+            return ApplyRules.setBy(CommandPayload.parse(entry.content()).request());
+        } catch (InvalidProtocolBufferException foreign) {
+            return Optional.empty(); // kvd has not written it
+        }
+    }
+}
