@@ -19,6 +19,8 @@
     <mods>${project.build.directory}/mods</mods>
     <!-- What the AOT caches are trained with: classes is enough for tests. See train.sh. -->
     <image.training>classes</image.training>
+    <!-- The exit code of an incomplete training, which only makes the image slower. 0 refuses it. -->
+    <image.incomplete>3</image.incomplete>
     <!-- Compressing takes long, and the size of the image does not matter to tests. -->
     <image.compression>zip-0</image.compression>
     <!-- With true, the build creates no AOT caches: it is faster, but the image starts more slowly. -->
@@ -355,10 +357,9 @@
                 <argument>${project.build.directory}/certificates</argument>
                 <argument>${image.training}</argument>
               </arguments>
-              <!-- An incomplete training only makes the image slower. CI does not accept it. -->
               <successCodes>
                 <successCode>0</successCode>
-                <successCode>3</successCode>
+                <successCode>${image.incomplete}</successCode>
               </successCodes>
             </configuration>
           </execution>
