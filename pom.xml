@@ -77,6 +77,11 @@
     <kvd.test.jvm></kvd.test.jvm>
     <!-- Test JVMs live for seconds. The C2 compiler would take half of the CPU without paying off. -->
     <kvd.test.compiler>-XX:TieredStopAtLevel=1</kvd.test.compiler>
+    <!--
+      The serial collector and huge pages save a sixth of the CPU time. Only Linux has the latter
+      option, and Java would warn if the system has turned it off.
+    -->
+    <kvd.test.memory>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kvd.test.memory>
     <kvd.test.forks>1</kvd.test.forks>
     <!-- The JUnit tag of tests that only the long build runs. -->
     <kvd.test.excluded>long</kvd.test.excluded>
@@ -458,7 +463,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx1g ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
+            <argLine>${kvd.test.memory} ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
             <excludedGroups>${kvd.test.excluded}</excludedGroups>
             <forkCount>${kvd.test.forks}</forkCount>
             <systemPropertyVariables>
@@ -473,7 +478,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx1g ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
+            <argLine>${kvd.test.memory} ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
             <excludedGroups>${kvd.test.excluded}</excludedGroups>
             <systemPropertyVariables>
               <kvd.root>${kvd.root}</kvd.root>

@@ -120,6 +120,8 @@
         <!-- The tests mostly wait for other processes, so three run in parallel. -->
         <configuration>
           <forkCount>3</forkCount>
+          <!-- In this order the last classes are short, so no core waits for a long one. -->
+          <runOrder>alphabetical</runOrder>
           <!-- The servers and shells live for seconds too, so they use the same compiler option. -->
           <environmentVariables>
             <KVD_JVM_OPTS>${kvd.test.compiler}</KVD_JVM_OPTS>

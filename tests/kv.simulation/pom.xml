@@ -17,7 +17,6 @@
   <properties>
     <!-- Each run uses one thread and no shared resources, so two test JVMs run in parallel. -->
     <kvd.test.forks>2</kvd.test.forks>
-    <kvd.test.jvm>-XX:+UseSerialGC</kvd.test.jvm>
   </properties>
 
   <!-- It has no module descriptor, because it uses packages that the modules do not export. -->

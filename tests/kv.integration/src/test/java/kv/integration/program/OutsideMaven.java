@@ -63,7 +63,8 @@ public final class OutsideMaven {
                 REPOSITORY.formatted(Path.of(System.getProperty("kvd.repository")).toUri())));
         Files.writeString(bin.resolve("mvn"), """
                 #!/bin/sh
-                exec flock '%3$s' '%1$s/bin/mvn' -B -ntp -gs '%2$s' '-Dmaven.repo.local=%3$s' "$@"
+                exec flock '%3$s' '%1$s/bin/mvn' -B -ntp -gs '%2$s' '-Dmaven.repo.local=%3$s' \\
+                    -DargLine=-XX:TieredStopAtLevel=1 "$@"
                 """.formatted(System.getProperty("kvd.maven"), settings, LOCAL));
         Files.setPosixFilePermissions(bin.resolve("mvn"),
                 PosixFilePermissions.fromString("rwx------"));

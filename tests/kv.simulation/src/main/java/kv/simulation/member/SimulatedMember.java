@@ -29,7 +29,6 @@ import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeap;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.wal.WalDirectory;
 
 /// A member in a simulated environment. The seed decides which of its loops runs next.
 final class SimulatedMember {
@@ -44,7 +43,8 @@ final class SimulatedMember {
     private final ManualClock clock = new ManualClock();
     private final ServerConfig config;
     private final ArrayDeque<Runnable> eventLoop = new ArrayDeque<>();
-    private long segmentBytes = WalDirectory.SEGMENT_BYTES;
+    /// Smaller than in production, because each start reads the zeros of the last segment.
+    private long segmentBytes = 1 << 20;
     private long unsavedBytes = Long.MAX_VALUE;
     private Member member;
     private List<Loop> loops;
