@@ -26,7 +26,6 @@ public final class LogTail implements LogStorage {
     private static final int FIRST_CAPACITY = 1024;
 
     private final InitialState initial;
-    private final long limitBytes;
     private final TermRuns terms;
     private long floor;
     private Entry[] ring = new Entry[FIRST_CAPACITY];
@@ -36,8 +35,12 @@ public final class LogTail implements LogStorage {
     private SnapshotMeta snapshot;
     private final LoadedEntries loaded;
     private long applied;
-    private long backlogBytes = Long.MAX_VALUE;
+    private Limits limits;
     private LongSupplier withheld = () -> 0;
+
+    /// The sizes above which applied entries, and committed ones, leave memory.
+    private record Limits(long appliedBytes, long backlogBytes) {
+    }
 
     /// Creates the log of a starting member.
     ///
@@ -48,7 +51,7 @@ public final class LogTail implements LogStorage {
     public LogTail(
             InitialState initial, SnapshotMeta base, List<Entry> entries, long limitBytes) {
         this.initial = initial;
-        this.limitBytes = limitBytes;
+        this.limits = new Limits(limitBytes, Long.MAX_VALUE);
         this.terms = new TermRuns(base.index(), base.term());
         this.floor = base.index() + 1;
         this.snapshot = base;
@@ -196,7 +199,7 @@ public final class LogTail implements LogStorage {
     /// Removes applied entries from memory while the limit is exceeded.
     public void applied(long index) {
         applied = Math.max(applied, index);
-        evict(index, limitBytes);
+        evict(index, limits.appliedBytes());
         dropWithheld();
     }
 
@@ -217,13 +220,13 @@ public final class LogTail implements LogStorage {
 
     /// Sets the size above which [#committed] removes entries. There is no limit by default.
     public void limitBacklog(long bytes) {
-        backlogBytes = bytes;
+        limits = new Limits(limits.appliedBytes(), bytes);
     }
 
     /// Removes committed entries from memory while too many wait to be applied. They are read from
     /// the segments when it is their turn.
     public void committed(long index) {
-        evict(index, backlogBytes);
+        evict(index, limits.backlogBytes());
     }
 
     private void evict(long index, long maxBytes) {
