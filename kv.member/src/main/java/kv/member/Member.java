@@ -220,6 +220,7 @@ public final class Member {
     ///
     /// @param ready completes when that is applied
     public void publish(CompletableFuture<Void> ready) {
+        ready.thenRun(services.growth()::replayed);
         new Publication(context, services.versions(), world.clock(), config.member().name(),
                 config.cluster().advertiseClient().stream().map(Object::toString).toList())
                 .begin(ready);

@@ -105,7 +105,7 @@ public final class MemberServices {
     private final MemberLoops loops;
     private final long timeoutNs;
     private final MemberSurvey survey;
-    private final DataRoom room;
+    private final DataGrowth growth;
     private final ServiceContext context;
     private final Gate gate;
     private final VersionMonitor versions;
@@ -128,11 +128,10 @@ public final class MemberServices {
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(config.timing().requestTimeoutMs());
         var kept = new KeptVersion(world.files(), config.member().dataDirectory(), OWN_VERSION);
         survey = newSurvey(kept);
-        var growth = new DataGrowth(state.id(), config.member().name(), state.store(),
+        growth = new DataGrowth(state.id(), config.member().name(), state.store(),
                 !state.engines().durable(), world.memory(), world.metrics());
-        room = growth.room();
-        survey.onResponses(all -> room.update(state.cluster().membership().members(), all));
-        context = newContext(pool, growth);
+        survey.onResponses(all -> room().update(state.cluster().membership().members(), all));
+        context = newContext(pool);
         gate = newGate();
         var agreement = new RuleAgreement(
                 survey, state.cluster(), this::features, kept::keepsFiles, context.proposer());
@@ -175,7 +174,7 @@ public final class MemberServices {
         guarded.put(CallOrigin.PROCESS, gate.guard(all, CallOrigin.PROCESS));
     }
 
-    private ServiceContext newContext(ReadPool pool, DataGrowth growth) {
+    private ServiceContext newContext(ReadPool pool) {
         Callers callers = newCallers();
         ProposalCheck check = growth.check(
                 new OldestMemberCheck(survey, state.cluster(), state.alarms(), state.store()::view),
@@ -234,9 +233,13 @@ public final class MemberServices {
     private Quota newQuota() {
         long configured = config.limits().quotaBytes();
         Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
-                () -> loops.engine().sizes().inUseBytes(), room::overfull,
+                () -> loops.engine().sizes().inUseBytes(), room()::overfull,
                 state.alarms(), context.proposer(), state.id());
-        state.alarms().onGrowth(made::applied);
+        state.alarms().onGrowth(costBytes -> {
+            if (growth.settled()) {
+                made.applied(costBytes);
+            }
+        });
         return made;
     }
 
@@ -307,7 +310,7 @@ public final class MemberServices {
         MvccStore store = state.store();
         return new MemberMaintenance(context,
                 new StatusReport(context, loops.raft(), loops.engine(), state.alarms(),
-                        quota.quotaBytes(), room::fault),
+                        quota.quotaBytes(), room()::fault),
                 leadership, snapshots,
                 new StateHashes(context, loops.apply(), store, MemberMetrics.hashes(world),
                         MemberMetrics.keyHashes(world)),
@@ -356,7 +359,11 @@ public final class MemberServices {
 
     /// How far the stored data may grow.
     public DataRoom room() {
-        return room;
+        return growth.room();
+    }
+
+    DataGrowth growth() {
+        return growth;
     }
 
     VersionMonitor versions() {

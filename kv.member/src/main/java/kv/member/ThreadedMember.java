@@ -222,7 +222,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public Program.Room room() {
-        return services.room().report();
+        return services.growth().report();
     }
 
     @Override

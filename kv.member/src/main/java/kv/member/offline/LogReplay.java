@@ -41,7 +41,6 @@ final class LogReplay {
     /// @param assumed see [kv.member.cluster.StandingRules#assume]
     LogReplay(MvccStore store, LearnerLimit learners, ApplyRules assumed) {
         this.store = store;
-        store.neverAwaitCompactions();
         TableRows tables = store.view().tables();
         Cluster cluster = new Cluster(tables, learners);
         cluster.standingRules().assume(assumed);
@@ -57,6 +56,13 @@ final class LogReplay {
     ///
     /// @throws kv.raft.model.InvariantError if this version cannot apply one of them
     void apply(List<EncodedEntry> entries) {
+        apply(entries, () -> { });
+    }
+
+    /// Like [#apply(List)].
+    ///
+    /// @param afterBatch runs whenever a batch of changes is committed
+    void apply(List<EncodedEntry> entries, Runnable afterBatch) {
         for (int i = 0; i < entries.size(); i += BATCH_ENTRIES) {
             List<EncodedEntry> some =
                     entries.subList(i, Math.min(entries.size(), i + BATCH_ENTRIES));
@@ -65,6 +71,7 @@ final class LogReplay {
                 loop.doWork(0);
                 store.seal();
                 store.committer().finishBatches(() -> Long.MAX_VALUE);
+                afterBatch.run();
             }
         }
     }

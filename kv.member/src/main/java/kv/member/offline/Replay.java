@@ -87,13 +87,16 @@ public final class Replay {
             // An entry makes at most one revision.
             int count = (int) Math.min(lastRevision - revision(),
                     Math.min(entries.size() - done, LogReplay.BATCH_ENTRIES));
-            log.apply(entries.subList(done, done + count));
+            log.apply(entries.subList(done, done + count), this::finishIfGrown);
             done += count;
-            if (store.footprint().neededBytes() >= Math.min(2 * compactedBytes, shareBytes)) {
-                finish();
-            }
         }
         return revision() < lastRevision;
+    }
+
+    private void finishIfGrown() {
+        if (store.footprint().neededBytes() >= Math.min(2 * compactedBytes, shareBytes)) {
+            finish();
+        }
     }
 
     /// Runs the collected compactions. The engine then has the rows of a member at [#index()] whose

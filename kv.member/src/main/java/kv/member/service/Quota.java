@@ -60,7 +60,7 @@ public final class Quota {
     }
 
     /// Raises the alarm if an applied command exceeds the quota or the memory. The command remains
-    /// applied, as on all members.
+    /// applied, as on all members. Not called in a replay or during a compaction.
     public void applied(long costBytes) {
         if (exceeds(costBytes)) {
             raise();

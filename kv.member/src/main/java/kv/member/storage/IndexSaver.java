@@ -105,9 +105,9 @@ public final class IndexSaver implements Loop {
     }
 
     /// Later compactions wait for the writing. They must not if the file has become useless, or if
-    /// the member needs the memory that they free. Called on the thread that writes.
+    /// they hurry. Called on the thread that writes.
     private boolean canceled(IndexCheckpoint state) {
-        return closed || passed(state) || compactedSince(state) && parts.store.exceedsShare();
+        return closed || passed(state) || compactedSince(state) && parts.store.compactionFirst();
     }
 
     private boolean begin(long nowNs) {

@@ -32,6 +32,7 @@ public final class CompactionPass {
     private int deletedRows;
     private long allDeletedRows;
     private OptionalLong pauseEndNs = OptionalLong.empty();
+    private volatile boolean hurries;
 
     /// A compaction to run.
     ///
@@ -136,12 +137,17 @@ public final class CompactionPass {
         }
     }
 
+    /// Sets whether the pass omits its pauses, because writes wait for its end. Any thread.
+    public void hurry(boolean now) {
+        hurries = now;
+    }
+
     void pauseUntil(long endNs) {
         pauseEndNs = OptionalLong.of(endNs);
     }
 
-    /// When the latest pause ends; empty if there has been none.
+    /// When the latest pause ends; empty if there has been none, or the pass hurries.
     OptionalLong pauseEndNs() {
-        return pauseEndNs;
+        return hurries ? OptionalLong.empty() : pauseEndNs;
     }
 }

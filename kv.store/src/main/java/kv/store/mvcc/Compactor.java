@@ -7,28 +7,37 @@ import kv.store.engine.CompactionPass;
 import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
+import kv.store.watch.WatchFeed;
 
 /// Removes compacted history, one compaction after the other: first from the index, in short slices
 /// between apply batches, then from the engine with a [CompactionPass]. Confined to kvd-apply.
 ///
 /// A compaction begins when the previous one has finished, when its revision is published, and when
-/// no reader has pinned an older revision. If a response with an older revision is being sent, the
-/// compaction waits for it for up to a minute.
+/// no reader has pinned an older revision. For responses and watchers that need older history, it
+/// waits until a minute after it was accepted. One that hurries does not wait for them, and makes
+/// no pauses.
 final class Compactor {
 
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long NOT_WAITING = Long.MIN_VALUE;
+    private static final int SLICE_LEAVES = 4;
 
     private final StoreState state;
     private final EngineCommitter committer;
     private final CompactionTimes times;
-    private final ArrayDeque<Order> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Accepted> waiting = new ArrayDeque<>();
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
     private Order current;
-    private long waitingSinceNs = NOT_WAITING;
-    private boolean pruned;
+    /// Null until the index is pruned.
+    private CompactionPass pass;
+    private volatile boolean unfinished;
     private byte[] next;
     private long prunedBytes;
+
+    /// A compaction that has not begun.
+    ///
+    /// @param patientUntilNs when it ends to wait for clients
+    private record Accepted(Order order, long patientUntilNs) {
+    }
 
     /// @param times receives the duration of each step
     Compactor(StoreState state, EngineCommitter committer, CompactionTimes times) {
@@ -54,7 +63,9 @@ final class Compactor {
     private CompletableFuture<Void> add(
             long revision, long previous, boolean hashed, long batchSequence) {
         newest = new CompletableFuture<>();
-        waiting.add(new Order(revision, previous, hashed, batchSequence, newest));
+        waiting.add(new Accepted(new Order(revision, previous, hashed, batchSequence, newest),
+                times.nowNs() + PATIENCE_NS));
+        unfinished = true;
         return newest;
     }
 
@@ -62,11 +73,11 @@ final class Compactor {
     /// The futures of the others are completed at once, so no client may wait for them.
     void merge() {
         while (waiting.size() > 1) {
-            Order skipped = waiting.remove();
-            Order later = waiting.remove();
+            Order skipped = waiting.remove().order();
+            Order later = waiting.remove().order();
             skipped.finished().complete(null);
-            waiting.addFirst(new Order(later.revision(), skipped.previous(), false,
-                    later.batchSequence(), later.finished()));
+            waiting.addFirst(new Accepted(new Order(later.revision(), skipped.previous(), false,
+                    later.batchSequence(), later.finished()), times.nowNs()));
         }
     }
 
@@ -80,9 +91,9 @@ final class Compactor {
         return current != null;
     }
 
-    /// Whether the running compaction or the next one will remove more from the index.
-    boolean hasMoreToPrune() {
-        return current != null && (!pruned || !waiting.isEmpty());
+    /// Whether a compaction was accepted and has not ended. Any thread.
+    boolean unfinished() {
+        return unfinished;
     }
 
     /// The heap that the running compaction has freed. A restart would need it again, because the
@@ -102,47 +113,42 @@ final class Compactor {
         if (current != null) {
             current.finished().complete(null);
         }
-        waiting.forEach(order -> order.finished().complete(null));
+        waiting.forEach(accepted -> accepted.order().finished().complete(null));
     }
 
     /// Removes compacted history from some leaves of the index.
     ///
     /// @param publishedRevision compact revision of the newest view
+    /// @param watch knows which history the watchers need
     /// @return whether there may be more to do, here or on kvd-engine
-    boolean slice(long publishedRevision, int leaves) {
-        if (current == null && !begin(publishedRevision)) {
+    boolean slice(long publishedRevision, WatchFeed watch, boolean hurry) {
+        if (current == null && !begin(publishedRevision, watch, hurry)) {
             return false;
         }
-        if (pruned) {
+        if (pass != null) {
+            pass.hurry(hurry);
             return ended();
         }
         long startNs = times.nowNs();
-        prune(leaves);
+        prune();
         times.pruned(startNs);
         return true;
     }
 
-    private boolean begin(long publishedRevision) {
-        Order order = waiting.peek();
-        if (order == null || order.revision() > publishedRevision
-                || waitsForClients(order.revision()) || !state.pins.raise(order.revision())) {
+    private boolean begin(long publishedRevision, WatchFeed watch, boolean hurry) {
+        Accepted first = waiting.peek();
+        if (first == null || first.order().revision() > publishedRevision) {
             return false;
         }
-        current = waiting.remove();
-        waitingSinceNs = NOT_WAITING;
-        pruned = false;
+        long revision = first.order().revision();
+        boolean patient = !hurry && times.nowNs() - first.patientUntilNs() < 0;
+        if (patient && (state.pins.keptBelow(revision) || watch.needsHistoryBelow(revision))
+                || !state.pins.raise(revision)) {
+            return false;
+        }
+        current = waiting.remove().order();
         next = new byte[0];
         return true;
-    }
-
-    private boolean waitsForClients(long revision) {
-        if (!state.pins.keptBelow(revision)) {
-            return false;
-        }
-        if (waitingSinceNs == NOT_WAITING) {
-            waitingSinceNs = times.nowNs();
-        }
-        return times.nowNs() - waitingSinceNs < PATIENCE_NS;
     }
 
     private boolean ended() {
@@ -150,20 +156,22 @@ final class Compactor {
             return false;
         }
         current = null;
+        pass = null;
         prunedBytes = 0;
-        return !waiting.isEmpty();
+        unfinished = !waiting.isEmpty();
+        return true;
     }
 
-    private void prune(int leaves) {
+    private void prune() {
         long beforeBytes = state.index.neededBytes();
-        for (int i = 0; i < leaves && next != null; i++) {
+        for (int i = 0; i < SLICE_LEAVES && next != null; i++) {
             next = state.index.compact(next, current.revision());
         }
         prunedBytes += beforeBytes - state.index.neededBytes();
-        pruned = next == null;
-        if (pruned) {
+        if (next == null) {
             sealBatch();
-            committer.add(new CompactionPass(current, state.index));
+            pass = new CompactionPass(current, state.index);
+            committer.add(pass);
         }
     }
 

@@ -34,14 +34,13 @@ import kv.store.watch.WatchFeed;
 /// ```
 ///
 /// While `batchFull()` is true, no entry may be applied until kvd-engine has caught up. kvd-engine
-/// runs [EngineCommitter#doWork]; every other thread reads [#view()].
+/// runs [EngineCommitter#doWork]; every other thread reads [#view()]. While `compactionFirst()` is
+/// true, no entry that adds data may be applied.
 ///
 /// Invariants: the revisions of changes have no gaps; a published view never changes; the engine
 /// contains exactly the effects of the entries up to its consistent index, apart from an
 /// [kv.store.rows.UnfinishedRevision].
 public final class MvccStore {
-
-    private static final int SLICE_LEAVES = 4;
 
     private final MvccOptions options;
     private final Headers headers;
@@ -49,7 +48,7 @@ public final class MvccStore {
     private final Supplier<ReadView> newest = this::readableView;
     private final LongEntry longEntry = new InLongEntry();
     private Consumer<BooleanSupplier> engineWait = this::commitUntil;
-    private boolean awaitsCompactions = true;
+    private volatile BooleanSupplier hurry = () -> false;
     private volatile EngineState state;
     private volatile ReadView view;
     private volatile Footprint footprint;
@@ -286,28 +285,29 @@ public final class MvccStore {
     /// @return whether there may be more to do, here or on kvd-engine
     public boolean compactSlice() {
         boolean running = state.compactor().running();
-        boolean more = state.compactor().slice(view.compactRevision(), SLICE_LEAVES);
+        boolean more = state.compactor().slice(view.compactRevision(), watch, compactionFirst());
         if (running || more) {
             footprint = state.measure();
         }
         return more;
     }
 
-    /// Whether the next entry should wait for [#compactSlice], because the data exceeds its share
-    /// and a compaction is about to free memory. A member that catches up would otherwise hold the
-    /// history that the others have removed beside all that they have stored since.
+    /// Sets when compactions come before new data and before the clients that need their history.
+    /// By default they never do.
+    ///
+    /// @param condition asked on any thread, while a compaction is unfinished
+    public void hurryCompactionsWhile(BooleanSupplier condition) {
+        hurry = condition;
+    }
+
+    /// Whether a compaction is unfinished and hurries, see [#hurryCompactionsWhile]. Any thread.
     public boolean compactionFirst() {
-        return awaitsCompactions && state.compactor().hasMoreToPrune() && exceedsShare();
+        return compacting() && hurry.getAsBoolean();
     }
 
-    /// Whether the data uses more than its share of the heap. Any thread.
-    public boolean exceedsShare() {
-        return footprint.usedBytes() > options.memory().bytes(Share.DATA);
-    }
-
-    /// Turns [#compactionFirst] off, for a caller that never deletes compacted rows.
-    public void neverAwaitCompactions() {
-        awaitsCompactions = false;
+    /// Whether the [#footprint] counts history that an accepted compaction will free. Any thread.
+    public boolean compacting() {
+        return state.compactor().unfinished();
     }
 
     /// Runs all accepted compactions to their end on this thread, in at most two passes over the
@@ -320,7 +320,7 @@ public final class MvccStore {
         publish();
     }
 
-    /// Whether a compaction cannot begin yet, usually because a reader needs its history.
+    /// Whether a compaction cannot begin yet, usually because a client needs its history.
     public boolean compactionWaits() {
         return state.compactor().waits();
     }

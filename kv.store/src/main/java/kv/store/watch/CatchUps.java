@@ -274,11 +274,13 @@ final class CatchUps {
         }
 
         private void take(Watcher watcher) {
-            long compactRevision = feed.reads().compactRevision();
-            if (watcher.next() < compactRevision) {
+            KeyReads reads = feed.reads();
+            long oldest = watcher.has(Flag.HOLDS_HISTORY)
+                    ? reads.pins().removedBelow() : reads.compactRevision();
+            if (watcher.next() < oldest) {
                 hub.cancel(watcher, WatchResponse.newBuilder()
                         .setHeader(hub.header(0))
-                        .setCompactRevision(compactRevision));
+                        .setCompactRevision(feed.reads().compactRevision()));
             } else if (fits(watcher)) {
                 watcher.enter(Watcher.State.CATCHING_UP);
                 watchers.add(watcher);

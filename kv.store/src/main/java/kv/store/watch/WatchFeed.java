@@ -103,6 +103,12 @@ public final class WatchFeed {
         return earliest;
     }
 
+    /// Whether a watcher needs history below a revision, and its client is not to blame. Any
+    /// thread.
+    public boolean needsHistoryBelow(long revision) {
+        return Arrays.stream(hubs.get()).anyMatch(hub -> hub.neededRevision() < revision);
+    }
+
     /// Sets the callback that wakes kvd-apply when a hub has set an earlier timer.
     public void onTimer(Runnable call) {
         timerCall = call;

@@ -37,6 +37,7 @@ public final class WatchHub {
     private final CatchUps catchUps;
     private final Timers timers;
     private long revision;
+    private volatile long neededRevision;
     private Pin pin;
     private int watchers;
     private int watchersWithPrev;
@@ -109,9 +110,20 @@ public final class WatchHub {
         timers.run(nowNs());
         more |= catchUps.run();
         catchUps.settleProgress();
+        showNeededRevision();
         if (more) {
             wake();
         }
+    }
+
+    /// The revision from which on this hub's watchers need the history: the one before their next
+    /// events, which has the previous pairs. It may be too low until the next turn. Any thread.
+    long neededRevision() {
+        return neededRevision;
+    }
+
+    private void showNeededRevision() {
+        neededRevision = Math.min(revision, table.held.lowest() - 1);
     }
 
     /// Delivers everything that was published before this call.
@@ -195,9 +207,24 @@ public final class WatchHub {
         return revision;
     }
 
+    /// Places a new watcher. One that starts below the compact revision holds no history, so it is
+    /// canceled even if the history is still there.
+    void admit(Watcher watcher) {
+        if (watcher.next() <= revision) {
+            // kvd-apply publishes a compaction and then reads the needed revision. The order here
+            // is the reverse, so one of the two sees the other.
+            watcher.stream().holdHistory(watcher);
+            showNeededRevision();
+            watcher.holdHistory(watcher.next() >= feed.reads().compactRevision());
+        }
+        place(watcher);
+        showNeededRevision();
+    }
+
     /// Makes a watcher synced, or behind if it has missed events.
     void place(Watcher watcher) {
         if (watcher.next() > revision) {
+            watcher.holdHistory(false);
             watcher.enter(Watcher.State.SYNCED);
             table.synced.add(watcher.slot());
             counts().settled(1);
@@ -209,6 +236,9 @@ public final class WatchHub {
 
     /// Called when a watcher could not accept a batch. It is now behind.
     void fallBehind(Watcher watcher) {
+        if (watcher.state() == Watcher.State.SYNCED) {
+            watcher.stream().holdHistory(watcher);
+        }
         withdraw(watcher);
         watcher.enter(Watcher.State.BEHIND);
         watcher.stream().fallBehind(watcher);
@@ -230,6 +260,7 @@ public final class WatchHub {
     /// @param reason the response to the client, which contains the reason; this method adds the
     ///     watch id
     void cancel(Watcher watcher, WatchResponse.Builder reason) {
+        watcher.holdHistory(false);
         watcher.enter(Watcher.State.CANCELED);
         counts().settled(1);
         watcher.stream().canceled(watcher, reason);
@@ -238,6 +269,8 @@ public final class WatchHub {
     /// Called before a watcher is removed from the table.
     void unregister(Watcher watcher) {
         withdraw(watcher);
+        watcher.holdHistory(false);
+        showNeededRevision();
         counts().watchers(-1);
         // `pin` can be null here: pin() delivers events while it replaces the pin, and a delivery
         // can end a stream.

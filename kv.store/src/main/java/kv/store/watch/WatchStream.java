@@ -103,7 +103,7 @@ public final class WatchStream {
             removeAll(); // a response has ended the stream, maybe before the watcher was added
             return;
         }
-        hub.place(watcher);
+        hub.admit(watcher);
         if (options.progress()) {
             times.reportProgress();
         }
@@ -382,7 +382,28 @@ public final class WatchStream {
         if (watcher != null && !watcher.gone() && watcher.state() != Watcher.State.CANCELED) {
             watcher.returnTo(response.events().events().firstRevision());
             hub.fallBehind(watcher);
+            watcher.holdHistory(false);
         }
+    }
+
+    /// Lets a watcher that falls behind hold its history, until the client proves to be slow.
+    void holdHistory(Watcher watcher) {
+        if (!watchers.anyBehind()) {
+            times.catchUpBegins();
+        }
+        watcher.holdHistory(true);
+    }
+
+    /// Called when the client has delayed the catch-up for too long.
+    void releaseHistory() {
+        for (var watcher = watchers.first(); watcher != null; watcher = watchers.after(watcher)) {
+            watcher.holdHistory(false);
+        }
+    }
+
+    /// Whether watchers are behind, and it is the client that keeps them from catching up.
+    boolean delayedByClient() {
+        return watchers.anyBehind() && !reply.ready();
     }
 
     /// Called when the server has canceled a watcher.
@@ -405,6 +426,9 @@ public final class WatchStream {
     ///
     /// @return whether it is queued
     boolean requestCatchUp() {
+        if (!closed && delayedByClient()) {
+            times.measureDelay();
+        }
         if (catchUpQueued || closed || !watchers.anyBehind() || !canCatchUp()) {
             return catchUpQueued;
         }

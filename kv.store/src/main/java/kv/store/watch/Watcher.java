@@ -44,7 +44,9 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
         /// It needs previous key-value pairs that are not in memory.
         FROM_DISK,
         /// It must catch up separately, because the events of its group were too large.
-        ALONE;
+        ALONE,
+        /// See [#holdHistory].
+        HOLDS_HISTORY;
 
         private int bit(boolean set) {
             return set ? 1 << STATE_BITS + ordinal() : 0;
@@ -114,8 +116,27 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
     }
 
     private void moveTo(long revision) {
-        if (!gone()) {
-            table.nextRevisions.set(slot, revision);
+        if (gone()) {
+            return;
+        }
+        if (has(Flag.HOLDS_HISTORY)) {
+            table.held.remove(next());
+            table.held.add(revision);
+        }
+        table.nextRevisions.set(slot, revision);
+    }
+
+    /// Sets whether the removal of compacted history waits for this watcher. It does from when the
+    /// watcher falls behind until it has caught up, or its client has proved to be slow.
+    void holdHistory(boolean holds) {
+        if (gone() || has(Flag.HOLDS_HISTORY) == holds) {
+            return;
+        }
+        set(Flag.HOLDS_HISTORY, holds);
+        if (holds) {
+            table.held.add(next());
+        } else {
+            table.held.remove(next());
         }
     }
 

@@ -12,6 +12,9 @@
 /// next revision is kept; [CatchUps] reads the missed events later. So no event is lost, and a slow
 /// client does not delay others. [kv.store.watch.event] encodes events.
 ///
+/// A compaction cancels only watchers of slow clients. For all others its removal of history waits:
+/// each hub shows kvd-apply the lowest revision that it needs ([HeldHistory]).
+///
 /// Watchers are rows of a [WatcherTable], not objects. [kv.store.watch.ranges] finds them by key.
 ///
 /// Memory limits for users' data on the heap:

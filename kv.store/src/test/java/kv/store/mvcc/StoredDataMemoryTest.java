@@ -167,14 +167,17 @@ class StoredDataMemoryTest {
         behind.apply(txn -> txn.put(PutRequest.newBuilder().setKey(ZERO).build()));
         behind.apply(txn -> txn.compact(store.view().revision()));
         long needed = store.footprint().neededBytes();
-        assertTrue(store.compactSlice() && store.compactionFirst());
+        assertFalse(store.compactionFirst());
+        store.hurryCompactionsWhile(() -> true);
+        assertTrue(store.compactionFirst() && store.compactSlice());
         while (store.compactSlice()) {
             assertEquals(needed, store.footprint().neededBytes());
         }
-        assertFalse(store.compactionFirst());
+        assertTrue(store.compactionFirst());
         while (store.committer().doWork(() -> Long.MAX_VALUE) > 0) {
             store.compactSlice();
         }
+        assertFalse(store.compactionFirst());
         assertTrue(store.footprint().neededBytes() < needed / 10);
     }
 }

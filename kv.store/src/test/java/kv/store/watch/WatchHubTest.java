@@ -155,12 +155,15 @@ class WatchHubTest {
     }
 
     @Test
-    void compactionCancelsOnlyWatchersBehindIt() {
+    void compactionCancelsOnlySlowWatchersBehindIt() {
         IntStream.range(0, 5).forEach(n -> world.put("a", "v"));
+        client.listen(0);
         stream.create(1, TestClient.options("a", "", 3));
         stream.create(2, TestClient.options("a", "", 4));
+        IntStream.range(0, 10).forEach(n -> world.pass(100));
         world.compact(4);
         world.settle();
+        client.listen(Integer.MAX_VALUE);
         world.run();
         WatchResponse canceled = client.received.stream()
                 .filter(WatchResponse::getCanceled).findFirst().orElseThrow();

@@ -34,7 +34,8 @@ import kv.store.mvcc.WriteTxn;
 /// publishes the new state, and then sends the responses.
 ///
 /// A turn applies a bounded number of entries, and ends when their changes fill a batch. While the
-/// storage engine is too far behind to take that batch, further entries stay queued.
+/// storage engine is too far behind to take that batch, further entries stay queued. So does an
+/// entry that adds data, while [MvccStore#compactionFirst] is true.
 public final class ApplyLoop implements Loop {
 
     private static final int MAX_ENTRIES = 1024;
@@ -52,6 +53,7 @@ public final class ApplyLoop implements Loop {
     private final Mailbox<Runnable> tasks;
     private final PendingResponses responses;
     private final ArrayDeque<ReadBatch> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> afterEntries = new ArrayDeque<>();
     private boolean unsealed;
     private long nextSealNs = Long.MAX_VALUE;
     private long nextCompactionNs = Long.MAX_VALUE;
@@ -117,13 +119,7 @@ public final class ApplyLoop implements Loop {
 
     /// Runs a task as soon as no committed entries are queued. Any thread.
     public void afterAll(Runnable task) {
-        run(() -> {
-            if (committed.isEmpty()) {
-                task.run();
-            } else {
-                afterAll(task);
-            }
-        });
+        run(() -> afterEntries.add(task));
     }
 
     /// Reloads the data that this loop keeps in memory, after a snapshot has replaced the store's
@@ -169,6 +165,9 @@ public final class ApplyLoop implements Loop {
     /// Runs the queued tasks. Then wakes kvd-engine, because a task may have requested a snapshot.
     private int runTasks() {
         int ran = tasks.drain(MAX_ENTRIES, Runnable::run);
+        for (; !afterEntries.isEmpty() && committed.isEmpty(); ran++) {
+            afterEntries.remove().run();
+        }
         if (ran > 0) {
             engine.wake();
         }
@@ -180,8 +179,9 @@ public final class ApplyLoop implements Loop {
             sealIfDue(nowNs); // kvd-engine was behind when the batch became full
         }
         int count = 0;
-        while (count < MAX_ENTRIES && !store.batchFull() && !store.compactionFirst()) {
-            Entry entry = committed.poll();
+        while (count < MAX_ENTRIES && !store.batchFull()) {
+            Entry entry =
+                    store.compactionFirst() ? committed.pollUnlessGrowing() : committed.poll();
             if (entry == null) {
                 break;
             }
@@ -289,7 +289,7 @@ public final class ApplyLoop implements Loop {
     }
 
     /// Removes a slice of compacted history from the index. After the last slice, kvd-engine
-    /// deletes it from storage. While a reader needs the history, tries again later.
+    /// deletes it from storage. While a client needs the history, tries again later.
     private int compact(long nowNs) {
         if (!store.compactSlice()) {
             nextCompactionNs = store.compactionWaits() ? nowNs + SEAL_CHECK_NS : Long.MAX_VALUE;

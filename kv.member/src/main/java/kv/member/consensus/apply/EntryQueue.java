@@ -1,8 +1,11 @@
 package kv.member.consensus.apply;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.consensus.command.CommandPayload;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
 import kv.raft.model.Entry;
@@ -13,6 +16,8 @@ final class EntryQueue {
 
     private final Mailbox<List<Entry>> lists;
     private Iterator<Entry> current = Collections.emptyIterator();
+    /// The next entry, if it is known to add data; otherwise null.
+    private Entry growing;
 
     EntryQueue(Wakeup wakeup) {
         lists = new Mailbox<>(wakeup);
@@ -23,11 +28,16 @@ final class EntryQueue {
     }
 
     boolean isEmpty() {
-        return !current.hasNext() && lists.isEmpty();
+        return growing == null && !current.hasNext() && lists.isEmpty();
     }
 
     /// Removes and returns the next entry; null if there is none.
     Entry poll() {
+        if (growing != null) {
+            Entry next = growing;
+            growing = null;
+            return next;
+        }
         while (!current.hasNext()) {
             List<Entry> next = lists.poll();
             if (next == null) {
@@ -37,5 +47,31 @@ final class EntryQueue {
             current = next.iterator();
         }
         return current.next();
+    }
+
+    /// Like [#poll], but null also if the next entry may add data.
+    Entry pollUnlessGrowing() {
+        if (growing != null) {
+            return null;
+        }
+        Entry next = poll();
+        if (next == null || !grows(next)) {
+            return next;
+        }
+        growing = next;
+        return null;
+    }
+
+    private static boolean grows(Entry entry) {
+        if (entry.kind().changesMembership()
+                || !(entry.payload() instanceof CommandPayload payload)) {
+            return false;
+        }
+        try {
+            InternalRaftRequest command = payload.request();
+            return CommandKind.of(command).alarmPolicy().growthBytes(command) > 0;
+        } catch (InvalidProtocolBufferException notApplied) {
+            return false; // the loop skips or reports it
+        }
     }
 }

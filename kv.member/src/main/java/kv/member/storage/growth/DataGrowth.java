@@ -3,6 +3,7 @@ package kv.member.storage.growth;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.cluster.version.Program;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.store.memory.MemberMemory;
@@ -11,6 +12,10 @@ import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.ReadView;
 
 /// Measures the heap that the stored data needs, and keeps it within the [DataRoom]. Any thread.
+///
+/// Admission holds only at the pace of the proposer, which may have finished a compaction before it
+/// admitted the next write. So compactions come first while this member replays entries after its
+/// start, and while its data needs more than its share.
 public final class DataGrowth {
 
     /// The objects of a row in an engine that keeps its rows in the heap.
@@ -20,6 +25,7 @@ public final class DataGrowth {
     private final boolean rowsInHeap;
     private final MemberMemory memory;
     private final DataRoom room;
+    private volatile boolean replaying = true;
 
     /// @param rowsInHeap whether the storage engine keeps its rows in the heap
     public DataGrowth(long selfId, String name, MvccStore store, boolean rowsInHeap,
@@ -29,6 +35,8 @@ public final class DataGrowth {
         this.memory = memory;
         room = new DataRoom(selfId, name, memory.plan(),
                 () -> store.footprint().neededBytes() + engineBytes());
+        long shareBytes = memory.bytes(Share.DATA);
+        store.hurryCompactionsWhile(() -> replaying || room.neededBytes() > shareBytes);
         memory.measure(Share.DATA, () -> store.footprint().usedBytes() + engineBytes());
         metrics.gauge("kvd_data_needed_bytes",
                 "The heap that the stored data needs, including the room to delete it.",
@@ -41,6 +49,24 @@ public final class DataGrowth {
     /// How far the data may grow.
     public DataRoom room() {
         return room;
+    }
+
+    /// Called when the member has applied a proposal that it made after its start.
+    public void replayed() {
+        replaying = false;
+    }
+
+    /// Whether the size of the data is a reason to act: it is not one of the past, and no
+    /// compaction is about to reduce it.
+    public boolean settled() {
+        return !replaying && !store.compacting();
+    }
+
+    /// What this member tells the others. While it has to catch up with their compactions, it tells
+    /// only its limit, or they would refuse writes for history that they have already removed.
+    public Program.Room report() {
+        Program.Room own = room.report();
+        return replaying || store.compactionFirst() ? new Program.Room(own.limitBytes(), 0) : own;
     }
 
     /// Creates the check of proposals that refuses growth, and then asks `next`.

@@ -75,7 +75,7 @@ public final class DataRoom {
         return smallest.bytes();
     }
 
-    /// What this member tells the others.
+    /// The limit and the count of this member.
     public Program.Room report() {
         return new Program.Room(ownLimitBytes, neededBytes());
     }

@@ -1,6 +1,7 @@
 package kv.member.consensus.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -88,6 +89,28 @@ class ApplyLoopTest {
             applyAllThatIsPossible();
         }
         assertEquals(ENTRIES, store.view().appliedIndex());
+    }
+
+    @Test
+    void onlyNewDataWaitsForACompactionThatHurries() {
+        store.hurryCompactionsWhile(() -> true);
+        var compaction = InternalRaftRequest.newBuilder();
+        compaction.getCompactionBuilder().setRevision(2);
+        var deletion = InternalRaftRequest.newBuilder();
+        deletion.getDeleteRangeBuilder().setKey(ByteString.copyFromUtf8("b"));
+        apply.apply(List.of(put(1),
+                new Entry(1, 2, EntryKind.NORMAL, CommandPayload.of(compaction.build())),
+                new Entry(1, 3, EntryKind.NORMAL, CommandPayload.of(deletion.build())), put(4)));
+        List<Long> afterAll = new ArrayList<>();
+        apply.afterAll(() -> afterAll.add(store.appliedIndex()));
+        applyAllThatIsPossible();
+        assertEquals(3, store.view().appliedIndex());
+
+        while (!store.compactions().isDone()) {
+            assertTrue(store.committer().doWork(() -> ENTRIES) > 0);
+        }
+        applyAllThatIsPossible();
+        assertEquals(List.of(4L), afterAll);
     }
 
     @Test
