@@ -18,6 +18,7 @@ import kv.raft.model.SnapshotMeta;
 import kv.simulation.world.World;
 import kv.store.mvcc.ReadView;
 import kv.store.range.RangeResult;
+import kv.store.range.ReadBudget;
 import kv.store.schema.MemberRow;
 
 /// Checks state machine safety. It records each committed entry when the first member applies it.
@@ -164,8 +165,9 @@ public final class CommittedLog {
     public void inspect(String member, ReadView view) {
         published(member, view);
         var expected = model.all(view.revision());
-        RangeResult found = view.range(RangeRequest.newBuilder()
-                .setKey(Keys.FIRST).setRangeEnd(Keys.FIRST).build());
+        RangeResult found = (RangeResult) view.answer(RangeRequest.newBuilder()
+                .setKey(Keys.FIRST).setRangeEnd(Keys.FIRST).build(),
+                Long.MAX_VALUE, ReadBudget.UNLIMITED);
         require(found.kvs().size() == expected.size(), () -> member + " holds "
                 + found.kvs().size() + " keys, not " + expected.size());
         found.kvs().forEach(kv -> {

@@ -23,8 +23,9 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 /// simulation's clients send. Confined to the simulation's thread.
 public final class Model {
 
-    private final TreeMap<ByteString, TreeMap<Long, Version>> keys =
-            new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+    /// Protobuf's comparator is slow for long keys that are equal.
+    private final TreeMap<ByteString, TreeMap<Long, Version>> keys = new TreeMap<>((a, b) ->
+            a.equals(b) ? 0 : ByteString.unsignedLexicographicalComparator().compare(a, b));
     private final List<Version> changes = new ArrayList<>();
     private final Map<Long, Set<ByteString>> leases = new HashMap<>();
     private final Set<ByteString> values = new HashSet<>();
@@ -166,8 +167,13 @@ public final class Model {
     }
 
     private void delete(DeleteRangeRequest request) {
-        if (at(request.getKey(), revision) != null) {
-            delete(request.getKey(), ++revision);
+        long next = revision + 1;
+        for (ByteString key : request.getRangeEnd().isEmpty() ? Set.of(request.getKey())
+                : keys.subMap(request.getKey(), request.getRangeEnd()).keySet()) {
+            if (at(key, next) != null) {
+                delete(key, next);
+                revision = next;
+            }
         }
     }
 

@@ -20,6 +20,7 @@ import kv.simulation.backup.FailingTarget;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
+import kv.store.memory.Share;
 import kv.store.schema.MemberRow;
 
 /// The machines of a run and their configuration. Confined to the simulation's thread.
@@ -55,17 +56,18 @@ final class Cluster {
         this.world = world;
         this.settings = settings;
         snapshotCount = 10 + world.random().nextInt(200);
-        catchUpEntries = 5 + world.random().nextInt(100);
+        // With little memory, members that were down replay the log instead of getting a snapshot.
+        catchUpEntries = (settings.smallMemory() ? 500 : 5) + world.random().nextInt(100);
         plant = settings.plant().get();
         int count = settings.members() + settings.spares();
         network = new SimulatedNetwork(world, count, plant::snapshot);
         int spread = world.random().nextInt(UNEVEN) == 0 ? MachineClock.SPREAD : 0;
-        checkers = Checkers.of(world, spread);
+        checkers = Checkers.of(world, spread, settings.memory().bytes(Share.DATA));
         corruption = new LogCorruption(this);
         target = settings.backup()
                 ? Optional.of(new FailingTarget(world, RETENTION_MS)) : Optional.empty();
         Machine.Shared shared = new Machine.Shared(network, checkers, plant,
-                limits(world.random().split()), corruption, spread, target);
+                limits(world.random().split()), corruption, spread, target, settings.memory());
         for (int number = 0; number < count; number++) {
             machines.add(new Machine(world, number, shared));
         }
@@ -166,6 +168,11 @@ final class Cluster {
                 Integer.toString(hasPast ? ALL_ENTRIES : catchUpEntries)));
         flags.addAll(List.of(more));
         flags.addAll(plant.flags());
+        if (settings.smallMemory()) {
+            // A compaction takes as long as the writing of many keys, as in a large store.
+            flags.addAll(
+                    List.of("--compaction-batch-limit=16", "--compaction-sleep-interval=20ms"));
+        }
         if (settings.backup()) {
             flags.addAll(List.of("--backup-url=simulated:/", "--backup-max-lag=2s",
                     "--backup-snapshot-interval=5s", "--backup-retention=" + RETENTION_MS + "ms"));

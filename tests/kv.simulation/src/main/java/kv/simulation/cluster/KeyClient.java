@@ -98,8 +98,8 @@ final class KeyClient {
 
     private ByteString value(String suffix) {
         String value = name + "." + requests + suffix;
-        return ByteString.copyFromUtf8(
-                random.nextInt(200) == 0 ? value + "-".repeat(LARGE_BYTES) : value);
+        boolean large = random.nextInt(200) == 0 && !cluster.settings().smallMemory();
+        return ByteString.copyFromUtf8(large ? value + "-".repeat(LARGE_BYTES) : value);
     }
 
     private static KvService kv(kv.api.service.Services services) {
@@ -195,7 +195,8 @@ final class KeyClient {
     private void compact(Machine machine, long mine) {
         long newest = checker.newest();
         CompactionRequest request = CompactionRequest.newBuilder()
-                .setRevision(Math.max(1, newest - random.nextInt(50))).build();
+                .setRevision(Math.max(1, newest - (random.nextInt(50) >> random.nextInt(8))))
+                .build();
         caller.call(machine, (services, call, reply) -> kv(services).compact(call, request, reply),
                 outcome(mine, (CompactionResponse answer) -> { }));
     }

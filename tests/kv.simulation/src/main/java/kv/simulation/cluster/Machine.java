@@ -57,6 +57,7 @@ final class Machine implements NetworkHost, Clock {
     private ServerConfig config;
     private ClusterBootstrap bootstrap;
     private Running running;
+    private CompletableFuture<Void> ready;
     private long life;
     private boolean hasPast;
 
@@ -69,9 +70,10 @@ final class Machine implements NetworkHost, Clock {
     /// @param corruption corrupts logs
     /// @param clockSpread maximum deviation of the clocks, per mille
     /// @param target where the members write their backup
+    /// @param memory the memory of each member
     record Shared(SimulatedNetwork network, Checkers checkers, PlantedBug plant,
             InternalLimits limits, LogCorruption corruption, int clockSpread,
-            Optional<FailingTarget> target) {
+            Optional<FailingTarget> target, MemoryPlan memory) {
     }
 
     /// A running member.
@@ -159,6 +161,11 @@ final class Machine implements NetworkHost, Clock {
         return running != null;
     }
 
+    /// Whether the member would serve clients, because it has replayed its log.
+    boolean ready() {
+        return up() && ready.isDone();
+    }
+
     @Override
     public long life() {
         return life;
@@ -236,7 +243,7 @@ final class Machine implements NetworkHost, Clock {
         Member member = Member.open(config, bootstrap, engines, new MemberEnvironment(disk, this,
                 elections::nextInt, MetricRegistry.none(), shared.network().of(number, clock::at),
                 new PlantedInterceptor(observer, shared.plant()), shared.limits(),
-                new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)), Map.of(),
+                new MemberMemory(shared.memory()), Map.of(),
                 Trace.Starter.NONE), wakeups, this::read);
         opened(member, observer);
         EventLoop loop = new EventLoop();
@@ -251,7 +258,8 @@ final class Machine implements NetworkHost, Clock {
         member.loops().peers().expulsion().thenRun(() ->
                 world.trace().add("m" + number + " learns that it was removed"));
         created.forEach(SimulatedThread::start);
-        member.publish(new CompletableFuture<>());
+        ready = new CompletableFuture<>();
+        member.publish(ready);
     }
 
     private WalDirectory log() {
@@ -268,6 +276,7 @@ final class Machine implements NetworkHost, Clock {
         }
         shared.plant().opened(member);
         observer.opened(member);
+        shared.checkers().memory().opened(number, member);
     }
 
     private BackupWriter backUp(Member member, FailingTarget target) {
@@ -314,6 +323,7 @@ final class Machine implements NetworkHost, Clock {
             turn.run();
             if (up()) {
                 running.observer().look(running.member());
+                shared.checkers().memory().look(number, running.member());
             }
         } catch (PowerLoss lost) {
             crash("loses power in the midst of a write");

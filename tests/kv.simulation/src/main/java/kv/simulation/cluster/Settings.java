@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import kv.simulation.plant.Bug;
 import kv.simulation.plant.PlantedBug;
+import kv.store.memory.MemoryPlan;
 
 /// Parameters of a run.
 ///
@@ -16,41 +17,51 @@ import kv.simulation.plant.PlantedBug;
 /// @param faults faults to inject in addition to those that the seed selects
 /// @param users whether authentication is turned on and off, and permissions change
 /// @param backup whether the members write a continuous backup to a failing target
+/// @param smallMemory whether the members have so little memory that a client fills it
 public record Settings(int members, int seconds, int spares, boolean restored,
         Supplier<PlantedBug> plant, List<FaultInjector.Kind> faults, boolean users,
-        boolean backup) {
+        boolean backup, boolean smallMemory) {
 
     /// Returns the default settings for a seed: three, five or seven members. One in four clusters
-    /// starts from a restored snapshot, and one in five has users.
+    /// starts from a restored snapshot, one in five has users, and one in six little memory.
     public static Settings of(long seed) {
         int[] sizes = {3, 3, 5, 3, 5, 7};
         return new Settings(sizes[Math.floorMod(seed, sizes.length)], 40, 2,
                 Math.floorMod(seed, 4) == 2, () -> PlantedBug.NONE, List.of(),
-                Math.floorMod(seed, 5) == 0, false);
+                Math.floorMod(seed, 5) == 0, false, Math.floorMod(seed, 6) == 1);
     }
 
-    /// Returns the same settings with a planted bug.
+    /// The memory of each member. A run must not depend on the heap of its JVM.
+    MemoryPlan memory() {
+        return new MemoryPlan(2L << 30, smallMemory ? 2L << 20 : 1L << 30, 1);
+    }
+
+    /// Returns the same settings with a planted bug. That of a replay needs little memory.
     public Settings with(Bug bug) {
-        return new Settings(members, seconds, spares, false, bug::plant, faults, false, backup);
+        return new Settings(members, seconds, spares, false, bug::plant, faults, false, backup,
+                smallMemory || bug == Bug.REPLAY_OVERTAKES_COMPACTION);
     }
 
     /// Returns the same settings with another number of members.
     public Settings withMembers(int count) {
-        return new Settings(count, seconds, spares, restored, plant, faults, users, backup);
+        return new Settings(count, seconds, spares, restored, plant, faults, users, backup,
+                smallMemory);
     }
 
     /// Returns the same settings with another duration.
     public Settings withSeconds(int length) {
-        return new Settings(members, length, spares, restored, plant, faults, users, backup);
+        return new Settings(members, length, spares, restored, plant, faults, users, backup,
+                smallMemory);
     }
 
     /// Returns the same settings with a continuous backup.
     Settings withBackup() {
-        return new Settings(members, seconds, spares, restored, plant, faults, users, true);
+        return new Settings(members, seconds, spares, restored, plant, faults, users, true, false);
     }
 
     /// Returns the same settings with additional faults.
     Settings withFaults(List<FaultInjector.Kind> kinds) {
-        return new Settings(members, seconds, spares, restored, plant, kinds, users, backup);
+        return new Settings(members, seconds, spares, restored, plant, kinds, users, backup,
+                smallMemory);
     }
 }

@@ -43,6 +43,7 @@ public final class Simulation {
     private final Administrator administrator;
     private final LeaseClient leases;
     private final ImpatientClient impatient;
+    private final Optional<FillingClient> filler;
     private final RightsClient rights;
     private final Optional<BackupChecker> backups;
     private final List<Integer> hashes = new ArrayList<>();
@@ -63,6 +64,8 @@ public final class Simulation {
         watchers.add(new WatchClient(cluster, "w0", ByteString.EMPTY));
         watchers.add(new WatchClient(cluster, "w1", ByteString.copyFromUtf8("k1")));
         watchers.add(new WatchClient(cluster, "w2", ByteString.copyFromUtf8("t0")));
+        cluster.machines().forEach(machine -> new PromptWatcher(cluster, machine));
+        filler = Optional.of(cluster).filter(_ -> settings.smallMemory()).map(FillingClient::new);
         leases = new LeaseClient(cluster);
         boolean replaces =
                 world.random().nextBoolean() || settings.restored() || cluster.hasPast();
@@ -101,6 +104,7 @@ public final class Simulation {
         cluster.target().ifPresent(FailingTarget::endFaults);
         runFor(CALM_NS);
         clients.forEach(KeyClient::stop);
+        filler.ifPresent(FillingClient::stop);
         leases.stop();
         impatient.stop();
         if (rights != null) {

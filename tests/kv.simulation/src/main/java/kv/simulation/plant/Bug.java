@@ -193,6 +193,22 @@ public enum Bug {
         }
     },
 
+    /// A member that replays its log adds data while a compaction is unfinished.
+    REPLAY_OVERTAKES_COMPACTION {
+        @Override
+        public PlantedBug plant() {
+            return new FixedHurry(false);
+        }
+    },
+
+    /// The removal of history never waits for watchers.
+    COMPACTION_OVERTAKES_WATCHER {
+        @Override
+        public PlantedBug plant() {
+            return new FixedHurry(true);
+        }
+    },
+
     /// A watcher is not informed when a compaction removes events that it has not received.
     EVENT_LOST_AT_COMPACTION {
         @Override

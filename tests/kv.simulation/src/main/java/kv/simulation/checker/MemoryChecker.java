@@ -1,0 +1,78 @@
+package kv.simulation.checker;
+
+import java.util.HashMap;
+import java.util.Map;
+import kv.api.pb.etcdserverpb.AlarmType;
+import kv.member.Member;
+import kv.simulation.world.World;
+import kv.store.mvcc.MvccStore;
+
+/// Checks the memory for data in runs whose clients never store more than fits.
+///
+/// - While a member applies what was committed before its start, it needs no more than the members
+///   that applied those entries first.
+/// - No member needs much more than its share, however far it is behind.
+/// - No member raises the alarm `NOSPACE`.
+///
+/// Confined to the simulation's thread.
+public final class MemoryChecker {
+
+    /// Members pack their keys differently, and count them only after a batch of entries. That may
+    /// make a difference of one part in this many of the share.
+    private static final int SLACK_SHARE = 8;
+
+    private final World world;
+    private final CommittedLog log;
+    private final long shareBytes;
+    private final Map<Integer, Replay> replays = new HashMap<>();
+    private final Map<Integer, Long> shortAtNs = new HashMap<>();
+    private long newestIndex;
+    private long originalBytes;
+
+    /// The entries that a member finds committed at its start.
+    ///
+    /// @param loadedBytes what the data needed that the member loaded from its disk
+    private record Replay(long lastIndex, long loadedBytes) {
+    }
+
+    /// @param shareBytes the memory for data of each member
+    public MemoryChecker(World world, CommittedLog log, long shareBytes) {
+        this.world = world;
+        this.log = log;
+        this.shareBytes = shareBytes;
+    }
+
+    /// Called when a member was opened from its disk.
+    public void opened(int machine, Member member) {
+        replays.put(machine,
+                new Replay(log.lastIndex(), member.state().store().footprint().neededBytes()));
+    }
+
+    /// Checks a member after each turn of one of its threads.
+    public void look(int machine, Member member) {
+        MvccStore store = member.state().store();
+        long index = store.view().appliedIndex();
+        long neededBytes = store.footprint().neededBytes();
+        Replay replay = replays.get(machine);
+        if (index > newestIndex) {
+            newestIndex = index;
+            originalBytes = Math.max(originalBytes, neededBytes);
+        }
+        if (neededBytes > shareBytes) {
+            shortAtNs.put(machine, world.timeline().elapsedNs());
+        }
+        long allowedBytes = index > replay.lastIndex() ? shareBytes
+                : Math.max(originalBytes, replay.loadedBytes());
+        world.invariants().require(neededBytes <= allowedBytes + shareBytes / SLACK_SHARE,
+                "memory of a replay", () -> "m" + machine + " needs " + neededBytes
+                        + " bytes after entry " + index + "; the original run needed "
+                        + originalBytes + ", and the share is " + shareBytes);
+        world.invariants().require(!member.state().alarms().raised(AlarmType.NOSPACE),
+                "memory of a replay", () -> "m" + machine + " has the alarm NOSPACE");
+    }
+
+    /// Whether the data of a member has needed more than its share since a time.
+    public boolean wasShort(int machine, long sinceNs) {
+        return shortAtNs.getOrDefault(machine, -1L) >= sinceNs;
+    }
+}

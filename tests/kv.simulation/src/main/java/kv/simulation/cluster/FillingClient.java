@@ -1,0 +1,135 @@
+package kv.simulation.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.KvService;
+import kv.api.service.Services;
+
+/// A client for members with little memory. Again and again it fills most of it with long,
+/// ascending keys, deletes them, and waits until a compaction has removed them. So the data always
+/// fits, but that of two rounds does not. Each request is repeated until it succeeds.
+final class FillingClient {
+
+    private static final int KEY_BYTES = 2_000;
+    private static final int KEYS_OF_PORTION = 6;
+    private static final int PORTIONS = 14;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long REST_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Cluster cluster;
+    private final SplittableRandom random;
+    private final Caller caller;
+    private int filled;
+    private int deleted;
+    private long attempts;
+    private boolean stopped;
+
+    FillingClient(Cluster cluster) {
+        this.cluster = cluster;
+        this.random = cluster.world().random().split();
+        this.caller = new Caller(cluster);
+        fill();
+    }
+
+    /// Makes the client send no more requests.
+    void stop() {
+        stopped = true;
+    }
+
+    private void fill() {
+        int portion = filled++;
+        repeat(PAUSE_NS, (services, call, reply) -> kv(services).txn(call, puts(portion), reply),
+                (TxnResponse _) -> {
+                    if (filled % PORTIONS == 0) {
+                        delete(REST_NS);
+                    } else {
+                        fill();
+                    }
+                });
+    }
+
+    private TxnRequest puts(int portion) {
+        SplittableRandom content = new SplittableRandom(portion);
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (int i = 0; i < KEYS_OF_PORTION; i++) {
+            byte[] rest = new byte[KEY_BYTES];
+            content.nextBytes(rest);
+            txn.addSuccessBuilder().getRequestPutBuilder()
+                    .setKey(start(portion).concat(ByteString.copyFrom(rest)))
+                    .setValue(ByteString.copyFromUtf8("fill." + random.nextLong()));
+        }
+        return txn.build();
+    }
+
+    private static ByteString start(int portion) {
+        return ByteString.copyFromUtf8("fill" + (1_000_000 + portion));
+    }
+
+    /// Deletes the oldest portion, and the earlier ones that a delayed attempt has written again.
+    private void delete(long pauseNs) {
+        DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
+                .setKey(start(0)).setRangeEnd(start(++deleted)).build();
+        repeat(pauseNs, (services, call, reply) -> kv(services).deleteRange(call, request, reply),
+                (DeleteRangeResponse _) -> {
+                    if (deleted == filled) {
+                        crashOneMachine();
+                        compact();
+                    } else {
+                        delete(PAUSE_NS);
+                    }
+                });
+    }
+
+    /// It usually returns after the next round, which it then has to replay behind the compaction.
+    private void crashOneMachine() {
+        Machine victim = cluster.anyUp(random);
+        if (victim != null && !stopped && cluster.up().size() >= cluster.settings().members()) {
+            victim.crash("loses power before a compaction");
+        }
+    }
+
+    private void compact() {
+        repeat(1, (services, call, reply) -> kv(services).compact(call,
+                CompactionRequest.newBuilder().setPhysical(true).setRevision(
+                        cluster.checkers().committedLog().model().revision()).build(), reply),
+                (CompactionResponse _) -> fill());
+    }
+
+    private static KvService kv(Services services) {
+        return services.find(KvService.class).orElseThrow();
+    }
+
+    private <M extends MessageLite> void repeat(
+            long pauseNs, Caller.Asking<M> request, Consumer<M> next) {
+        long mine = ++attempts;
+        Runnable again = () -> {
+            if (mine == attempts) {
+                repeat(PAUSE_NS, request, next);
+            }
+        };
+        cluster.world().timeline().after(random.nextLong(pauseNs), () -> {
+            Machine machine = cluster.anyUp(random);
+            if (stopped) {
+                return;
+            }
+            cluster.world().timeline().after(TIMEOUT_NS, again);
+            if (machine != null) {
+                caller.call(machine, request, new Caller.Outcome<>(answer -> {
+                    if (mine == attempts) {
+                        next.accept(answer);
+                    }
+                }, _ -> again.run()));
+            }
+        });
+    }
+}

@@ -1,0 +1,138 @@
+package kv.simulation.member;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.MemberLoops;
+import kv.member.consensus.command.CommandPayload;
+import kv.member.consensus.command.PendingProposal;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
+import kv.store.mvcc.MvccStore;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A member gets the log of another one, which has filled most of its memory, deleted all keys,
+/// finished a compaction and filled it again. This member's compactions are slow.
+class ReplayMemoryTest {
+
+    private static final MemoryPlan PLAN = new MemoryPlan(1L << 30, 4 << 20, 1);
+    private static final long SHARE_BYTES = PLAN.bytes(Share.DATA);
+    private static final int KEYS = 140;
+    private static final int KEY_BYTES = 4_000;
+    private static final int MAX_TURNS = 20_000;
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    private final SimulatedMember world = new SimulatedMember(1, "--election-timeout", "50000",
+            "--compaction-batch-limit", "4", "--compaction-sleep-interval", "1h");
+    private final Random random = new Random(1);
+    private long peakBytes;
+
+    @BeforeEach
+    void fillDeleteAndCompact() throws Exception {
+        world.start(new MemberMemory(PLAN));
+        world.awaitReady();
+        fill(KEYS);
+        await(() -> store().view().keyCount() == KEYS);
+        deleteAll();
+        var compaction = InternalRaftRequest.newBuilder();
+        compaction.getCompactionBuilder().setRevision(store().view().revision() + 1);
+        propose(compaction);
+        await(() -> store().view().compactRevision() > 0);
+        assertTrue(peakBytes > SHARE_BYTES / 3 * 2 && peakBytes < SHARE_BYTES);
+    }
+
+    @Test
+    void afterAStartItNeedsNoMoreThanTheOtherMember() throws Exception {
+        long originalBytes = peakBytes;
+        fill(KEYS);
+        crashBeforeApplyAndReplay();
+
+        assertEquals(KEYS, store().view().keyCount());
+        assertTrue(peakBytes < originalBytes + SHARE_BYTES / 16, peakBytes + " bytes");
+        assertNoAlarmFollows();
+    }
+
+    @Test
+    void aReplayRaisesNoAlarmForDataThatWasDeletedLater() throws Exception {
+        fill(2 * KEYS);
+        deleteAll();
+        crashBeforeApplyAndReplay();
+
+        assertTrue(peakBytes > SHARE_BYTES / 4 * 5);
+        assertNoAlarmFollows();
+    }
+
+    @Test
+    void whileItServesClientsWritesWaitOnlyWhenItsShareIsFull() {
+        fill(10);
+        await(() -> store().view().keyCount() == 10);
+        assertFalse(store().compactions().isDone());
+
+        fill(KEYS - 10);
+        await(() -> store().view().keyCount() == KEYS);
+        assertTrue(peakBytes < SHARE_BYTES / 16 * 17, peakBytes + " bytes");
+        assertNoAlarmFollows();
+    }
+
+    private void crashBeforeApplyAndReplay() throws Exception {
+        MemberLoops loops = world.member().loops();
+        int work;
+        do {
+            work = loops.raft().doWork(world.nowNs()) + loops.wal().doWork(world.nowNs());
+        } while (work > 0);
+        world.loseAndRestorePower();
+        world.start(new MemberMemory(PLAN));
+        await(world::isReady);
+    }
+
+    private void assertNoAlarmFollows() {
+        for (int turn = 0; turn < 200; turn++) {
+            world.turn();
+        }
+        assertEquals(List.of(), world.member().state().alarms().active());
+    }
+
+    private MvccStore store() {
+        return world.member().state().store();
+    }
+
+    private void fill(int keys) {
+        for (int i = 0; i < keys; i++) {
+            byte[] key = new byte[KEY_BYTES];
+            random.nextBytes(key);
+            var put = InternalRaftRequest.newBuilder();
+            put.getPutBuilder().setKey(ByteString.copyFrom(key));
+            propose(put);
+        }
+    }
+
+    private void deleteAll() {
+        var deletion = InternalRaftRequest.newBuilder();
+        deletion.getDeleteRangeBuilder().setKey(ZERO).setRangeEnd(ZERO);
+        propose(deletion);
+    }
+
+    /// Proposes without admission, as if another member had admitted the command.
+    private void propose(InternalRaftRequest.Builder command) {
+        command.getHeaderBuilder().setID(1);
+        world.member().loops().raft().propose(new PendingProposal(1,
+                CommandPayload.of(command.build()), world.nowNs(), Long.MAX_VALUE, Runnable::run,
+                PendingProposal.Waiter.NONE));
+    }
+
+    private void await(BooleanSupplier condition) {
+        for (int turn = 0; !condition.getAsBoolean(); turn++) {
+            assertTrue(turn < MAX_TURNS, "the member makes no progress");
+            world.turn();
+            peakBytes = Math.max(peakBytes, store().footprint().neededBytes());
+        }
+    }
+}
