@@ -9,10 +9,12 @@ module kv.plugin.backup.s3 {
     requires software.amazon.awssdk.services.s3;
 
     // In the image, the module above contains the whole SDK.
+    requires static software.amazon.awssdk.auth;
     requires static software.amazon.awssdk.awscore;
     requires static software.amazon.awssdk.core;
     requires static software.amazon.awssdk.http;
     requires static software.amazon.awssdk.http.urlconnection;
+    requires static software.amazon.awssdk.identity.spi;
     requires static software.amazon.awssdk.regions;
     requires static software.amazon.awssdk.utils;
 

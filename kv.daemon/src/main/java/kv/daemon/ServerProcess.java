@@ -75,7 +75,7 @@ final class ServerProcess implements Host {
     @Override
     public void configured(ServerConfig config, Runnable stop) {
         LogConfig log = config.log();
-        Logging.install(log, terminal);
+        Logging.installForServer(log, terminal);
         conversational = terminal && !log.format().equals(Optional.of(LogConfig.Format.JSON));
         if (config.process().locksMemory()) {
             MemoryLock.lock(System.getProperty("os.name"));

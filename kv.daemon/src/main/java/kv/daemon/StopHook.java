@@ -56,6 +56,7 @@ final class StopHook {
             close(server);
         });
         signal.ifPresent(SignalExit::by);
+        Logging.flush();
     }
 
     private void close(Running server) {

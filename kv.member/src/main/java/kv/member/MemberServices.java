@@ -87,6 +87,7 @@ import kv.member.service.maintenance.StatusReport;
 import kv.member.storage.growth.DataGrowth;
 import kv.member.storage.growth.DataRoom;
 import kv.member.storage.snapshot.SnapshotStreams;
+import kv.net.FileThreads;
 import kv.store.auth.AuthState;
 import kv.store.file.DataDirectory;
 import kv.store.mvcc.MvccStore;
@@ -220,7 +221,7 @@ public final class MemberServices {
     private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {
         var calls = new LocalCalls(state.id(),
                 new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::changed,
-                task -> Thread.ofVirtual().name("kvd-local-call").start(task));
+                FileThreads.parallel("kvd-local-call"));
         calls.add(LocalCall.members(state.cluster()::possibleMembers));
         calls.add(LocalCall.forRoot("clients", (_, _) -> gate.traffic().clients(watch.count())));
         calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slow()));

@@ -57,7 +57,8 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
             MvccStore store = MvccStore.open(engines.current(),
                     indexFile.read(found, world.memory().plan()), options(config, world), headers);
             if (forced) { // it writes to the log, so invalid options must be refused before
-                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0);
+                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0)
+                        .stopReloading();
             }
             return of(config, world, forced ? found.forced(bootstrap) : found, engines, store,
                     headers);

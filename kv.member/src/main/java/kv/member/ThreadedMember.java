@@ -335,6 +335,7 @@ public final class ThreadedMember implements RunningMember {
         engine.close();
         state.recoveredLog().wal().close(); // its loop may have failed, or never run
         reads.close();
+        state.tokens().stopReloading();
         member.leaveIndex(failure.isDone());
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
     }

@@ -23,6 +23,7 @@ import kv.api.spi.program.RemotePort;
 import kv.api.spi.program.ServiceRecord;
 import kv.member.config.Discovery;
 import kv.member.log.Log;
+import kv.member.log.Logging;
 import kv.net.Url;
 import kv.server.plugin.ProgramPlugins;
 import kv.store.memory.MemoryPlan;
@@ -114,6 +115,7 @@ final class HostedProgram implements ProgramHost, AutoCloseable {
         if (metrics == null) {
             metrics = add(plugins.metrics().get().stream().findFirst().orElseThrow(
                     () -> new ProgramRefusal("no plugin serves metrics")).create());
+            Logging.bind(metrics.registry());
         }
         return metrics;
     }

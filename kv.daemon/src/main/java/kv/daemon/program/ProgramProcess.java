@@ -72,7 +72,7 @@ public final class ProgramProcess {
     }
 
     private int serve(ProgramValues values, List<String> arguments) {
-        Logging.install(LOGGING, Terminal.onStandardError());
+        Logging.installForServer(LOGGING, Terminal.onStandardError());
         LOG.info("Running: ", "args", Secrets.inArguments(arguments));
         var notifier = new ServiceNotifier(environment);
         var host = new HostedProgram(plugins);
@@ -83,9 +83,8 @@ public final class ProgramProcess {
             notifier.ready();
             SystemdWatchdog.startWithoutReads(notifier, Clock.SYSTEM);
             return new CompletableFuture<Integer>().join();
-        } catch (ProgramRefusal e) {
-            err.println(e.getMessage());
-        } catch (UncheckedIOException e) {
+        } catch (ProgramRefusal | UncheckedIOException e) {
+            Logging.flush(); // the reason is the last line
             err.println(e.getMessage());
         }
         return 1;
@@ -100,5 +99,6 @@ public final class ProgramProcess {
         });
         host.close();
         signal.ifPresent(SignalExit::by);
+        Logging.flush();
     }
 }

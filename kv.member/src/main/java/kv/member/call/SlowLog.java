@@ -35,7 +35,7 @@ public final class SlowLog {
 
     void observe(TrackedUnary<?> call) {
         boolean slow = call.tookNs() > limitNs;
-        if (LOG.debugs() || slow && lines.takes(call.stages().sinceNs())) {
+        if (LOG.debugs() || slow && LOG.warns() && lines.takes(call.stages().sinceNs())) {
             write(slow ? Level.WARNING : Level.DEBUG, call);
         }
     }

@@ -15,7 +15,7 @@ import kv.member.config.RefusedStart;
 
 /// Writes to the systemd journal through the socket that it offers for the output of services. Each
 /// line is a record, which begins with its priority. While the journal does not accept records,
-/// they are written to standard error, as in etcd. Owned by the [RecordHandler].
+/// they are written to standard error, as in etcd. Owned by a [LogOutput].
 final class JournalStream extends OutputStream {
 
     /// The socket of the running journal.

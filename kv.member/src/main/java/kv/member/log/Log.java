@@ -37,6 +37,11 @@ public final class Log implements ProgramLog {
         return logger.isLoggable(Level.DEBUG);
     }
 
+    /// Whether warnings are written, for callers whose fields are expensive to compute.
+    public boolean warns() {
+        return logger.isLoggable(Level.WARNING);
+    }
+
     /// Logs details for troubleshooting.
     ///
     /// @param fields alternating names and values

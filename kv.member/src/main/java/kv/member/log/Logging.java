@@ -1,25 +1,20 @@
 package kv.member.log;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.LogConfig;
-import kv.member.config.LogRotation;
 import kv.member.config.RefusedStart;
 
 /// Configures java.util.logging for a process that kvd owns.
@@ -36,31 +31,58 @@ public final class Logging {
     private static final Set<Logger> PLUGINS = new CopyOnWriteArraySet<>();
 
     private static volatile RecordHandler handler;
+    private static volatile Optional<LogOutputs> outputs = Optional.empty();
     private static volatile boolean stopping;
 
     private Logging() {
     }
 
-    /// Sends all log records to the configured outputs. Replaces an earlier configuration.
+    /// Sends all log records to the configured outputs, on the threads that log them: for a process
+    /// that serves nobody. Replaces an earlier configuration.
     ///
     /// @param terminal the default format if none is configured: console format if true, else JSON
     /// @throws RefusedStart if an output cannot be opened
     public static void install(LogConfig config, boolean terminal) {
+        install(config, terminal, () -> Runnable::run);
+    }
+
+    private static void install(LogConfig config, boolean terminal, Supplier<Executor> threads) {
         LogConfig.Format standard =
                 terminal ? LogConfig.Format.CONSOLE : LogConfig.Format.JSON;
         RecordForm form = switch (config.format().orElse(standard)) {
             case JSON -> new JsonForm();
             case CONSOLE -> new ConsoleForm();
         };
-        List<OutputStream> outputs = new ArrayList<>();
-        config.outputs().forEach(output -> outputs.add(open(output, config.rotation())));
+        var opened = new LogOutputs(config, form, threads);
         LogManager.getLogManager().reset();
         Logger root = Logger.getLogger("");
-        handler = new RecordHandler(form, outputs);
+        outputs = Optional.of(opened);
+        handler = new RecordHandler(form, opened::write, opened::flush);
         root.addHandler(handler);
         root.setLevel(Level.WARNING);
         AUDIT.setLevel(Level.INFO);
         level(config.level());
+    }
+
+    /// Like [#install(LogConfig, boolean)], with a thread for each output, so that nobody who logs
+    /// waits for one. Other text for standard error takes the same way.
+    public static void installForServer(LogConfig config, boolean terminal) {
+        // The threads stay, so that the log also works when no new one can be created.
+        install(config, terminal, () -> Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name("kvd-log").factory()));
+        System.setErr(new PrintStream(outputs.orElseThrow().standardError(), false,
+                Charset.forName(System.getProperty("stderr.encoding"), StandardCharsets.UTF_8)));
+    }
+
+    /// Waits until the records so far are written, for at most two seconds. The JVM's shutdown does
+    /// that too, so only a shutdown hook needs it for its last records.
+    public static void flush() {
+        outputs.ifPresent(LogOutputs::flush);
+    }
+
+    /// Registers the number of records that each output has lost.
+    public static void bind(MetricRegistry metrics) {
+        outputs.ifPresent(opened -> opened.bind(metrics));
     }
 
     /// Keeps the records that follow in memory too, except those of level debug, until the result
@@ -68,7 +90,8 @@ public final class Logging {
     public static RecentRecords keep() {
         Logger source = installed() ? Logger.getLogger("") : OURS;
         var recent = new RecentRecords();
-        var keeper = new RecordHandler(new JsonForm(), List.of(recent));
+        var keeper =
+                new RecordHandler(new JsonForm(), line -> recent.write(line.bytes()), () -> { });
         keeper.setLevel(Level.INFO);
         source.addHandler(keeper);
         recent.onClose(() -> source.removeHandler(keeper));
@@ -124,32 +147,5 @@ public final class Logging {
         record.setLoggerName(logger);
         record.setParameters(new Object[] {fields});
         handler.publish(record);
-    }
-
-    private static OutputStream open(String output, Optional<LogRotation> rotation) {
-        return switch (output) {
-            case "stderr" -> new FileOutputStream(FileDescriptor.err);
-            case "stdout" -> new FileOutputStream(FileDescriptor.out);
-            case "systemd/journal" -> JournalStream.open(JournalStream.SOCKET);
-            default -> file(output, rotation);
-        };
-    }
-
-    private static OutputStream file(String output, Optional<LogRotation> rotation) {
-        try {
-            if (rotation.isPresent()) {
-                return new RotatingFile(
-                        Path.of(output), rotation.get(), InstantSource.system());
-            }
-            return Files.newOutputStream(
-                    Path.of(output), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            String reason = e instanceof NoSuchFileException
-                    ? "no such file or directory" : e.getMessage();
-            throw RefusedStart.because("failed to verify flags",
-                    "open sink \"" + output + "\": open " + output + ": " + reason)
-                    .advise("choose a file in an existing, writable directory, or omit "
-                            + "--log-outputs");
-        }
     }
 }

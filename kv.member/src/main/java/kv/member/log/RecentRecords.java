@@ -1,15 +1,12 @@
 package kv.member.log;
 
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/// Keeps the newest lines of the log in memory, for the console. Each write is one line.
-/// Thread-safe.
-public final class RecentRecords extends OutputStream {
+/// Keeps the newest lines of the log in memory, for the console. Thread-safe.
+public final class RecentRecords implements AutoCloseable {
 
     static final int MAX_BYTES = 2 << 20;
 
@@ -36,22 +33,12 @@ public final class RecentRecords extends OutputStream {
         return lines.stream().map(line -> new String(line, StandardCharsets.UTF_8)).toList();
     }
 
-    @Override
+    /// Adds a line.
     public synchronized void write(byte[] line) {
         lines.add(line);
         bytes += line.length;
         while (bytes > MAX_BYTES) {
             bytes -= lines.remove().length;
         }
-    }
-
-    @Override
-    public void write(byte[] content, int from, int length) {
-        write(Arrays.copyOfRange(content, from, from + length));
-    }
-
-    @Override
-    public void write(int single) {
-        write(new byte[] {(byte) single});
     }
 }

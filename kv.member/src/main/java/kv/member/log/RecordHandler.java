@@ -1,7 +1,5 @@
 package kv.member.log;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.logging.ErrorManager;
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -17,7 +15,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import kv.api.text.Secrets;
 
-/// Formats every record and writes it to each output with a single write call. Thread-safe.
+/// Formats every record on the thread that logs it, and passes the line on. Thread-safe.
 final class RecordHandler extends Handler {
 
     private static final String OURS = "kv.";
@@ -28,12 +26,15 @@ final class RecordHandler extends Handler {
             Set.of(Log.class.getName(), Logging.class.getName(), RecordHandler.class.getName());
 
     private final RecordForm form;
-    private final List<OutputStream> outputs;
+    private final Consumer<Line> outputs;
+    private final Runnable flush;
     private final SimpleFormatter messages = new SimpleFormatter();
 
-    RecordHandler(RecordForm form, List<OutputStream> outputs) {
+    /// @param flush waits, for a limited time, until the lines so far are written
+    RecordHandler(RecordForm form, Consumer<Line> outputs, Runnable flush) {
         this.form = form;
         this.outputs = outputs;
+        this.flush = flush;
     }
 
     @Override
@@ -42,25 +43,7 @@ final class RecordHandler extends Handler {
             return;
         }
         RecordForm.Entry entry = entry(record);
-        byte[] line = form.line(entry).getBytes(StandardCharsets.UTF_8);
-        synchronized (this) {
-            for (OutputStream output : outputs) {
-                try {
-                    write(output, entry.level(), line);
-                } catch (IOException e) {
-                    // A failed write to the log, for example because the disk is full, must not
-                    // stop the member.
-                    reportError(null, e, ErrorManager.WRITE_FAILURE);
-                }
-            }
-        }
-    }
-
-    private static void write(OutputStream output, String level, byte[] line) throws IOException {
-        if (output instanceof JournalStream journal) {
-            journal.level(level);
-        }
-        output.write(line);
+        outputs.accept(new Line(entry.level(), form.line(entry).getBytes(StandardCharsets.UTF_8)));
     }
 
     private RecordForm.Entry entry(LogRecord record) {
@@ -125,13 +108,13 @@ final class RecordHandler extends Handler {
 
     @Override
     public void flush() {
-        // Records are not buffered.
+        flush.run();
     }
 
-    /// Does nothing: java.util.logging closes its handlers at the start of a shutdown, but the rest
-    /// of the shutdown is logged too.
+    /// Only flushes: java.util.logging closes its handlers at the start of a shutdown, but the rest
+    /// of the shutdown is logged too. The outputs are closed when the process ends.
     @Override
     public void close() {
-        // The outputs are closed when the process ends.
+        flush();
     }
 }

@@ -3,8 +3,8 @@ package kv.member.log;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -13,8 +13,13 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 
 /// Formats requests for the log, as etcd does. Includes keys, but only the size of values, because
-/// more people can read the log than the data.
+/// more people can read the log than the data. Long keys and transactions are cut, so that the line
+/// for a large request costs no more than a few kilobytes.
 public final class RequestText {
+
+    private static final int MAX_KEY_BYTES = 1 << 10;
+    private static final int MAX_LIST_CHARS = 4 << 10;
+    private static final String MORE = "...";
 
     private RequestText() {
     }
@@ -69,12 +74,23 @@ public final class RequestText {
     }
 
     private static <T> String join(List<T> parts, Function<T, String> text) {
-        return parts.stream().map(text).collect(Collectors.joining(" "));
+        var joined = new StringJoiner(" ");
+        for (T part : parts) {
+            if (joined.length() > MAX_LIST_CHARS) {
+                return joined.add(MORE).toString();
+            }
+            joined.add(text.apply(part));
+        }
+        return joined.toString();
     }
 
     private static String keys(ByteString key, ByteString end) {
-        return "key:\"" + TextFormat.escapeBytes(key) + "\""
-                + (end.isEmpty() ? "" : " range_end:\"" + TextFormat.escapeBytes(end) + "\"");
+        return "key:" + quoted(key) + (end.isEmpty() ? "" : " range_end:" + quoted(end));
+    }
+
+    private static String quoted(ByteString key) {
+        return '"' + (key.size() <= MAX_KEY_BYTES ? TextFormat.escapeBytes(key)
+                : TextFormat.escapeBytes(key.substring(0, MAX_KEY_BYTES)) + MORE) + '"';
     }
 
     private static String number(String name, long value) {

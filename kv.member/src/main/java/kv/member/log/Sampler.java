@@ -2,24 +2,29 @@ package kv.member.log;
 
 import java.util.concurrent.TimeUnit;
 
-/// Bounds the lines of one message as etcd does: the first 100 in each second are written, and then
-/// every 100th. Any thread.
+/// Bounds the lines of one message, whatever the load: 100 at once, and then ten a second. Any
+/// thread.
 public final class Sampler {
-    private static final int FIRST = 100;
-    private static final int THEN_EVERY = 100;
-    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LINE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_CREDIT_NS = 100 * LINE_NS;
 
-    /// This object's lock guards both fields.
-    private long startNs;
-    private long count;
+    /// This object's lock guards all fields.
+    private boolean used;
+    private long lastNs;
+    /// The time that has passed and is not yet spent on lines.
+    private long creditNs = MAX_CREDIT_NS;
 
-    /// Counts a line, and returns whether to write it.
+    /// Returns whether to write a line. Ask before the line is formatted.
     public synchronized boolean takes(long nowNs) {
-        if (count == 0 || nowNs - startNs >= PERIOD_NS) {
-            startNs = nowNs;
-            count = 0;
+        if (!used || nowNs - lastNs > 0) {
+            creditNs = Math.min(MAX_CREDIT_NS, creditNs + (used ? nowNs - lastNs : 0));
+            lastNs = nowNs;
+            used = true;
         }
-        count++;
-        return count <= FIRST || (count - FIRST) % THEN_EVERY == 0;
+        if (creditNs < LINE_NS) {
+            return false;
+        }
+        creditNs -= LINE_NS;
+        return true;
     }
 }

@@ -1,9 +1,12 @@
 /// The server's log. Our code and all libraries log through java.util.logging; one handler writes
 /// the records in zap's formats, JSON or console, as etcd does.
 ///
-/// Read [Log], the API for server code, then [Logging] (configuration), [RecordHandler], the two
-/// [formats][RecordForm], [RotatingFile] and [JournalStream]. Other modules of kvd use
-/// [System.Logger]; their records have the same format, without fields.
+/// Read [Log], the API for server code, then [Logging] (configuration), [RecordHandler] and the
+/// two [formats][RecordForm]. Other modules of kvd use [System.Logger]; their records have the same
+/// format, without fields.
+///
+/// Each of the [LogOutputs], such as a [RotatingFile], a [NamedPipe] or the [JournalStream], is
+/// behind an [OutputQueue], which the audit uses too.
 ///
 /// In an application that starts a server, none of this is installed: the records go to its
 /// [System.Logger], with their fields at the end of the message.

@@ -23,7 +23,7 @@ class RecordFiltersTest {
         record.setParameters(new Object[] {
             new Fields(List.of("urls", List.of(URI.create(URL)), "error", failure), false)});
         record.setThrown(failure);
-        new RecordHandler(form, List.of(out)).publish(record);
+        new RecordHandler(form, line -> out.writeBytes(line.bytes()), () -> { }).publish(record);
         return out.toString(StandardCharsets.UTF_8);
     }
 

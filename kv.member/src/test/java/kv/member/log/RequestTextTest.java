@@ -3,6 +3,7 @@ package kv.member.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
+import java.util.Collections;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -31,5 +32,14 @@ class RequestTextTest {
                 + "compare:<> success:<request_put:<key:\"a\\\"b\" value_size:6 lease:7>>"
                 + " failure:<>>> failure:<request_range:<key:\"a\\\"b\" limit:3>>",
                 RequestText.of(outer));
+    }
+
+    @Test
+    void cutsLongKeysAndTransactions() {
+        RequestOp put = RequestOp.newBuilder().setRequestPut(
+                PUT.toBuilder().setKey(ByteString.copyFromUtf8("k".repeat(10_000)))).build();
+        String one = "request_put:<key:\"" + "k".repeat(1_024) + "...\" value_size:6 lease:7> ";
+        assertEquals("compare:<> success:<" + one.repeat(4) + "...> failure:<>", RequestText.of(
+                TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(128, put)).build()));
     }
 }

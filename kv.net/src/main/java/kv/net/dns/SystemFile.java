@@ -9,9 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import kv.net.FileThreads;
 
-/// A configuration file that is parsed again when it has changed. Thread-safe.
+/// A configuration file that is parsed again when it has changed. A virtual thread leaves the
+/// file calls to one of the [FileThreads]. Thread-safe.
 ///
 /// @param <T> the parsed content
 final class SystemFile<T> {
@@ -20,6 +25,7 @@ final class SystemFile<T> {
 
     private final Path path;
     private final Function<List<List<String>>, T> parser;
+    private final Executor reader = FileThreads.serial("kvd-names");
     private volatile Version<T> last;
 
     /// @param parser receives the words of each line, without comments and empty lines; no lines if
@@ -31,6 +37,28 @@ final class SystemFile<T> {
 
     /// @throws IOException if the file cannot be read now and never was
     T content() throws IOException {
+        if (!Thread.currentThread().isVirtual()) {
+            return read();
+        }
+        var content = new CompletableFuture<T>();
+        reader.execute(() -> {
+            try {
+                content.complete(read());
+            } catch (IOException | RuntimeException e) {
+                content.completeExceptionally(e);
+            }
+        });
+        try {
+            return content.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            }
+            throw e;
+        }
+    }
+
+    private T read() throws IOException {
         Version<T> known = last;
         try {
             var file = Files.readAttributes(path, BasicFileAttributes.class);

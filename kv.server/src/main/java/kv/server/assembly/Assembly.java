@@ -33,6 +33,7 @@ final class Assembly implements AutoCloseable {
             Part.ENGINE,
             Part.DATA_DIRECTORY,
             Part.AUTHENTICATORS,
+            Part.TLS,
             Part.METRICS,
             Part.EVENT_LOOPS,
             Part.PLUGINS);

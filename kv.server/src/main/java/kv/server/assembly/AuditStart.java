@@ -3,19 +3,22 @@ package kv.server.assembly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.concurrent.Semaphore;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.audit.AuditProvider;
 import kv.api.spi.plugin.PluginContext;
 import kv.member.ThreadedMember;
 import kv.member.call.audit.AuditFile;
-import kv.member.call.audit.AuditQueue;
 import kv.member.call.audit.AuditSearch;
 import kv.member.call.local.LocalCall;
 import kv.member.config.ProcessConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
+import kv.member.log.OutputQueue;
+import kv.net.FileThreads;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 
@@ -24,6 +27,8 @@ import kv.server.plugin.PluginCatalog;
 /// @param assembly closes them at shutdown
 record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
     private static final Log LOG = Log.of(AuditStart.class);
+    /// Half of root's own calls, so that searches in a file that hangs cannot keep out the others.
+    private static final int MAX_SEARCHES = 16;
 
     /// Finds a mistyped path before records are lost.
     ///
@@ -59,9 +64,19 @@ record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly)
         // etcd warns of unknown files beside `member`, and ignores those inside.
         Path file = audit.file().orElseGet(
                 () -> config.member().dataDirectory().resolve("member", "audit.log"));
-        AuditQueue queue = assembly.add(Part.AUDIT, member.audit().add("audit-file",
+        OutputQueue<?> queue = assembly.add(Part.AUDIT, member.audit().add("audit-file",
                 new AuditFile(file, audit.maxBytes(), InstantSource.system()),
-                task -> Thread.ofVirtual().name("kvd-audit").start(task)));
-        return (request, _) -> AuditSearch.answer(file, queue, request);
+                FileThreads.parallel("kvd-audit")));
+        var searches = new Semaphore(MAX_SEARCHES);
+        return (request, _) -> {
+            if (!searches.tryAcquire()) {
+                throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+            }
+            try {
+                return AuditSearch.answer(file, queue, request);
+            } finally {
+                searches.release();
+            }
+        };
     }
 }

@@ -15,7 +15,7 @@ final class BackupProbe {
     }
 
     static void start(BackupTarget target) {
-        Thread.ofVirtual().name("kvd-backup-probe").start(() -> {
+        Thread.ofPlatform().daemon().name("kvd-backup-probe").start(() -> {
             try {
                 target.list("", "", 1);
             } catch (IOException | RuntimeException failed) {

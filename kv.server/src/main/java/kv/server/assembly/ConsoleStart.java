@@ -126,7 +126,8 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
                 assembly.add(Part.CONSOLE, connect(plugins.client(), config, clientUrl));
         Optional<Supplier<SSLEngine>> tls =
                 config.listen().admin().stream().anyMatch(TlsPorts::secure)
-                        ? Optional.of(TlsPorts.console(config)) : Optional.empty();
+                        ? Optional.of(TlsPorts.console(config, one -> assembly.add(Part.TLS, one)))
+                        : Optional.empty();
         var own = new Self(assembly.add(Part.CONSOLE, log.get()), new PluginUse(plugins, config));
         for (URI url : config.listen().admin()) {
             ListenConfig.Console asked = config.listen().console();

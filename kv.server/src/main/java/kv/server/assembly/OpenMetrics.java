@@ -9,6 +9,7 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.metrics.Metrics;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
+import kv.member.log.Logging;
 import kv.server.plugin.PluginCatalog;
 import kv.server.telemetry.BasicMetrics;
 
@@ -27,6 +28,7 @@ record OpenMetrics(Optional<Metrics> plugin, MetricRegistry registry) {
                 .map(plugin -> assembly.add(Part.METRICS, plugin.provider().create()));
         MetricRegistry all = metrics.map(Metrics::registry).orElse(MetricRegistry.none());
         MetricRegistry registry = config.process().extensive() ? all : new BasicMetrics(all);
+        Logging.bind(registry);
         plugins.facilities().offer(registry);
         return new OpenMetrics(metrics, registry);
     }

@@ -8,6 +8,8 @@ enum Part {
     METRICS,
     /// The threads that serve all connections.
     EVENT_LOOPS,
+    /// The checks for changed certificates.
+    TLS,
     /// The listening sockets for other members.
     PEER_ADDRESSES,
     /// The open connections from other members.

@@ -46,7 +46,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
                 EventLoops.open(ServerAssembler.memoryPlan(config).threads()));
-        var tls = new TlsPorts(config);
+        TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         List<Listener> listeners = binding.clients("listen-client-urls", config.listen().client());
         var network = new NettyNetwork(loops, metrics.registry(),

@@ -111,7 +111,7 @@ final class ServerAssembler {
         metrics = OpenMetrics.open(config, plugins, assembly);
         memory = new MemberMemory(memoryPlan(config));
         EventLoops loops = assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threads()));
-        var tls = new TlsPorts(config);
+        TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         tls.bind(metrics.registry());
         binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         LOG.info("configuring peer listeners", "listen-peer-urls", config.listen().peer());
@@ -347,7 +347,8 @@ final class ServerAssembler {
     private Trace.Starter traces() {
         return config.process().tracing().<Trace.Starter>map(tracing ->
                 assembly.add(Part.METRICS, SpanExport.start(tracing, plugins.client()))
-                        .tracer(new SecureRandom()::nextLong)).orElse(Trace.Starter.NONE);
+                        .bind(registry()).tracer(new SecureRandom()::nextLong))
+                .orElse(Trace.Starter.NONE);
     }
 
     private void makeClientProtocols() {

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +30,7 @@ import kv.transport.tls.file.OwnCertificate;
 
 /// Loads the certificates that the configured URLs need, and gives each port its TLS settings.
 /// Confined to the main thread, except where noted.
-public final class TlsPorts {
+public final class TlsPorts implements AutoCloseable {
 
     private static final Log LOG = Log.of(TlsPorts.class);
 
@@ -37,6 +39,7 @@ public final class TlsPorts {
     private final PortSecurity peers;
     private final Optional<TlsContext> client;
     private final Optional<TlsContext> peer;
+    private final List<TlsContext> opened = new CopyOnWriteArrayList<>();
     private TlsContext toPeers;
 
     /// @throws RefusedStart if a certificate is missing or cannot be used
@@ -56,6 +59,8 @@ public final class TlsPorts {
                 .map(url -> "cannot listen on TLS for " + Url.of(url).authority()
                         + ": KeyFile and CertFile are not presented (--peer-cert-file,"
                         + " --peer-key-file)"));
+        client.ifPresent(opened::add);
+        peer.ifPresent(opened::add);
         if (client.isPresent() && !clients.caller().certificate()
                 .equals(clients.server().certificate())) {
             toClientPorts(); // etcd opens connections with this certificate, kvd only verifies it
@@ -106,14 +111,16 @@ public final class TlsPorts {
     /// Loads the certificate of the console. Without one of its own, the console has that of the
     /// client ports.
     ///
+    /// @param atStop gets what must be closed when the console stops
     /// @return creates the server side of each connection
     /// @throws RefusedStart if a file cannot be used
-    public static Supplier<SSLEngine> console(ServerConfig config) {
+    public static Supplier<SSLEngine> console(ServerConfig config, Consumer<AutoCloseable> atStop) {
         PortSecurity security =
                 certified("client", config.security().console(), config.listen().admin(), config);
         TlsContext context = open(security, missing(config.listen().admin(), "TLS key/cert"
                 + " (--admin-cert-file, --admin-key-file) must be provided for the console's url"
                 + " %s").findFirst()).orElseThrow();
+        atStop.accept(context::stopReloading);
         return () -> context.engine(security.asksCallers(), List.of("http/1.1"));
     }
 
@@ -163,7 +170,7 @@ public final class TlsPorts {
     public synchronized TlsContext toPeers() {
         if (toPeers == null) {
             try {
-                toPeers = TlsContext.forMember(peers.caller());
+                toPeers = kept(TlsContext.forMember(peers.caller()));
             } catch (BadTlsFile e) {
                 throw unusable(e);
             }
@@ -179,10 +186,21 @@ public final class TlsPorts {
         try {
             TlsSettings settings = clients.caller();
             return settings.certificate().isEmpty() && settings.authorities().isEmpty()
-                    ? toPeers() : TlsContext.forClient(settings);
+                    ? toPeers() : kept(TlsContext.forClient(settings));
         } catch (BadTlsFile e) {
             throw unusable(e);
         }
+    }
+
+    private TlsContext kept(TlsContext context) {
+        opened.add(context);
+        return context;
+    }
+
+    /// Ends the checks for changed files. Any thread.
+    @Override
+    public void close() {
+        opened.forEach(TlsContext::stopReloading);
     }
 
     /// TLS settings of a client or metrics URL; empty for a plain URL.

@@ -11,19 +11,21 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.ProcessConfig;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 
 /// Sends finished spans to the collector, on its own thread. As in OpenTelemetry's libraries, it
 /// sends them when there are 512, or after five seconds. A batch that fails for a temporary reason
-/// is repeated for about a minute. If the collector is too slow, spans are dropped.
+/// is repeated for about a minute. If the collector is too slow, spans are dropped and counted.
 public final class SpanExport implements AutoCloseable {
 
     private static final Log LOG = Log.of(SpanExport.class);
@@ -47,6 +49,7 @@ public final class SpanExport implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().daemon().name("kvd-tracing")
             .unstarted(this::run);
     private final int perMillion;
+    private final LongAdder lost = new LongAdder();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -74,8 +77,19 @@ public final class SpanExport implements AutoCloseable {
     ///
     /// @param chance returns random numbers; any thread may call it
     public Tracer tracer(LongSupplier chance) {
-        return new Tracer(perMillion, InstantSource.system(), chance,
-                span -> spans.offer(Optional.of(span)));
+        return new Tracer(perMillion, InstantSource.system(), chance, span -> {
+            if (!spans.offer(Optional.of(span))) {
+                lost.increment();
+            }
+        });
+    }
+
+    /// Registers the number of spans that have not reached the collector.
+    public SpanExport bind(MetricRegistry metrics) {
+        metrics.counter("kvd_trace_lost_spans_total",
+                "Spans that were dropped because the collector has failed or is too slow.",
+                Map.of(), lost::sum);
+        return this;
     }
 
     private void run() {
@@ -114,6 +128,7 @@ public final class SpanExport implements AutoCloseable {
             deliver(OtlpMessage.export(resource, batch));
         } catch (KvException | IllegalStateException e) {
             // The second exception means that #close has given up and closed the session.
+            lost.add(batch.size());
             LOG.warn("failed to send traces", "spans", batch.size(), "error", e);
         }
     }

@@ -18,6 +18,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLHandshakeException;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsProtocols;
@@ -25,6 +28,7 @@ import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.OwnCertificate;
 import kv.transport.tls.file.TlsFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that Java's HTTP client, which keeps its TLS context, uses replaced files.
@@ -52,6 +56,7 @@ class RenewedCertificatesTest {
     }
 
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void areUsedByTheHttpClient() throws Exception {
         List<TlsFile> own = certificate("server");
         Path trusted = Files.copy(certificate("other").getFirst().path(), directory.resolve("ca"));
@@ -68,7 +73,11 @@ class RenewedCertificatesTest {
                     URI.create("https://127.0.0.1:" + server.getLocalPort())).build();
             assertThrows(SSLHandshakeException.class,
                     () -> client.send(request, BodyHandlers.ofString()));
+            BooleanSupplier replaced = context.outdated();
             Files.copy(own.getFirst().path(), trusted, StandardCopyOption.REPLACE_EXISTING);
+            while (!replaced.getAsBoolean()) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
             assertEquals("hello", client.send(request, BodyHandlers.ofString()).body());
         }
     }

@@ -2,16 +2,21 @@ package kv.server.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.DoubleSupplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.ProcessConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -93,13 +98,22 @@ class SpanExportTest {
     @Test
     void continuesAfterAFailedBatch() {
         var collector = new Collector(new IllegalStateException("the session is closed"));
+        var lost = new ArrayList<DoubleSupplier>();
         try (SpanExport export = SpanExport.start(
                 new ProcessConfig.Tracing("127.0.0.1:4317", "etcd", "", 0), collector)) {
-            Tracer tracer = export.tracer(() -> 1);
+            Tracer tracer = export.bind(counters(lost)).tracer(() -> 1);
             for (int i = 0; i <= BATCH; i++) {
                 tracer.begin(Span.Scope.EXECUTION, "put", "01", "").end();
             }
         }
         assertEquals(2, collector.calls.get());
+        assertEquals(BATCH, lost.getFirst().getAsDouble());
+    }
+
+    /// A registry that collects the sources of counters.
+    private static MetricRegistry counters(List<DoubleSupplier> sources) {
+        return (MetricRegistry) Proxy.newProxyInstance(MetricRegistry.class.getClassLoader(),
+                new Class<?>[] {MetricRegistry.class},
+                (_, _, arguments) -> sources.add((DoubleSupplier) arguments[3]));
     }
 }

@@ -36,7 +36,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     private final InstantSource clock;
     private final AtomicReference<Instant> firstExpiry = new AtomicReference<>(Instant.MAX);
 
-    /// Read once, at the first handshake that needs them.
+    /// Read once, for the first context that needs them.
     private static final class OfSystem {
         static final Authorities AUTHORITIES = new Authorities(
                 Certificates.ofSystem(System.getenv()),
@@ -51,6 +51,10 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         this.clock = clock;
     }
 
+    static Authorities systemAuthorities() {
+        return OfSystem.AUTHORITIES;
+    }
+
     /// Whether a chain that was accepted has expired since.
     boolean outlived() {
         return clock.instant().isAfter(firstExpiry.get());
@@ -58,7 +62,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
     private void check(Purpose purpose, X509Certificate... chain) throws Refusal {
         List<X509Certificate> path = ChainSearch.verify(List.of(chain),
-                authorities.orElseGet(() -> OfSystem.AUTHORITIES),
+                authorities.orElseGet(CheckedTrust::systemAuthorities),
                 new ChainRules(purpose, clock.instant()));
         checkAllowed(chain[0]);
         for (X509Certificate certificate : path) {

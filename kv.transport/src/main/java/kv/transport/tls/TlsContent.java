@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kv.transport.tls.chain.ChainRules;
-import kv.transport.tls.file.BadTlsFile;
-import kv.transport.tls.file.Certificates;
-import kv.transport.tls.file.TlsFile;
 import kv.transport.tls.file.TlsIdentity;
 
 /// The content of the files of one side.
@@ -19,49 +16,6 @@ import kv.transport.tls.file.TlsIdentity;
 /// @param revoked serial numbers
 record TlsContent(Optional<TlsIdentity> identity, List<X509Certificate> authorities,
         Set<BigInteger> revoked) {
-
-    static final TlsContent NONE = new TlsContent(Optional.empty(), List.of(), Set.of());
-
-    @FunctionalInterface
-    private interface Part<T> {
-        T read() throws BadTlsFile;
-    }
-
-    /// Reads the files. Each of the three parts that cannot be read stays as it is here, so a
-    /// revocation does not wait for a missing key.
-    ///
-    /// @param failures gets the reason for each such part
-    TlsContent reread(TlsSettings settings, List<BadTlsFile> failures) {
-        return new TlsContent(
-                read(() -> identity(settings), identity, failures),
-                settings.authorities().map(
-                        file -> read(() -> Certificates.read(file), authorities, failures))
-                        .orElse(List.of()),
-                settings.revoked().map(
-                        file -> read(() -> Certificates.revoked(file), revoked, failures))
-                        .orElse(Set.of()));
-    }
-
-    private static <T> T read(Part<T> part, T previous, List<BadTlsFile> failures) {
-        try {
-            return part.read();
-        } catch (BadTlsFile e) {
-            failures.add(e);
-            return previous;
-        }
-    }
-
-    private static Optional<TlsIdentity> identity(TlsSettings settings) throws BadTlsFile {
-        Optional<TlsFile> certificate = settings.certificate();
-        Optional<TlsFile> key = settings.key();
-        if (certificate.isPresent() != key.isPresent()) {
-            throw new BadTlsFile(certificate.or(() -> key).orElseThrow(), certificate.isPresent()
-                    ? "no key file is set for this certificate"
-                    : "no certificate file is set for this key");
-        }
-        return certificate.isEmpty() ? Optional.empty()
-                : Optional.of(TlsIdentity.read(certificate.get(), key.orElseThrow()));
-    }
 
     /// Our certificate and its issuers; empty if none is configured.
     List<X509Certificate> chain() {

@@ -2,14 +2,11 @@ package kv.transport.tls;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslHandler;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,26 +19,24 @@ import kv.transport.tls.chain.Purpose;
 import kv.transport.tls.file.BadTlsFile;
 
 /// Creates the TLS handler of each new connection from the current content of the files. A replaced
-/// file takes effect with the next handshake, and older sessions cannot be resumed. If a new file
-/// cannot be used, for example because the certificate was replaced and its key not yet, a warning
-/// is logged and its previous content stays in use. Any thread.
+/// file takes effect within a second, and older sessions cannot be resumed. If a new file cannot be
+/// used, for example because the certificate was replaced and its key not yet, a warning is logged
+/// and its previous content stays in use. Only the creation of a context waits for files. Any
+/// thread.
 ///
 /// A session is resumed without a look at its certificates. So all sessions also end as soon as
 /// the chain of one of them has expired.
 public final class TlsContext {
 
     private static final System.Logger LOG = System.getLogger(TlsContext.class.getName());
-    /// The attributes that show whether a file has changed. They contain the inode's change time:
-    /// unlike the modification time, it cannot be preserved by a copy, and it also changes with the
-    /// permissions.
-    private static final String FILE_STATE = "unix:ctime,ino,size";
 
     private final TlsSettings settings;
     private final boolean server;
     private final InstantSource clock;
     private final TlsProvider provider;
-    /// State of the files when they were last loaded, see [#state()].
-    private List<Object> seen;
+    private final TlsFiles files;
+    /// The number of the reading that is in use.
+    private long seen;
     private TlsContent content;
     private CheckedTrust trust;
     private SSLContext context;
@@ -54,13 +49,18 @@ public final class TlsContext {
         this.server = server;
         this.clock = clock;
         this.provider = provider;
-        seen = state();
-        List<BadTlsFile> failures = new ArrayList<>();
-        TlsContent first = TlsContent.NONE.reread(settings, failures);
-        if (!failures.isEmpty()) {
-            throw failures.getFirst();
+        files = new TlsFiles(settings);
+        use(files.latest().content());
+        if (!server) {
+            expectCertificates();
         }
-        use(first);
+    }
+
+    /// Reads the authorities of the system if they judge the other side, so that no handshake must.
+    void expectCertificates() {
+        if (settings.authorities().isEmpty() && !settings.trustsAnybody()) {
+            CheckedTrust.systemAuthorities();
+        }
     }
 
     /// Loads the files for outgoing connections.
@@ -109,12 +109,12 @@ public final class TlsContext {
         }
     }
 
-    /// Java's TLS context for the current files. Reloads the files if one of them has changed.
+    /// Java's TLS context for the files as they were last read.
     public synchronized SSLContext current() {
-        List<Object> now = state();
-        if (!now.equals(seen)) {
-            seen = now;
-            reload();
+        TlsFiles.Reading latest = files.latest();
+        if (latest.number() != seen) {
+            seen = latest.number();
+            reload(latest.content(), latest.failures());
         }
         if (trust.outlived()) {
             endSessions();
@@ -122,26 +122,28 @@ public final class TlsContext {
         return context;
     }
 
-    private void reload() {
-        List<BadTlsFile> failures = new ArrayList<>();
-        TlsContent next = content.reread(settings, failures);
+    private void reload(TlsContent next, List<String> failures) {
         if (failures.isEmpty() || !next.equals(content)) {
             use(next);
         }
         if (failures.isEmpty()) {
             LOG.log(System.Logger.Level.INFO, "new certificates are in use: " + settings.files());
         }
-        for (BadTlsFile failure : failures) {
+        for (String failure : failures) {
             LOG.log(System.Logger.Level.WARNING, "failed to reload certificates; the previous"
-                    + " ones stay in use: " + failure.getMessage());
-            if (failure.getCause() != null) {
-                seen = List.of(); // a read error may be temporary: retry at the next handshake
-            }
+                    + " ones stay in use: " + failure);
         }
+    }
+
+    /// Ends the checks for changed files, which otherwise continue until the garbage collector
+    /// finds this context unused. The context keeps working with the content that it has.
+    public void stopReloading() {
+        files.close();
     }
 
     /// When the certificate in use expires; empty if there is none.
     public synchronized Optional<Instant> expiry() {
+        current();
         return content.chain().stream().findFirst()
                 .map(certificate -> certificate.getNotAfter().toInstant());
     }
@@ -195,18 +197,6 @@ public final class TlsContext {
 
     private synchronized TlsContent content() {
         return content;
-    }
-
-    /// For each file, attributes that change when it is written, replaced, or gets other
-    /// permissions.
-    private List<Object> state() {
-        return settings.files().stream().<Object>map(file -> {
-            try {
-                return Files.readAttributes(file.path(), FILE_STATE);
-            } catch (IOException e) {
-                return "unreadable";
-            }
-        }).toList();
     }
 
     /// Creates the TLS handler for an accepted connection.

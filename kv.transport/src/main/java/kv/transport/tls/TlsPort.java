@@ -12,6 +12,13 @@ import java.util.List;
 public record TlsPort(
         TlsContext context, boolean asksClients, boolean checksAddresses, boolean takesPlain) {
 
+    /// May read the authorities of the system.
+    public TlsPort {
+        if (asksClients) {
+            context.expectCertificates();
+        }
+    }
+
     /// Adds the TLS handlers to the end of an accepted channel's pipeline. Must be called on the
     /// channel's event loop.
     ///

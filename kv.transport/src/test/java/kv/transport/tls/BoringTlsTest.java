@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import kv.transport.TestPort;
+import kv.transport.tls.file.Reloads;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -146,8 +147,8 @@ class BoringTlsTest {
 
     @Test
     void reportsRefusalsAsJavaDoes() throws IOException {
+        authority.revoke(authority.issue("member", "member"));
         try (TestPort port = port()) {
-            authority.revoke(authority.issue("member", "member"));
             assertEquals("remote error: tls: bad certificate",
                     refusal(port, member(TlsProvider.AUTO), HOST));
             assertTrue(refusal(port, member(TlsProvider.AUTO), "other")
@@ -178,8 +179,9 @@ class BoringTlsTest {
         var channel = new EmbeddedChannel(client.connectNatively(HOST, 1).orElseThrow());
         var engine = (ReferenceCountedOpenSslEngine) tls(channel).engine();
         var sessions = (OpenSslSessionContext) engine.getSession().getSessionContext();
+        BooleanSupplier replaced = client.outdated();
         authority.issue("member", "renewed");
-        client.current();
+        Reloads.await(replaced);
         assertTrue(sessions.isSessionCacheEnabled());
         channel.finishAndReleaseAll();
         assertEquals(0, engine.refCnt());

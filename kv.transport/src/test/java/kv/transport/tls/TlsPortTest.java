@@ -29,6 +29,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,7 @@ import kv.transport.ConnectionLimits;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
 import kv.transport.tls.file.OwnCertificate;
+import kv.transport.tls.file.Reloads;
 import kv.transport.tls.file.TestAuthority;
 import kv.transport.tls.file.TlsFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,13 +175,13 @@ class TlsPortTest {
     }
 
     @Test
-    void rejectsARevokedCertificateFromTheNextHandshakeOn() throws IOException {
+    void rejectsARevokedCertificateWithoutARestart() throws IOException {
         X509Certificate alice = authority.issue("alice", "alice");
         authority.issue("bob", "bob");
         try (TestPort port = port(authority.settings("server"), true)) {
             assertServes(port, authority.settings("alice"));
             authority.revoke(alice);
-            assertRefuses(port, authority.settings("alice"));
+            Reloads.eventually(() -> assertRefuses(port, authority.settings("alice")));
             assertServes(port, authority.settings("bob"));
         }
     }
@@ -191,7 +193,7 @@ class TlsPortTest {
         try (TestPort port = port(authority.settings("server"), true)) {
             Files.delete(authority.file("server.key"));
             authority.revoke(alice);
-            assertRefuses(port, authority.settings("alice"));
+            Reloads.eventually(() -> assertRefuses(port, authority.settings("alice")));
             assertServes(port, authority.settings("bob"));
         }
     }
@@ -304,16 +306,46 @@ class TlsPortTest {
 
     @Test
     void usesANewCertificateWhenItsKeyExists() throws IOException {
-        try (TestPort port = port(authority.settings("server"), false)) {
+        TlsContext context = server(authority.settings("server"));
+        try (TestPort port = port(new TlsPort(context, false, false, false))) {
             TestAuthority next = new TestAuthority(Files.createDirectory(directory.resolve("b")));
             next.issue("server", "server", "127.0.0.1");
             Files.copy(next.file("server.pem"), authority.file("server.pem"),
                     StandardCopyOption.REPLACE_EXISTING);
+            awaitWarning(context, authority.file("server.key"));
             assertServes(port, authority.strangerSettings());
             Files.copy(next.file("server.key"), authority.file("server.key"),
                     StandardCopyOption.REPLACE_EXISTING);
-            assertServes(port, next.strangerSettings());
+            Reloads.eventually(() -> assertServes(port, next.strangerSettings()));
             assertRefuses(port, authority.strangerSettings());
+        }
+    }
+
+    /// Waits until the context has found that it cannot use a file.
+    private static void awaitWarning(TlsContext context, Path file) throws IOException {
+        var warned = new CompletableFuture<Void>();
+        Logger log = Logger.getLogger(TlsContext.class.getName());
+        log.setFilter(record -> !record.getMessage().contains("stay in use")
+                || !record.getMessage().contains(file.toString()) || warned.complete(null));
+        try {
+            Reloads.await(() -> context.current() != null && warned.isDone());
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    @Test
+    void aCutListAdmitsNobodyWhoIsRevoked() throws IOException {
+        authority.revoke(authority.issue("alice", "alice"));
+        TlsContext context = server(authority.settings("server"));
+        try (TestPort port = port(new TlsPort(context, true, false, false))) {
+            Path list = authority.file("crl.pem");
+            Files.write(list, Arrays.copyOf(Files.readAllBytes(list), 100));
+            awaitWarning(context, list);
+            TlsSettings alice = authority.settings("alice");
+            assertRefuses(port, new TlsSettings(alice.certificate(), alice.key(),
+                    alice.authorities(), Optional.empty(), Set.of(), Set.of(), false,
+                    alice.protocols()));
         }
     }
 
@@ -327,7 +359,7 @@ class TlsPortTest {
         var written = Files.getLastModifiedTime(file);
         Files.write(file, Files.readAllBytes(file));
         Files.setLastModifiedTime(file, written);
-        assertNotSame(before, context.current());
+        Reloads.eventually(() -> assertNotSame(before, context.current()));
     }
 
     @Test
@@ -501,7 +533,8 @@ class TlsPortTest {
         X509Certificate bob = authority.issue("bob", "bob");
         Files.write(next.file("ca.pem"), Files.readAllBytes(authority.file("ca.pem")),
                 StandardOpenOption.APPEND);
-        try (TestPort port = port(authority.settings("server"), true);
+        TlsContext context = server(authority.settings("server"));
+        try (TestPort port = port(new TlsPort(context, true, false, false));
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertRefuses(port, next.settings("carol"));
             assertServes(port, authority.settings("bob"));
@@ -514,8 +547,14 @@ class TlsPortTest {
             for (String file : List.of("ca.pem", "server.pem", "server.key", "crl.pem")) {
                 Future<Void> load = threads.submit(calls);
                 assertServes(port, authority.settings("alice"));
+                SSLContext before = context.current();
                 Files.move(Files.copy(next.file(file), authority.file("new")),
                         authority.file(file), StandardCopyOption.ATOMIC_MOVE);
+                if (file.equals("server.pem")) {
+                    awaitWarning(context, authority.file("server.key"));
+                } else {
+                    Reloads.await(() -> context.current() != before);
+                }
                 calls.call();
                 load.get();
             }

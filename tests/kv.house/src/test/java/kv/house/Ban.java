@@ -64,7 +64,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.util.UUID", "randomUUID",
                     "use an injected random generator, so that tests can seed it"),
             ban("java.util.concurrent.Executors", "newCachedThreadPool", "creates unlimited"
-                    + " threads: use a fixed number, or virtual threads for blocking calls"),
+                    + " threads: use a fixed number, virtual threads for sockets, or FileThreads"),
             ban("java.net.URI", "getHost", URLS, "kv.simulation.*", "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "getPort", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*Authority", URLS, "kv.bench.*", "kv.harness.*"),

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import kv.api.KvException;
@@ -14,6 +15,7 @@ import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.audit.AuditSink;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.log.OutputQueue;
 import kv.member.loop.Clock;
 
 /// Turns the calls of one member into records, and passes them to its sinks. It never blocks and
@@ -27,7 +29,7 @@ public final class Audit {
     private final Clock clock;
     private final MetricRegistry metrics;
     private final Refusals refusals;
-    private final List<AuditQueue> queues = new CopyOnWriteArrayList<>();
+    private final List<OutputQueue<AuditRecord>> queues = new CopyOnWriteArrayList<>();
 
     /// Who has made a call; see [AuditRecord].
     public record Caller(String user, String address, String forwardedFor) {
@@ -57,9 +59,12 @@ public final class Audit {
     /// Adds a sink. The caller closes its queue, which closes the sink.
     ///
     /// @param threads runs the sink
-    public AuditQueue add(String name, AuditSink sink, Executor threads) {
-        var queue = new AuditQueue(name, sink, threads, metrics,
-                lost -> plain(Caller.MEMBER, "audit/Lost", "records=" + lost, null));
+    public OutputQueue<AuditRecord> add(String name, AuditSink sink, Executor threads) {
+        var queue = new OutputQueue<>(new SinkOutput(name, sink,
+                lost -> plain(Caller.MEMBER, "audit/Lost", "records=" + lost, null)), threads);
+        metrics.counter("kvd_audit_lost_records_total",
+                "Audit records that were dropped because their sink has failed or is too slow.",
+                Map.of("sink", name), queue::lost);
         queues.add(queue);
         return queue;
     }
@@ -142,7 +147,8 @@ public final class Audit {
         }
     }
 
+    /// @param important false for what comes in floods: writes, refusals and expired leases
     private void publish(AuditRecord record, boolean important) {
-        queues.forEach(queue -> queue.offer(record, important));
+        queues.forEach(queue -> queue.offer(record, SinkOutput.sizeBytes(record), important));
     }
 }

@@ -3,7 +3,9 @@ package kv.member.call.audit;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +16,12 @@ import java.util.List;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.audit.AuditSink;
 import kv.member.config.LogRotation;
+import kv.member.log.NamedPipe;
 import kv.member.log.RotatingFile;
 
 /// Appends each record to a file as one line of JSON. The file is created with the first record,
-/// and is open only during a write, so it may be moved or deleted at any time.
+/// and is open only during a write, so it may be moved or deleted at any time. A [NamedPipe] stays
+/// open.
 public final class AuditFile implements AuditSink {
     private static final int FILES = 5;
     private static final int WRITE_CHARS = 16 << 10;
@@ -27,6 +31,7 @@ public final class AuditFile implements AuditSink {
     private final Path file;
     private final LogRotation rotation;
     private final InstantSource clock;
+    private final NamedPipe pipe;
     /// False until a write has succeeded: a crash or a full disk may have cut the last line.
     private boolean wholeLines;
 
@@ -35,22 +40,42 @@ public final class AuditFile implements AuditSink {
         this.file = file;
         this.rotation = new LogRotation(maxBytes / FILES, 0, FILES - 1, false, false);
         this.clock = clock;
+        pipe = new NamedPipe(file);
     }
 
     @Override
     public void write(List<AuditRecord> records) throws IOException {
-        var lines = new StringBuilder(wholeLines || endsWithLine() ? "" : "\n");
+        if (NamedPipe.isAt(file)) {
+            write(records, "", pipe);
+            return;
+        }
+        String start = wholeLines || endsWithLine() ? "" : "\n";
         wholeLines = false;
         try (var out = new RotatingFile(file, rotation, clock, OWNER_ONLY)) {
-            for (int at = 0; at < records.size(); at++) {
-                lines.append(json(records.get(at))).append('\n');
-                if (lines.length() >= WRITE_CHARS || at == records.size() - 1) {
-                    out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
-                    lines.setLength(0);
-                }
-            }
+            write(records, start, out);
         }
         wholeLines = true;
+    }
+
+    private static void write(List<AuditRecord> records, String start, OutputStream out)
+            throws IOException {
+        var lines = new StringBuilder(start);
+        for (int at = 0; at < records.size(); at++) {
+            lines.append(json(records.get(at))).append('\n');
+            if (lines.length() >= WRITE_CHARS || at == records.size() - 1) {
+                out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
+                lines.setLength(0);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            pipe.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private boolean endsWithLine() throws IOException {

@@ -18,6 +18,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.member.log.OutputQueue;
 import kv.member.log.RotatingFile;
 
 /// One search in the files of an [AuditFile], from the newest file on. Used by one thread.
@@ -46,7 +47,7 @@ public final class AuditSearch {
     /// one of `revisions`. Blocks.
     ///
     /// @param queue that of the file
-    public static JsonObject answer(Path file, AuditQueue queue, JsonObject request) {
+    public static JsonObject answer(Path file, OutputQueue<?> queue, JsonObject request) {
         var search = new AuditSearch(request);
         queue.await(WAIT_MS);
         try {

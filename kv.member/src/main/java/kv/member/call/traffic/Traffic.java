@@ -36,8 +36,7 @@ public final class Traffic {
         shards = Stream.generate(Shard::new).limit(loops + 1).toList();
     }
 
-    /// The shard for a call that arrives on this thread. Virtual threads, which plugins have, share
-    /// the first one.
+    /// The shard for a call that arrives on this thread. Virtual threads share the first one.
     public Shard shard() {
         if (Thread.currentThread().isVirtual()) {
             return shards.getFirst();

@@ -29,7 +29,7 @@ public final class SlowRequests {
             return false;
         }
         count.increment();
-        return lines.takes(startNs + tookNs);
+        return LOG.warns() && lines.takes(startNs + tookNs);
     }
 
     /// Logs a slow request.

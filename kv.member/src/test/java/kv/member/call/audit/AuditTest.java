@@ -2,6 +2,7 @@ package kv.member.call.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +33,11 @@ import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.log.OutputQueue;
 import kv.member.log.RotatingFile;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditTest implements Clock {
@@ -124,7 +128,7 @@ class AuditTest implements Clock {
     void aHungSinkLosesCountedWritesButNeitherDeletionsNorTheRecordsOfOthers() {
         var tasks = new ArrayDeque<Runnable>();
         List<AuditRecord> late = new ArrayList<>();
-        AuditQueue hung = audit.add("hung", late::addAll, tasks::add);
+        OutputQueue<AuditRecord> hung = audit.add("hung", late::addAll, tasks::add);
         audit.add("quick", records::addAll, Runnable::run);
         LongStream.rangeClosed(1, 3_000).forEach(this::put);
         deleteRange(3_001, 5);
@@ -136,14 +140,14 @@ class AuditTest implements Clock {
         assertEquals(List.of(new AuditRecord.Keys("a\\\\\\x0a\\xff", "é")), late.getLast().keys());
     }
 
-    private List<Long> search(AuditQueue queue, String request) {
+    private List<Long> search(OutputQueue<AuditRecord> queue, String request) {
         return AuditSearch.answer(directory.resolve("audit.log"), queue,
                 JsonParser.parseString(request).getAsJsonObject()).getAsJsonArray("records")
                 .asList().stream().map(one -> one.getAsJsonObject().get("revision").getAsLong())
                 .toList();
     }
 
-    private AuditQueue toFile(long maxBytes) {
+    private OutputQueue<AuditRecord> toFile(long maxBytes) {
         var ticks = new AtomicLong();
         return audit.add("file", new AuditFile(directory.resolve("audit.log"), maxBytes,
                 () -> Instant.ofEpochMilli(ticks.incrementAndGet())), Runnable::run);
@@ -151,7 +155,7 @@ class AuditTest implements Clock {
 
     @Test
     void findsTheCallThatHasMadeARevisionInRotatedFiles() throws IOException {
-        AuditQueue queue = toFile(5 * 1_000);
+        OutputQueue<AuditRecord> queue = toFile(5 * 1_000);
         LongStream.rangeClosed(1, 15).forEach(this::put);
         deleteRange(15, 0);
         assertTrue(RotatingFile.full(directory.resolve("audit.log")).size() >= 2);
@@ -188,7 +192,7 @@ class AuditTest implements Clock {
     void aDeviceIsNeitherRotatedNorSearched() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("audit.log"), Path.of("/dev/null"));
         var tasks = new ArrayDeque<Runnable>();
-        AuditQueue queue = audit.add(
+        OutputQueue<AuditRecord> queue = audit.add(
                 "file", new AuditFile(link, 5, () -> Instant.EPOCH), tasks::add);
         LongStream.rangeClosed(1, 300).forEach(this::put);
         tasks.remove().run();
@@ -199,10 +203,33 @@ class AuditTest implements Clock {
     }
 
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPipeStaysOpenForItsReaderAndWaitsForTheNextOne() throws Exception {
+        Path pipe = directory.resolve("audit.log");
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+        OutputQueue<AuditRecord> queue = audit.add("file",
+                new AuditFile(pipe, 5, () -> Instant.EPOCH), Thread.ofPlatform().daemon()::start);
+        put(1);
+        try (BufferedReader collector = Files.newBufferedReader(pipe)) {
+            assertTrue(collector.readLine().contains("\"revision\":1,"));
+            queue.await(60_000);
+            put(2);
+            assertTrue(collector.readLine().contains("\"revision\":2,"));
+        }
+        put(3);
+        try (BufferedReader next = Files.newBufferedReader(pipe)) {
+            queue.close();
+            assertTrue(next.readLine().contains("\"revision\":3,"));
+            assertNull(next.readLine());
+        }
+        assertEquals(0, queue.lost());
+    }
+
+    @Test
     void continuesAfterALineThatACrashHasCut() throws IOException {
         Files.writeString(directory.resolve("audit.log"),
                 "{\"time\":\"x\",\"keys\":[{\"key\":\"a\"}");
-        AuditQueue queue = toFile(1 << 20);
+        OutputQueue<AuditRecord> queue = toFile(1 << 20);
         put(7);
         assertEquals(List.of(7L), search(queue, "{}"));
     }

@@ -42,7 +42,7 @@ final class MemberSearch implements AutoCloseable {
 
     /// Starts the thread. Does not wait for the first response.
     void start(Clock clock) {
-        Thread.ofVirtual().name("kvd-proxy-members").start(() -> {
+        Thread.ofPlatform().daemon().name("kvd-proxy-members").start(() -> {
             while (!closed) {
                 try {
                     refresh();

@@ -15,10 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import kv.net.FileThreads;
 import kv.net.HttpProxies;
 import kv.net.IpAddresses;
 import kv.net.Url;
@@ -35,10 +38,12 @@ public final class Dialer {
     /// As in etcd. A member that has just started is slow at its first handshakes, and each one
     /// that is given up is repeated, which makes it slower.
     private static final int HANDSHAKE_MS = 10_000;
+    /// For the transports of plugins, which may find their addresses in files.
+    private static final Executor LOOKUPS = FileThreads.parallel("kvd-dial");
 
     private final EventLoops loops;
     private final int timeoutMs;
-    private final Supplier<TlsContext> tls;
+    private final DialerTls tls;
     private final Transports transports;
     private final Route route;
 
@@ -62,13 +67,19 @@ public final class Dialer {
 
     /// @param timeoutMs time limit for opening a connection; its TLS handshake gets as much again,
     ///     and at least ten seconds
-    /// @param tls supplies the certificates for each connection with TLS
+    /// @param tls supplies the certificates for each connection with TLS; it may block until it has
+    ///     succeeded once
     public Dialer(EventLoops loops, int timeoutMs, Supplier<TlsContext> tls) {
         this(loops, timeoutMs, tls, Transports.SOCKETS, Route.DIRECT);
     }
 
     Dialer(EventLoops loops, int timeoutMs, Supplier<TlsContext> tls, Transports transports,
             Route route) {
+        this(loops, timeoutMs, new DialerTls(tls), transports, route);
+    }
+
+    private Dialer(
+            EventLoops loops, int timeoutMs, DialerTls tls, Transports transports, Route route) {
         this.loops = loops;
         this.timeoutMs = timeoutMs;
         this.tls = tls;
@@ -119,8 +130,24 @@ public final class Dialer {
     ///         the connection cannot be opened
     public CompletableFuture<Channel> dial(URI url, ChannelHandler... handlers) {
         CompletableFuture<Channel> dialed = new CompletableFuture<>();
-        attempt(url, List.of(handlers), true, dialed);
+        ready(url).whenComplete((_, failure) -> {
+            if (failure == null) {
+                attempt(url, List.of(handlers), true, dialed);
+            } else {
+                dialed.completeExceptionally(
+                        failure instanceof CompletionException ? failure.getCause() : failure);
+            }
+        });
         return dialed;
+    }
+
+    /// Completes when the certificates that a URL needs have been read.
+    CompletableFuture<?> ready(URI url) {
+        try {
+            return Url.of(url).secure() ? tls.loaded() : CompletableFuture.completedFuture(null);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /// @param first false if a handshake with BoringSSL has failed, so that Java's TLS decides
@@ -171,6 +198,7 @@ public final class Dialer {
     }
 
     /// Returns a test of whether a connection that is opened now has outlived its certificates.
+    /// The dialer must be [#ready].
     BooleanSupplier outdated(URI url) {
         return Url.of(url).secure() ? tls.get().outdated() : () -> false;
     }
@@ -202,8 +230,10 @@ public final class Dialer {
         Url url = Url.of(uri);
         if (url.isUnix() || url.isTcp() && IpAddresses.parse(url.host()).isPresent()) {
             race(transport, uri, connected);
-        } else {
+        } else if (url.isTcp()) {
             Thread.startVirtualThread(() -> race(transport, uri, connected));
+        } else {
+            LOOKUPS.execute(() -> race(transport, uri, connected));
         }
     }
 

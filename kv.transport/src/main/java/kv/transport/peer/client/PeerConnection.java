@@ -18,7 +18,6 @@ import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,7 +48,7 @@ public final class PeerConnection {
     ///
     /// @return the open connection; fails if it cannot be opened
     static CompletableFuture<PeerConnection> open(Dialer dialer, URI url) {
-        try {
+        return dialer.ready(url).thenCompose(_ -> {
             var connection = new PeerConnection(url, dialer.outdated(url));
             return dialer.dial(url, new HttpClientCodec(),
                     new HttpObjectAggregator(MAX_ANSWER_BYTES), connection.answers)
@@ -57,9 +56,7 @@ public final class PeerConnection {
                         connection.channel = channel;
                         return connection;
                     });
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(new CompletionException(e));
-        }
+        });
     }
 
     /// The peer's URL.

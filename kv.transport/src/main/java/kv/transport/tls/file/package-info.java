@@ -4,5 +4,5 @@
 /// [TlsIdentity] reads a certificate with its key, [Certificates] reads CA certificates and
 /// revocation lists, [OwnCertificate] creates a self-signed certificate. An unusable file is
 /// reported as a [BadTlsFile]. [PrivateKeys] and [PublicKeys] also read the keys that sign auth
-/// tokens.
+/// tokens. [WatchedFiles] reads such files again when they change.
 package kv.transport.tls.file;

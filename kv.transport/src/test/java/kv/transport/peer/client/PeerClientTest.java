@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
@@ -32,6 +33,7 @@ import kv.transport.TestPort;
 import kv.transport.netty.EventLoops;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsSettings;
+import kv.transport.tls.file.Reloads;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -258,16 +260,33 @@ class PeerClientTest {
     void opensOneConnectionUntilThePeerHasAcceptedIt() {
         var dials = new AtomicInteger();
         // The peer never answers the handshake.
-        client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, PeerClientTest::anyCertificates)
+        Dialer dialer = new Dialer(TestPort.LOOPS, PATIENCE_MS, PeerClientTest::anyCertificates)
                 .with(new Dialer.Route(_ -> {
                     dials.incrementAndGet();
                     return Optional.empty();
-                }, Optional.empty())));
+                }, Optional.empty()));
+        client = client(dialer);
         url = URI.create("https://127.0.0.1:" + server.getLocalPort());
+        dialer.ready(url).join();
         get("/a");
         get("/b");
         home.submit(() -> { }).syncUninterruptibly();
         assertEquals(1, dials.get());
+    }
+
+    @Test
+    void certificatesThatHangAtTheirFirstUseDelayNoOtherRequest() throws IOException {
+        var released = new CompletableFuture<TlsContext>();
+        client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, released::join));
+        URI plain = url;
+        try {
+            url = URI.create("https://127.0.0.1:" + server.getLocalPort());
+            get("/");
+            url = plain;
+            used().close();
+        } finally {
+            released.completeExceptionally(new IOException("released"));
+        }
     }
 
     private static TlsContext anyCertificates() {
@@ -328,7 +347,9 @@ class PeerClientTest {
         client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, () -> tls));
         try (SSLSocket before = (SSLSocket) used()) {
             assertEquals("CN=old", before.getSession().getPeerPrincipal().getName());
+            BooleanSupplier renewed = tls.outdated();
             authority.issue("client", "new");
+            Reloads.await(renewed);
             review();
             try (SSLSocket after = (SSLSocket) used()) {
                 assertEquals("CN=new", after.getSession().getPeerPrincipal().getName());

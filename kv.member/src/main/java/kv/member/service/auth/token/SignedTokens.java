@@ -33,13 +33,12 @@ import kv.member.loop.Clock;
 /// of the salt, which etcd ignores. For tokens without it, each member keeps the lowest
 /// valid revision per user in memory, raised when the user is deleted or gets a new password.
 ///
-/// Verifying a signature takes up to 0.5 ms, so verified tokens are cached until they expire. Key
-/// files are checked for changes at most once a second, when a token is created or verified.
+/// Verifying a signature takes up to 0.5 ms, so verified tokens are cached until they expire. An
+/// entry counts only as long as the keys that have verified it are in use.
 public final class SignedTokens implements Tokens {
 
     private static final int MAX_VERIFIED = 10_000;
     private static final int MAX_CHANGED = 10_000;
-    private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
     private static final String LOGIN = "kvd_login";
     private static final int LOGIN_BYTES = 12;
     /// Where the salt ends in the shortest form of a bcrypt hash: `$2$10$` and 22 characters.
@@ -56,10 +55,9 @@ public final class SignedTokens implements Tokens {
     private final Map<String, Long> lowestByUser = new ConcurrentHashMap<>();
     /// Lowest auth revision of a valid token, for all users.
     private volatile long lowestRevision;
-    private volatile long refreshedNs;
 
     /// @param login see [#login]; null if the token does not have this claim
-    private record Verified(Identity caller, long expiresMs, String login) {
+    private record Verified(Identity caller, long expiresMs, String login, TokenKeys.Pair keys) {
     }
 
     /// @param ttlNs lifetime of a token in nanoseconds
@@ -68,7 +66,6 @@ public final class SignedTokens implements Tokens {
         this.keys = keys;
         this.ttlNs = ttlNs;
         this.clock = clock;
-        refreshedNs = clock.nowNs();
     }
 
     @Override
@@ -83,7 +80,6 @@ public final class SignedTokens implements Tokens {
 
     @Override
     public String text(String prefix, long index, Identity user, ByteString passwordHash) {
-        refreshKeys();
         JWSSigner signer = keys.pair().signing().orElseThrow(() -> new KvException(
                 StatusCode.UNKNOWN, "auth: token signing attempted with verify-only key"));
         Map<String, Object> claims = new TreeMap<>(Map.of(
@@ -115,10 +111,10 @@ public final class SignedTokens implements Tokens {
 
     @Override
     public Optional<Identity> find(String token, Accounts accounts) {
-        refreshKeys();
+        TokenKeys.Pair pair = keys.pair();
         Verified known = verified.get(token);
-        if (known == null) {
-            known = verify(token);
+        if (known == null || known.keys() != pair) {
+            known = verify(token, pair);
             if (known == null) {
                 return Optional.empty();
             }
@@ -150,14 +146,14 @@ public final class SignedTokens implements Tokens {
     /// Verifies the signature of a token, and parses it only then.
     ///
     /// @return null if the signature or the format is wrong
-    private Verified verify(String token) {
+    private Verified verify(String token, TokenKeys.Pair pair) {
         Matcher parts = FORM.matcher(token);
         try {
-            boolean signed = parts.matches() && keys.pair().checking().verify(method.header(),
+            boolean signed = parts.matches() && pair.checking().verify(method.header(),
                     parts.group(1).getBytes(StandardCharsets.US_ASCII),
                     new Base64URL(parts.group(4)));
             return signed && method.name().equals(decode(parts.group(2)).get("alg"))
-                    ? read(decode(parts.group(3))) : null;
+                    ? read(decode(parts.group(3)), pair) : null;
         } catch (JOSEException | ParseException notOurs) {
             return null;
         }
@@ -169,30 +165,20 @@ public final class SignedTokens implements Tokens {
     }
 
     /// Reads the claims as etcd does, which demands nothing of those that it does not use.
-    private Verified read(Map<String, Object> claims) {
+    private Verified read(Map<String, Object> claims, TokenKeys.Pair pair) {
         if (claims.get("username") instanceof String user
                 && claims.get("revision") instanceof Number revision
                 && claims.getOrDefault("exp", Long.MAX_VALUE) instanceof Number expires
                 && claims.getOrDefault("nbf", 0) instanceof Number begins
                 && clock.unixMs() >= inMs(begins)) {
             return new Verified(new Identity(user, revision.longValue()), inMs(expires),
-                    claims.get(LOGIN) instanceof String login ? login : null);
+                    claims.get(LOGIN) instanceof String login ? login : null, pair);
         }
         return null;
     }
 
     private static long inMs(Number seconds) {
         return TimeUnit.SECONDS.toMillis(seconds.longValue());
-    }
-
-    private void refreshKeys() {
-        long nowNs = clock.nowNs();
-        if (nowNs - refreshedNs >= REFRESH_NS) {
-            refreshedNs = nowNs;
-            if (keys.refresh()) {
-                verified.clear();
-            }
-        }
     }
 
     @Override
@@ -212,5 +198,10 @@ public final class SignedTokens implements Tokens {
     @Override
     public void forgetAll() {
         // Tokens stay valid until they expire, as in etcd.
+    }
+
+    @Override
+    public void stopReloading() {
+        keys.close();
     }
 }

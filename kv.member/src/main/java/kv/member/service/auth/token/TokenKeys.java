@@ -7,21 +7,22 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.PrivateKey;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import kv.member.log.Log;
 import kv.member.service.auth.token.SigningMethod.Family;
 import kv.transport.tls.file.PrivateKeys;
 import kv.transport.tls.file.PublicKeys;
+import kv.transport.tls.file.WatchedFiles;
 
-/// The keys of signed tokens. Reloads them when their files change. Any thread.
+/// The keys of signed tokens. Follows changes of their files. Any thread.
 ///
-/// If a changed file cannot be read or has no suitable key, the old keys stay in use, a warning is
-/// logged, and the next attempt is made after the next change.
+/// If a changed file cannot be read or has no suitable key, the old keys stay in use, and a warning
+/// is logged.
 final class TokenKeys {
 
     private static final Log LOG = Log.of(TokenKeys.class);
@@ -29,8 +30,8 @@ final class TokenKeys {
     private final SigningMethod method;
     private final Optional<Path> publicFile;
     private final Optional<Path> privateFile;
-    private volatile Pair pair;
-    private Stamp stamp;
+    private final WatchedFiles<Pair> files;
+    private volatile WatchedFiles.Version<Pair> used;
 
     /// The keys for one signing method.
     ///
@@ -44,9 +45,6 @@ final class TokenKeys {
         K parse(byte[] content, String type) throws GeneralSecurityException;
     }
 
-    private record Stamp(Optional<FileTime> publicTime, Optional<FileTime> privateTime) {
-    }
-
     /// Reads the key files.
     ///
     /// @throws IOException if a file cannot be read
@@ -57,41 +55,33 @@ final class TokenKeys {
         this.method = method;
         this.publicFile = publicFile;
         this.privateFile = privateFile;
-        stamp = stamp();
-        pair = read();
+        files = new WatchedFiles<>(
+                Stream.concat(publicFile.stream(), privateFile.stream()).toList(), this::read);
+        used = files.start(read()).latest();
     }
 
+    /// The keys that were last read. Never waits for a file.
     Pair pair() {
-        return pair;
-    }
-
-    /// Reads the key files again if their modification time has changed.
-    ///
-    /// @return whether the keys were replaced
-    synchronized boolean refresh() {
-        try {
-            Stamp now = stamp();
-            if (now.equals(stamp)) {
-                return false;
-            }
-            stamp = now;
-            pair = read();
-            LOG.info("reloaded the token keys", "method", method.name());
-            return true;
-        } catch (IOException | GeneralSecurityException e) {
-            LOG.warn("cannot reload the token keys; the old ones stay in use",
-                    "error", e);
-            return false;
+        if (files.latest() != used) {
+            useLatest();
         }
+        return used.content();
     }
 
-    private Stamp stamp() throws IOException {
-        return new Stamp(changed(publicFile), changed(privateFile));
+    private synchronized void useLatest() {
+        WatchedFiles.Version<Pair> latest = files.latest();
+        if (latest.content() != used.content()) {
+            LOG.info("reloaded the token keys", "method", method.name());
+        }
+        if (latest != used && latest.failure().isPresent()) {
+            LOG.warn("cannot reload the token keys; the old ones stay in use",
+                    "error", latest.failure().get());
+        }
+        used = latest;
     }
 
-    private static Optional<FileTime> changed(Optional<Path> file) throws IOException {
-        return file.isEmpty() ? Optional.empty()
-                : Optional.of(Files.getLastModifiedTime(file.get()));
+    void close() {
+        files.close();
     }
 
     private Pair read() throws IOException, GeneralSecurityException {

@@ -87,4 +87,9 @@ public interface Tokens {
             }
         }
     }
+
+    /// Ends the checks for changed key files.
+    default void stopReloading() {
+        // only signed tokens have files
+    }
 }

@@ -10,7 +10,6 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -19,6 +18,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,6 +32,7 @@ import kv.api.spi.authentication.Identity;
 import kv.member.config.AuthConfig;
 import kv.member.config.RefusedStart;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -256,23 +262,31 @@ class SignedTokensTest {
     }
 
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void followKeyFilesThatChange() throws IOException, GeneralSecurityException {
         Path file = file("ed", ED_KEY);
         Tokens tokens = tokens("sign-method=EdDSA,priv-key=" + file);
         assertTrue(tokens.find(ED_TOKEN, at(1)).isPresent());
-        replace(file, "half a key");
+        var warned = new CompletableFuture<Void>();
+        Logger log = Logger.getLogger(TokenKeys.class.getName());
+        log.setFilter(record -> record.getLevel() != Level.WARNING || warned.complete(null));
+        try {
+            Files.writeString(file, "half a key");
+            await(() -> tokens.find(ED_TOKEN, at(1)).isEmpty() || warned.isDone());
+        } finally {
+            log.setFilter(null);
+        }
         assertTrue(tokens.find(ED_TOKEN, at(1)).isPresent());
-        replace(file, pem("PRIVATE KEY", KeyPairGenerator.getInstance("Ed25519")
+        Files.writeString(file, pem("PRIVATE KEY", KeyPairGenerator.getInstance("Ed25519")
                 .generateKeyPair().getPrivate().getEncoded()));
-        assertEquals(Optional.empty(), tokens.find(ED_TOKEN, at(1)));
+        await(() -> tokens.find(ED_TOKEN, at(1)).isEmpty());
         assertEquals(Optional.of(ANN), tokens.find(tokens.text("", 1, ANN, HASH), at(1)));
     }
 
-    private void replace(Path file, String content) throws IOException {
-        FileTime before = Files.getLastModifiedTime(file);
-        Files.writeString(file, content);
-        Files.setLastModifiedTime(file, FileTime.fromMillis(before.toMillis() + 5_000));
-        clock.pass(2);
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
     }
 
     @ParameterizedTest

@@ -50,7 +50,7 @@ record IssuerClient(String issuer, URI discovery, Optional<Path> caFile, Optiona
     void checkFiles() {
         try {
             if (caFile.isPresent()) {
-                tls();
+                tls().stopReloading();
             }
             headers();
         } catch (IOException e) {
@@ -70,6 +70,8 @@ record IssuerClient(String issuer, URI discovery, Optional<Path> caFile, Optiona
                 throw new IOException(url + " has no list of at most " + MAX_KEYS + " keys");
             }
             return listed.stream().flatMap(IssuerClient::usable).toList();
+        } finally {
+            tls.stopReloading();
         }
     }
 

@@ -75,8 +75,9 @@ public final class OidcProvider implements AuthenticatorProvider {
         var claims = new ClaimRules(context.setting(AUDIENCES), context.setting(USERNAME_CLAIM),
                 context.setting(USERNAME_PREFIX), context.setting(REQUIRED_CLAIMS).orElse(Map.of()),
                 context.setting(CLOCK_SKEW));
-        return new OidcAuthenticator(
-                issuer, context.setting(ALGORITHMS), keys, claims, context.executor(), clock);
+        // Many checks may wait for one fetch, and only that reads files.
+        return new OidcAuthenticator(issuer, context.setting(ALGORITHMS), keys, claims,
+                Thread::startVirtualThread, clock);
     }
 
     /// Keys that arrive without TLS would let everybody on the way sign tokens.

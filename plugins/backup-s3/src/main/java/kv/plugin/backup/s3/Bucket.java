@@ -31,6 +31,7 @@ final class Bucket {
     private final Optional<Path> caFile;
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("kvd-s3").factory());
+    private final Credentials credentials = new Credentials();
     private final Lock creation = new ReentrantLock();
     private volatile S3Client client;
 
@@ -82,9 +83,11 @@ final class Bucket {
         creation.lockInterruptibly();
         try {
             if (client == null) {
-                client = Clients.create(url, timeout, caFile);
+                client = credentials.read(() -> Clients.create(url, timeout, caFile, credentials));
             }
             return client;
+        } catch (ExecutionException e) {
+            throw new IOException(reason(e.getCause()), e.getCause());
         } finally {
             creation.unlock();
         }

@@ -21,14 +21,15 @@ import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/// Configures the SDK's client. Credentials come from the SDK's usual sources.
+/// Configures the SDK's client.
 final class Clients {
 
     private Clients() {
     }
 
     /// May block, to ask the machine for its region.
-    static S3Client create(S3Url url, Duration timeout, Optional<Path> caFile) throws IOException {
+    static S3Client create(S3Url url, Duration timeout, Optional<Path> caFile,
+            Credentials credentials) throws IOException {
         // A silent connection leaves time for two more attempts.
         var http = UrlConnectionHttpClient.builder().connectionTimeout(timeout.dividedBy(10))
                 .socketTimeout(timeout.dividedBy(3));
@@ -39,6 +40,7 @@ final class Clients {
         // Many compatible servers refuse or store the SDK's chunks and trailing checksums, so
         // requests have a plain body and Content-MD5.
         S3ClientBuilder builder = S3Client.builder().httpClientBuilder(http).region(region(url))
+                .credentialsProvider(credentials)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(s3 -> s3.pathStyleAccessEnabled(url.pathStyle())

@@ -238,6 +238,9 @@ public final class GrpcSession implements ClientSession {
         channels.values().forEach(ManagedChannel::shutdownNow);
         channels.clear();
         any = null;
+        if (certificates != null) {
+            certificates.files().stopReloading();
+        }
         if (loops != null) {
             loops.close();
         }

@@ -1,0 +1,109 @@
+package kv.member.log;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.config.LogConfig;
+import kv.member.config.LogRotation;
+import kv.member.config.RefusedStart;
+
+/// The outputs of the log, each behind a queue of its own. Any thread.
+final class LogOutputs {
+
+    private static final String STDERR = "stderr";
+
+    private final Map<String, OutputQueue<Line>> queues = new LinkedHashMap<>();
+    /// Exists also if the log does not go there.
+    private final OutputQueue<Line> standardError;
+
+    /// @param threads creates the executor that writes one output
+    /// @throws RefusedStart if an output cannot be opened
+    LogOutputs(LogConfig config, RecordForm form, Supplier<Executor> threads) {
+        standardError = new OutputQueue<>(
+                new LogOutput(STDERR, open(STDERR, Optional.empty()), form), threads.get());
+        for (String output : config.outputs()) {
+            queues.computeIfAbsent(output, name -> name.equals(STDERR) ? standardError
+                    : new OutputQueue<>(new LogOutput(name, open(name, config.rotation()), form),
+                            threads.get()));
+        }
+    }
+
+    void write(Line line) {
+        queues.values().forEach(line::offerTo);
+    }
+
+    /// A stream for other text than records, which passes the queue of standard error.
+    OutputStream standardError() {
+        return new OutputStream() {
+            @Override
+            public void write(int single) {
+                write(new byte[] {(byte) single}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] text, int from, int length) {
+                new Line("info", Arrays.copyOfRange(text, from, from + length))
+                        .offerTo(standardError);
+            }
+        };
+    }
+
+    /// Waits until the lines so far are written, with one time limit for all outputs.
+    void flush() {
+        CompletableFuture<Void> written = standardError.written();
+        for (OutputQueue<Line> queue : queues.values()) {
+            written = CompletableFuture.allOf(written, queue.written());
+        }
+        OutputQueue.await(written, OutputQueue.STOP_MS);
+    }
+
+    void bind(MetricRegistry metrics) {
+        queues.forEach((name, queue) -> metrics.counter("kvd_log_lost_records_total",
+                "Log records that were dropped because their output has failed or is too slow.",
+                Map.of("output", name), queue::lost));
+    }
+
+    private static OutputStream open(String output, Optional<LogRotation> rotation) {
+        return switch (output) {
+            case STDERR -> new FileOutputStream(FileDescriptor.err);
+            case "stdout" -> new FileOutputStream(FileDescriptor.out);
+            case "systemd/journal" -> JournalStream.open(JournalStream.SOCKET);
+            default -> file(output, rotation);
+        };
+    }
+
+    private static OutputStream file(String output, Optional<LogRotation> rotation) {
+        Path path = Path.of(output);
+        try {
+            if (NamedPipe.isAt(path) && Files.isWritable(path)) {
+                return new NamedPipe(path);
+            }
+            if (rotation.isPresent()) {
+                return new RotatingFile(path, rotation.get(), InstantSource.system());
+            }
+            return Files.newOutputStream(
+                    path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            String reason = e instanceof NoSuchFileException
+                    ? "no such file or directory" : e.getMessage();
+            throw RefusedStart.because("failed to verify flags",
+                    "open sink \"" + output + "\": open " + output + ": " + reason)
+                    .advise("choose a file in an existing, writable directory, or omit "
+                            + "--log-outputs");
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package kv.member.log;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/// Writes to a named pipe. It is opened by the first write, because that waits for a reader, and
+/// stays open, because the reader would take a close for the end. When the reader has gone, a write
+/// waits for the next one. One thread writes; any thread may close it.
+public final class NamedPipe extends OutputStream {
+
+    private static final int TYPE_BITS = 0xF000;
+    private static final int PIPE_TYPE = 0x1000;
+
+    private final Path path;
+    /// Null while the pipe is not open.
+    private volatile OutputStream out;
+    private volatile boolean closed;
+
+    /// Does not open the pipe yet.
+    public NamedPipe(Path path) {
+        this.path = path;
+    }
+
+    /// Whether a path leads to a pipe.
+    public static boolean isAt(Path path) {
+        try {
+            return ((Integer) Files.getAttribute(path, "unix:mode") & TYPE_BITS) == PIPE_TYPE;
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
+    @Override
+    public void write(int single) throws IOException {
+        write(new byte[] {(byte) single}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        try {
+            opened().write(bytes, from, length);
+        } catch (IOException readerGone) {
+            release();
+            opened().write(bytes, from, length);
+        }
+    }
+
+    private OutputStream opened() throws IOException {
+        if (out == null && !closed) {
+            out = Files.newOutputStream(path, StandardOpenOption.APPEND);
+        }
+        OutputStream open = out;
+        if (closed || open == null) {
+            release();
+            throw new IOException(path + " is closed");
+        }
+        return open;
+    }
+
+    private void release() throws IOException {
+        OutputStream open = out;
+        out = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        release();
+    }
+}

@@ -1,0 +1,167 @@
+package kv.member.log;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/// The records that wait for one output of the log or the audit, in bounded memory. Nobody who adds
+/// a record waits for the output: what does not fit is dropped and counted. Any thread.
+///
+/// @param <T> the type of the records
+public final class OutputQueue<T> implements AutoCloseable {
+    /// For the waiting records; those that the output has may take as much again.
+    static final int MAX_BYTES = 512 << 10;
+    /// How long a stop waits for an output.
+    static final long STOP_MS = 2_000;
+    private static final long CLOSE_MS = 1_000;
+
+    private final Output<T> output;
+    private final Executor threads;
+    /// This object's lock guards this field and all below.
+    private Batch<T> waiting = new Batch<>();
+    /// Null while the output is idle.
+    private Batch<T> writing;
+    private long lost;
+    /// How many of [#lost] the output has been told of.
+    private long noted;
+    private boolean failing;
+    private boolean closed;
+
+    /// Where the records go. Its methods may block.
+    ///
+    /// @param <T> the type of the records
+    public interface Output<T> {
+        /// Takes the next records, oldest first. If it throws, they all count as lost.
+        void write(List<T> records) throws IOException;
+
+        /// Creates the record that tells the reader how many it has missed.
+        T lossNote(long records);
+
+        /// Reports the first of a series of failed writes.
+        void failed(Throwable failure);
+
+        /// Called once, possibly while a write is blocked.
+        default void close() {
+            // nothing to release by default
+        }
+    }
+
+    private static final class Batch<T> {
+        private final List<T> records = new ArrayList<>();
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private long sizeBytes;
+    }
+
+    /// @param threads calls the output
+    public OutputQueue(Output<T> output, Executor threads) {
+        this.output = output;
+        this.threads = threads;
+    }
+
+    /// Adds a record, or counts it as lost. An empty queue takes a record of any size.
+    ///
+    /// @param important whether it may use the last quarter of the queue, which a flood of other
+    ///     records cannot fill
+    public void offer(T record, long sizeBytes, boolean important) {
+        if (add(record, sizeBytes, important ? MAX_BYTES : MAX_BYTES / 4 * 3)) {
+            threads.execute(this::drain);
+        }
+    }
+
+    /// @return whether the output was idle, and must be started
+    private synchronized boolean add(T record, long sizeBytes, long limitBytes) {
+        if (closed || waiting.sizeBytes > 0 && waiting.sizeBytes + sizeBytes > limitBytes) {
+            lost++;
+            return false;
+        }
+        waiting.records.add(record);
+        waiting.sizeBytes += sizeBytes;
+        return writing == null && next() != null;
+    }
+
+    /// Takes the waiting records; null if there are none.
+    private synchronized Batch<T> next() {
+        writing = waiting.records.isEmpty() ? null : waiting;
+        waiting = writing == null ? waiting : new Batch<>();
+        return writing;
+    }
+
+    private synchronized Batch<T> taken() {
+        return writing;
+    }
+
+    private void drain() {
+        for (Batch<T> batch = taken(); batch != null; batch = next()) {
+            write(batch.records);
+            batch.done.complete(null);
+        }
+    }
+
+    private void write(List<T> records) {
+        long unnoted = unnoted();
+        List<T> all = new ArrayList<>(records);
+        if (unnoted > 0) {
+            all.addFirst(output.lossNote(unnoted));
+        }
+        try {
+            output.write(all);
+            succeeded(unnoted);
+        } catch (IOException | RuntimeException | LinkageError e) {
+            if (failed(records.size())) {
+                output.failed(e);
+            }
+        }
+    }
+
+    private synchronized long unnoted() {
+        return lost - noted;
+    }
+
+    private synchronized void succeeded(long told) {
+        noted += told;
+        failing = false;
+    }
+
+    /// @return whether the write before has succeeded
+    private synchronized boolean failed(int records) {
+        lost += records;
+        boolean first = !failing;
+        failing = true;
+        return first;
+    }
+
+    /// The number of records that were lost since the start.
+    public synchronized long lost() {
+        return lost;
+    }
+
+    /// Waits until the output has got the records so far, but no longer than the limit.
+    public void await(long limitMs) {
+        await(written(), limitMs);
+    }
+
+    static void await(CompletableFuture<Void> done, long limitMs) {
+        if (!done.isDone()) {
+            done.copy().completeOnTimeout(null, limitMs, TimeUnit.MILLISECONDS).join();
+        }
+    }
+
+    /// Completes when the output has got the records so far.
+    synchronized CompletableFuture<Void> written() {
+        return !waiting.records.isEmpty() ? waiting.done
+                : writing != null ? writing.done : CompletableFuture.completedFuture(null);
+    }
+
+    /// Writes the remaining records and closes the output, each within a time limit.
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        await(STOP_MS);
+        await(CompletableFuture.runAsync(output::close, threads), CLOSE_MS);
+    }
+}

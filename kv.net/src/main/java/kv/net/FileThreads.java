@@ -1,0 +1,39 @@
+package kv.net;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/// Threads for work that may block on a file. They are never virtual: a virtual thread keeps its
+/// carrier during a file call, and all virtual threads share one carrier for each processor.
+///
+/// Idle threads end, so the executors need no closing.
+public final class FileThreads {
+
+    private static final long IDLE_SECONDS = 2;
+
+    private FileThreads() {
+    }
+
+    /// Runs each task at once, on an idle thread or a new one. The caller bounds their number.
+    public static ExecutorService parallel(String name) {
+        return parallel(Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /// Like [#parallel(String)], with the caller's platform threads.
+    public static ExecutorService parallel(ThreadFactory threads) {
+        return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
+                new SynchronousQueue<>(), threads);
+    }
+
+    /// Runs one task after the other, so a file that hangs holds only one thread.
+    public static ExecutorService serial(String name) {
+        var executor = new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(), Thread.ofPlatform().daemon().name(name).factory());
+        executor.allowCoreThreadTimeOut(true);
+        return executor;
+    }
+}

@@ -1,0 +1,30 @@
+package kv.transport.peer.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import kv.net.FileThreads;
+import kv.transport.tls.TlsContext;
+
+/// The certificates of a dialer. Their supplier may read files at its first call, so that is made
+/// on another thread than the event loop that dials. Any thread.
+final class DialerTls {
+
+    private final Supplier<TlsContext> supplier;
+    private CompletableFuture<?> loaded;
+
+    DialerTls(Supplier<TlsContext> supplier) {
+        this.supplier = supplier;
+    }
+
+    /// Completes when [#get] may be called. After a failure, the next call tries again.
+    synchronized CompletableFuture<?> loaded() {
+        if (loaded == null || loaded.isCompletedExceptionally()) {
+            loaded = CompletableFuture.supplyAsync(supplier, FileThreads.parallel("kvd-files"));
+        }
+        return loaded;
+    }
+
+    TlsContext get() {
+        return supplier.get();
+    }
+}

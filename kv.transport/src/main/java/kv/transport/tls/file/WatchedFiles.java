@@ -1,0 +1,152 @@
+package kv.transport.tls.file;
+
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import kv.net.FileThreads;
+
+/// The content of files that may be replaced while they are in use, such as a certificate and its
+/// key. Other threads check them twice a second and read them after a change, so nobody who needs
+/// the content waits for a file. The checks end when this object is closed or no longer referenced.
+/// Any thread.
+///
+/// @param <T> the parsed content
+public final class WatchedFiles<T> implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(WatchedFiles.class.getName());
+    /// The attributes that show whether a file has changed. They contain the inode's change time:
+    /// unlike the modification time, it cannot be preserved by a copy, and it also changes with the
+    /// permissions.
+    private static final String FILE_STATE = "unix:ctime,ino,size";
+    private static final long CHECK_MS = 500;
+    private static final long HANG_MS = 5_000;
+    private static final Executor THREADS = FileThreads.parallel("kvd-files");
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, THREADS);
+
+    private final List<Path> files;
+    private final Callable<T> reader;
+    private volatile Version<T> latest;
+    private volatile boolean closed;
+    /// The state of the files before the newest read; empty if that must be repeated. This object's
+    /// lock guards it and [#reads], and is never held during a file call.
+    private List<Object> seen;
+    private long reads;
+
+    /// The outcome of a read.
+    ///
+    /// @param <T> the parsed content
+    /// @param number higher for a later read
+    /// @param content that of the last read that has succeeded
+    /// @param failure why this read has not
+    public record Version<T>(long number, T content, Optional<String> failure) {
+    }
+
+    /// Notes the state of the files. The caller then reads them, and calls [#start].
+    ///
+    /// @param reader reads and parses the files
+    public WatchedFiles(List<Path> files, Callable<T> reader) {
+        this.files = List.copyOf(files);
+        this.reader = reader;
+        seen = state(files);
+    }
+
+    /// Begins the checks.
+    ///
+    /// @param content what the caller has read since it has created this object
+    public WatchedFiles<T> start(T content) {
+        latest = new Version<>(0, content, Optional.empty());
+        if (!files.isEmpty()) {
+            schedule(new WeakReference<>(this));
+        }
+        return this;
+    }
+
+    /// Returns the same object until a read has a new outcome. Never waits.
+    public Version<T> latest() {
+        return latest;
+    }
+
+    private static void schedule(WeakReference<WatchedFiles<?>> reference) {
+        LATER.execute(() -> {
+            WatchedFiles<?> watched = reference.get();
+            if (watched != null && !watched.closed) {
+                watched.check(() -> schedule(reference));
+            }
+        });
+    }
+
+    /// The next check does not wait for the read, so a file that hangs can be replaced.
+    private void check(Runnable scheduleNext) {
+        var ended = new CompletableFuture<Void>();
+        ended.orTimeout(HANG_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> {
+            LOG.log(System.Logger.Level.WARNING,
+                    "a file does not respond; its previous content stays in use: " + files);
+            return null;
+        });
+        long number = numberOfRead(state(files));
+        scheduleNext.run();
+        if (number > 0) {
+            read(number);
+        }
+        ended.complete(null);
+    }
+
+    private static List<Object> state(List<Path> files) {
+        return files.stream().<Object>map(file -> {
+            try {
+                return Files.readAttributes(file, FILE_STATE);
+            } catch (IOException e) {
+                return "unreadable";
+            }
+        }).toList();
+    }
+
+    /// @return 0 if the files need not be read
+    private synchronized long numberOfRead(List<Object> state) {
+        if (state.equals(seen)) {
+            return 0;
+        }
+        seen = state;
+        return ++reads;
+    }
+
+    private void read(long number) {
+        try {
+            succeeded(number, reader.call());
+        } catch (Exception e) {
+            failed(number, e);
+        }
+    }
+
+    private synchronized void succeeded(long number, T content) {
+        if (number > latest.number()) {
+            latest = new Version<>(number, content, Optional.empty());
+        }
+    }
+
+    private synchronized void failed(long number, Exception failure) {
+        Optional<String> text = Optional.of(
+                failure.getMessage() == null ? failure.toString() : failure.getMessage());
+        if (number > latest.number() && !text.equals(latest.failure())) {
+            latest = new Version<>(number, latest.content(), text);
+        }
+        // A read error may be temporary, unlike an error in the content.
+        if ((failure instanceof BadTlsFile ? failure.getCause() : failure) instanceof IOException) {
+            seen = List.of();
+        }
+    }
+
+    /// Ends the checks. The content stays available.
+    @Override
+    public void close() {
+        closed = true;
+    }
+}
