@@ -77,7 +77,7 @@ public final class Member {
                 config, bootstrap, engines, indexFile, world, () -> loops().raft().view());
         loops = new MemberLoops(state, config, world, wakeups);
         connect(bootstrap);
-        services = new MemberServices(config, world, state, loops, pool, wakeups.apply());
+        services = new MemberServices(config, world, state, loops, pool, wakeups.leases());
         context = services.context();
         var peers = new PeerHashes(world.network(), state.cluster()::membership, state.id(),
                 Long.toHexString(state.clusterId()), config.timing().requestTimeoutMs());
@@ -251,11 +251,10 @@ public final class Member {
         return services;
     }
 
-    /// The loops of raft, apply, log and leases, in the order in which one thread runs them.
-    /// Committed entries do not wait for the sync of later ones. Leases come last, because they
-    /// discount the time that the round has taken before them.
+    /// The loops of raft, apply and log, in the order in which one thread runs them.
+    /// Committed entries do not wait for the sync of later ones.
     public List<Loop> loopsOfOneThread() {
-        return List.of(loops.raft(), loops.apply(), loops.wal(), services.leases());
+        return List.of(loops.raft(), loops.apply(), loops.wal());
     }
 
     /// The loops that the thread of the storage engine runs: its own, and the periodic tasks.

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.member.cluster.peer.Peers;
 import kv.member.cluster.peer.TimeoutReason;
@@ -16,7 +17,6 @@ import kv.member.consensus.LogTail;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftOutputs;
-import kv.member.consensus.RaftView;
 import kv.member.consensus.ReadBatch;
 import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.WalLoop;
@@ -66,25 +66,26 @@ public final class MemberLoops {
     private final EngineLoop engine;
     private final Peers peers;
     private final RetiredEngines retired;
+    private final Outputs outputs = new Outputs();
 
     /// Callbacks that wake the threads of the loops.
     ///
     /// @param raft wakes the thread of the consensus
     /// @param wal wakes the thread of the log
-    /// @param apply wakes the thread of the state and the leases
+    /// @param apply wakes the thread of the state
     /// @param engine wakes the thread of the storage engine
-    public record Wakeups(Wakeup raft, Wakeup wal, Wakeup apply, Wakeup engine) {
+    /// @param leases wakes the thread of the leases
+    public record Wakeups(Wakeup raft, Wakeup wal, Wakeup apply, Wakeup engine, Wakeup leases) {
 
         /// Callbacks that do nothing, for a caller that runs all loops itself.
         public static final Wakeups NONE =
-                new Wakeups(Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE);
+                new Wakeups(Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE);
     }
 
     MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups) {
         store = state.store();
         TimingConfig timing = config.timing();
         long catchUpEntries = config.member().catchUpEntries();
-        Outputs outputs = new Outputs();
         RecoveredLog recoveredLog = state.recoveredLog();
         LogTail tail = tail(state, world);
         RaftNode node = new RaftNode(raftConfig(recoveredLog.memberId(), timing, world), tail,
@@ -162,8 +163,13 @@ public final class MemberLoops {
     /// of that term. When such an entry is applied, so are all entries of earlier leaders. Any
     /// thread.
     long leadingTerm() {
-        RaftView view = raft.view();
-        return view.leads() && store.view().term() == view.term() ? view.term() : 0;
+        return raft.view().leadingTerm(store.view().term());
+    }
+
+    /// Sets a listener that gets the entries for the log on kvd-raft, before they can be committed.
+    /// Called before the loops run.
+    void onAppend(Consumer<List<Entry>> listener) {
+        outputs.appended = listener;
     }
 
     /// The number of entries that are committed and not yet applied. Any thread.
@@ -223,6 +229,7 @@ public final class MemberLoops {
     /// loop, so the fields are set later.
     private static final class Outputs implements RaftOutputs {
 
+        private Consumer<List<Entry>> appended;
         private WalLoop wal;
         private ApplyLoop apply;
         private Peers peers;
@@ -232,6 +239,7 @@ public final class MemberLoops {
 
         @Override
         public void write(Ready.Persist write) {
+            appended.accept(write.entries());
             wal.write(write);
         }
 

@@ -260,12 +260,14 @@ public final class MemberServices {
     }
 
     private LeaseLoop newLeases(Wakeup thread) {
-        LeaseLoop loop = new LeaseLoop(state.store().lessor(), loops::leadingTerm,
-                new LeaderProposals(context.proposer(), survey::kinds, gate.audit()),
+        LeaseLoop loop = new LeaseLoop(state.store().lessor(),
+                new LeaderProposals(context.proposer(), survey::kinds, gate.audit(),
+                        loops.raft().state(), loops.apply(), state.store()::view),
                 LeaseLoop.Timing.from(world.clock(),
                         TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs())),
                 MemberMetrics.grantedSeconds(world.metrics())::observe, thread);
         state.store().lessor().listen(loop);
+        loops.onAppend(loop::appended);
         return loop;
     }
 
@@ -325,7 +327,7 @@ public final class MemberServices {
         return guarded.get(origin);
     }
 
-    /// The loop that counts the remaining time of leases. It runs on the thread of apply.
+    /// The loop that counts the remaining time of leases. It needs a thread of its own.
     public LeaseLoop leases() {
         return leases;
     }

@@ -42,11 +42,11 @@ import kv.transport.peer.PeerVersion;
 
 /// Runs a [Member] on threads.
 ///
-/// A cluster with one voter runs raft, log, apply and leases on a single thread, because passing
-/// work between threads would cost more there than running them in parallel saves. As soon as there
-/// is a second voter, raft runs on the thread that serves the links to other members, the log has a
-/// thread of its own, and apply and leases share another. The storage engine always has its own
-/// thread, because its commits may wait for the disk.
+/// A cluster with one voter runs raft, log and apply on a single thread, because passing work
+/// between threads would cost more there than running them in parallel saves. As soon as there is a
+/// second voter, raft runs on the thread that serves the links to other members, and the log and
+/// apply have a thread each. The storage engine always has its own thread, because its commits may
+/// wait for the disk. So have the leases, because their time runs whatever the others are doing.
 public final class ThreadedMember implements RunningMember {
 
     /// How long a removed member continues to run, so that it can send pending responses and the
@@ -63,6 +63,7 @@ public final class ThreadedMember implements RunningMember {
     private final LoopThread wal;
     private final LoopThread apply;
     private final LoopThread engine;
+    private final LoopThread leases;
     private final Optional<HostedLoop> besideLinks;
     /// These wake the loops that change their thread.
     private final LoopCall raftCall;
@@ -79,13 +80,14 @@ public final class ThreadedMember implements RunningMember {
         wal = thread("kvd-wal", world);
         apply = thread("kvd-apply", world);
         engine = thread("kvd-engine", world);
+        leases = thread("kvd-lease", world);
         besideLinks = world.network().thread()
                 .map(links -> new HostedLoop(links, world.clock(), failure::complete));
         raftCall = new LoopCall(raftThread);
         walCall = new LoopCall(raftThread);
         applyCall = new LoopCall(raftThread);
         member = new Member(config, bootstrap, engines, world,
-                new MemberLoops.Wakeups(raftCall, walCall, applyCall, engine), reads);
+                new MemberLoops.Wakeups(raftCall, walCall, applyCall, engine, leases), reads);
         state = member.state();
         loops = member.loops();
         services = member.services();
@@ -154,6 +156,7 @@ public final class ThreadedMember implements RunningMember {
         List<Loop> behind = member.loopsOfEngineThread();
         behind.add(member.sampler());
         engine.start(behind);
+        leases.start(List.of(services.leases()));
         separateThreads(membership()); // before the first round, which may apply a large entry
         raftThread.start(member.loopsOfOneThread());
         backup.ifPresent(BackupThreads::start);
@@ -172,7 +175,7 @@ public final class ThreadedMember implements RunningMember {
         walCall.redirect(wal);
         applyCall.redirect(apply);
         wal.resume(List.of(loops.wal()));
-        apply.resume(List.of(loops.apply(), services.leases()));
+        apply.resume(List.of(loops.apply()));
         if (besideLinks.isEmpty()) {
             return together.subList(0, 1);
         }
@@ -330,6 +333,7 @@ public final class ThreadedMember implements RunningMember {
         besideLinks.ifPresent(HostedLoop::close);
         wal.close();
         apply.close();
+        leases.close();
         state.store().stopReads();
         loops.peers().close();
         engine.close();

@@ -41,6 +41,11 @@ public final class ConsensusState {
         return nowNs < aloneUntilNs;
     }
 
+    /// The same as [#alone(long)], however long the raft loop hangs.
+    public boolean alone() {
+        return aloneUntilNs != NOT_ALONE;
+    }
+
     void aloneUntil(long endNs) {
         aloneUntilNs = endNs;
     }
@@ -102,7 +107,6 @@ public final class ConsensusState {
     }
 
     void observe(SoftState soft, HardState hard) {
-        commitIndex = hard.commit();
         RaftView seen = view;
         if (seen.term() != hard.term() || seen.leader() != soft.lead()
                 || seen.role() != soft.role()) {
@@ -113,6 +117,8 @@ public final class ConsensusState {
             notAlone();
             view = new RaftView(hard.term(), soft.lead(), soft.role());
         }
+        // After the view, so that no thread takes the commits of a successor for this leader's.
+        commitIndex = hard.commit();
     }
 
     /// Returns whether there is a new leader since the last call. If so, `nowNs` becomes the time

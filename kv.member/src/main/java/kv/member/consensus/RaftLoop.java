@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
@@ -435,10 +436,17 @@ public final class RaftLoop implements Loop {
 
     /// Reads go through kvd-apply only if they may have to wait for it.
     private void serve(ReadBatch confirmed) {
-        if (confirmed.index() <= log.appliedIndex()) {
-            confirmed.readers().forEach(read -> outbox.add(read.loop(), read));
-        } else {
-            outputs.confirmed(confirmed);
+        boolean applied = confirmed.index() <= log.appliedIndex();
+        List<ReadRequest> behind = new ArrayList<>();
+        for (ReadRequest read : confirmed.readers()) {
+            if (applied || !read.needsView()) {
+                outbox.add(read.loop(), read);
+            } else {
+                behind.add(read);
+            }
+        }
+        if (!behind.isEmpty()) {
+            outputs.confirmed(new ReadBatch(confirmed.index(), behind));
         }
     }
 

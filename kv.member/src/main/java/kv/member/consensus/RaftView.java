@@ -27,6 +27,11 @@ public record RaftView(long term, long leader, SoftState.RoleKind role) {
         return change + " at term " + term;
     }
 
+    /// The term if this member leads and its last applied entry is of that term, otherwise 0.
+    public long leadingTerm(long appliedTerm) {
+        return leads() && appliedTerm == term ? term : 0;
+    }
+
     /// Whether this member is the leader.
     public boolean leads() {
         return role == SoftState.RoleKind.LEADER;

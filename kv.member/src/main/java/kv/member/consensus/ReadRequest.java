@@ -12,8 +12,13 @@ public interface ReadRequest extends Runnable {
     /// The time at which the read times out, from the member's clock.
     long deadlineNs();
 
-    /// Executes the read. The newest published view contains everything that was acknowledged
-    /// before the read was requested.
+    /// Whether the read also waits for apply. Otherwise it only needs a confirmed leader.
+    default boolean needsView() {
+        return true;
+    }
+
+    /// Executes the read. If it [#needsView()], the newest published one contains everything that
+    /// was acknowledged before the read was requested.
     @Override
     void run();
 

@@ -45,11 +45,47 @@ public final class Reads implements Access.Linearizer {
         }
     }
 
+    /// Runs `task` when the leadership is confirmed, as for a read, but without waiting for apply.
+    /// The only voter needs no confirmation, however long its raft loop is held.
+    ///
+    /// @param task must be short, because it may run on kvd-raft; so must `refuse`
+    public void confirmed(Runnable task, Consumer<KvException> refuse) {
+        if (raft.state().alone()) {
+            task.run();
+        } else {
+            raft.read(new Confirmation(clock.nowNs() + timeoutNs, task, refuse));
+        }
+    }
+
     /// Completes when the view has all that was acknowledged before. For the member's own tasks.
     public CompletableFuture<Void> catchUp() {
         var current = new CompletableFuture<Void>();
         linearizable(new OwnCall(), () -> current.complete(null), current::completeExceptionally);
         return current;
+    }
+
+    private record Confirmation(long deadlineNs, Runnable task, Consumer<KvException> refusal)
+            implements ReadRequest {
+
+        @Override
+        public Executor loop() {
+            return Runnable::run;
+        }
+
+        @Override
+        public boolean needsView() {
+            return false;
+        }
+
+        @Override
+        public void run() {
+            task.run();
+        }
+
+        @Override
+        public void refuse(KvException reason) {
+            refusal.accept(reason);
+        }
     }
 
     private record Waiting(CallContext call, long deadlineNs, Runnable read,

@@ -138,6 +138,22 @@ class RaftLoopTest {
     }
 
     @Test
+    void aReadThatNeedsNoViewWaitsOnlyForTheMajority() {
+        lead(1, 2, 3);
+        receive(AppendResponse.accept(1, 2, 1, 1));
+        Read confirmation = new Read();
+        confirmation.needsView = false;
+        Read read = new Read();
+        loop.read(confirmation);
+        loop.read(read);
+        turn();
+        assertFalse(confirmation.ran);
+        receive(new HeartbeatResponse(1, 2, 1, outside.sent(Heartbeat.class).getLast().context()));
+        assertTrue(confirmation.ran);
+        assertEquals(List.of(read), outside.confirmed.getFirst().readers());
+    }
+
+    @Test
     void aReadOfAppliedEntriesDoesNotPassThroughApply() {
         leadAndApplyFirstEntry();
         Read read = new Read();
@@ -505,6 +521,12 @@ class RaftLoopTest {
     private static final class Read implements ReadRequest {
 
         private boolean ran;
+        private boolean needsView = true;
+
+        @Override
+        public boolean needsView() {
+            return needsView;
+        }
 
         @Override
         public Executor loop() {

@@ -94,6 +94,13 @@ public final class CommandPayload implements Payload {
         return message != null ? message : V2Request.command(bytes, V2Request.MAX_DEPTH);
     }
 
+    /// The command if it needs no decoding, otherwise an empty one. A proposal needs none until it
+    /// is applied, whether this member has made it or another has forwarded it.
+    public InternalRaftRequest decoded() {
+        InternalRaftRequest message = known;
+        return message != null ? message : InternalRaftRequest.getDefaultInstance();
+    }
+
     /// Drops the decoded message after the command is applied. The log still needs the bytes.
     /// Called on `kvd-apply`.
     public void forget() {

@@ -38,11 +38,12 @@ public final class ProposalRegistry {
         return proposal.claim() ? proposal : null;
     }
 
-    /// Removes all proposals that have timed out.
+    /// Removes all proposals that have timed out. Those that are bound to a leader's term end with
+    /// it instead: a series of long entries could make each attempt time out before its turn.
     public List<PendingProposal> takeExpired(long nowNs) {
         List<PendingProposal> expired = new ArrayList<>();
         for (PendingProposal proposal : waiting.values()) {
-            if (proposal.deadlineNs() - nowNs <= 0) {
+            if (proposal.leaderTerm() == 0 && proposal.deadlineNs() - nowNs <= 0) {
                 PendingProposal taken = take(proposal.id());
                 if (taken != null) {
                     expired.add(taken);

@@ -95,8 +95,9 @@ public final class Proposer {
     /// It is refused with `leader changed` if this member no longer leads in that term.
     ///
     /// @param term the only term in which the command is valid; 0 for any term
+    /// @return the request id
     /// @throws KvException if even the memory reserved for such commands is in use
-    public void proposeAsLeader(long term, Executor loop, InternalRaftRequest.Builder command,
+    public long proposeAsLeader(long term, Executor loop, InternalRaftRequest.Builder command,
             PendingProposal.Waiter waiter) {
         long id = ids.next();
         CommandPayload payload = encode(id, callers.itself(), command);
@@ -104,6 +105,7 @@ public final class Proposer {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         raft.accept(enter(id, payload, term, loop, waiter));
+        return id;
     }
 
     /// Proposes a client's change of membership. It may use the reserved memory.

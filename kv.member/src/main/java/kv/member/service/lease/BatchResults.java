@@ -11,8 +11,8 @@ import kv.member.service.lease.expiry.Renewal;
 
 /// Renews the leases of another member's batch on the leader, and collects the results. Any thread.
 ///
-/// Some renewals wait for the log: for the reset of a checkpoint, or for the revocation of a lease
-/// that has expired. They delay the others only briefly, and are then reported as
+/// Some renewals wait for the log: for the reset of a checkpoint, or for the grant or the
+/// revocation of their lease. They delay the others only briefly, and are then reported as
 /// [RenewalBatch#OPEN].
 final class BatchResults {
 

@@ -1,6 +1,7 @@
 package kv.member.service.lease;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -165,8 +166,9 @@ public final class LeaseRouting implements LeaderLeases {
             refuse(renewal, notPrimary());
             return;
         }
-        context.reads().linearizable(ClientCall.unlimited(), () -> times.leases().renew(renewal),
-                refusal -> refuse(renewal, refusal));
+        times.leases().arrived(renewal.leaseId());
+        context.reads().confirmed(
+                () -> times.leases().renew(renewal), refusal -> refuse(renewal, refusal));
     }
 
     @Override
@@ -175,8 +177,9 @@ public final class LeaseRouting implements LeaderLeases {
             refused.accept(notPrimary());
             return;
         }
-        context.reads().linearizable(ClientCall.unlimited(),
-                () -> BatchResults.renew(ids, times.leases(), clock, answer), refused::accept);
+        Arrays.stream(ids).forEach(times.leases()::arrived);
+        context.reads().confirmed(
+                () -> BatchResults.renew(ids, times.leases(), clock, answer), refused);
     }
 
     private static void refuse(Renewal renewal, KvException refusal) {

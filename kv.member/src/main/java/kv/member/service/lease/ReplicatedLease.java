@@ -29,8 +29,8 @@ import kv.store.auth.AccessCheck;
 
 /// `etcdserverpb.Lease`. Any thread.
 ///
-/// All requests except grants and revocations start with a linearizable read. So a member that has
-/// lost the leadership neither renews a lease nor reports its remaining time.
+/// A renewal waits until the leadership is confirmed, and a request for times or lists starts with
+/// a linearizable read. So a member that has lost the leadership answers neither.
 public final class ReplicatedLease implements LeaseService {
 
     private final ServiceContext context;

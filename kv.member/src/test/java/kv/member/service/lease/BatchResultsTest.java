@@ -25,12 +25,12 @@ class BatchResultsTest {
     private final World world = new World();
     private final Lessor lessor = new Lessor(2);
     private final List<String> answers = new ArrayList<>();
-    private final LeaseLoop loop = new LeaseLoop(lessor, () -> world.leads, world,
+    private final LeaseLoop loop = new LeaseLoop(lessor, world,
             LeaseLoop.Timing.from(world, 0), _ -> { }, Wakeup.NONE);
     private final Lease brief;
 
     /// A clock that the test sets, and a log that commits nothing.
-    private static final class World implements Clock, LeaderGate {
+    static final class World implements Clock, LeaderGate {
 
         private final ArrayDeque<Runnable> later = new ArrayDeque<>();
         private long nowNs;
@@ -52,9 +52,34 @@ class BatchResultsTest {
         }
 
         @Override
-        public void propose(long term, Executor executor, InternalRaftRequest.Builder command,
+        public long propose(long term, Executor executor, InternalRaftRequest.Builder command,
                 PendingProposal.Waiter waiter) {
-            // the test revokes leases itself
+            return 0; // the test revokes leases itself
+        }
+
+        @Override
+        public long leadingTerm() {
+            return leads;
+        }
+
+        @Override
+        public boolean leads() {
+            return leads != 0;
+        }
+
+        @Override
+        public void afterBatch(Runnable task) {
+            task.run();
+        }
+
+        @Override
+        public long commitIndex() {
+            return 0;
+        }
+
+        @Override
+        public long appliedIndex() {
+            return 0;
         }
 
         @Override
@@ -75,6 +100,11 @@ class BatchResultsTest {
         loop.doWork(world.nowNs);
     }
 
+    private void expire() {
+        world.nowNs += TimeUnit.SECONDS.toNanos(6);
+        loop.doWork(world.nowNs);
+    }
+
     private void revoke() {
         lessor.remove(brief);
         loop.doWork(world.nowNs);
@@ -89,7 +119,7 @@ class BatchResultsTest {
 
     @Test
     void waitsBrieflyForTheRevocationOfAnExpiredLease() {
-        world.nowNs += TimeUnit.SECONDS.toNanos(6);
+        expire();
         renew(1, 2);
         assertEquals(List.of(), answers);
         revoke();
@@ -99,7 +129,7 @@ class BatchResultsTest {
 
     @Test
     void aSlowRevocationDoesNotHoldUpTheOtherLeases() {
-        world.nowNs += TimeUnit.SECONDS.toNanos(6);
+        expire();
         renew(1, 2);
         world.later.remove().run();
         revoke();

@@ -29,7 +29,7 @@ class LeaseTimesTest {
     void listsTheKeysOfALeaseOnAReadThread() {
         MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
                 revision -> ResponseHeader.getDefaultInstance());
-        LeaseLoop loop = new LeaseLoop(store.lessor(), () -> 0, null,
+        LeaseLoop loop = new LeaseLoop(store.lessor(), new BatchResultsTest.World(),
                 LeaseLoop.Timing.from(Clock.SYSTEM, 0), seconds -> { }, Wakeup.NONE);
         ArrayDeque<Runnable> readThreads = new ArrayDeque<>();
         ServiceContext context = new ServiceContext(null, Callers.UNKNOWN, null,

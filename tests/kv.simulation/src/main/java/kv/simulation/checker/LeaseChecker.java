@@ -20,12 +20,19 @@ public final class LeaseChecker {
     private final int fastest;
     private final Map<Long, Long> promisedNs = new HashMap<>();
     private final Set<Long> givenUp = new HashSet<>();
+    private final LeaseTimeChecker time;
     private long expired;
 
     /// @param fastest how much faster than simulated time a member's clock may run, in per mille
     public LeaseChecker(World world, int fastest) {
         this.world = world;
         this.fastest = fastest;
+        this.time = new LeaseTimeChecker(world, fastest);
+    }
+
+    /// The checker for leases that are renewed at the leader itself.
+    public LeaseTimeChecker time() {
+        return time;
     }
 
     /// Number of expired leases.
@@ -52,8 +59,15 @@ public final class LeaseChecker {
         givenUp.add(id);
     }
 
+    /// Called before the id of a revoked lease is granted again.
+    public void forgets(long id) {
+        givenUp.remove(id);
+        promisedNs.remove(id);
+    }
+
     /// Called when the revocation of a lease was committed. Fails if the lease should still live.
     public void ends(long id) {
+        time.revoked(id);
         if (!givenUp.contains(id)) {
             expired++;
             ends(id, 0, promised(id));

@@ -39,7 +39,7 @@ final class FaultInjector {
     enum Kind {
         CRASH, CRASH_IN_WRITE, CRASH_OF_LEADER, CRASH_OF_NEW_LEADERS, POWER_CUT, ISOLATION, SPLIT,
         ONE_WAY, RING, PAUSE, SLOW_DISK, SLOW_THREAD, BAD_NETWORK, MOVE_LEADER, SET_DATE,
-        LOG_CORRUPTION
+        LOG_CORRUPTION, SLOW_APPLY, SLOW_SYNCS
     }
 
     /// @param corruptsLogs whether logs may be corrupted, which needs an administrator that
@@ -54,6 +54,7 @@ final class FaultInjector {
             }
         }
         kinds.add(Kind.CRASH);
+        kinds.add(Kind.SLOW_APPLY);
         kinds.addAll(cluster.settings().faults());
         if (!corruptsLogs) {
             kinds.remove(Kind.LOG_CORRUPTION);
@@ -116,6 +117,8 @@ final class FaultInjector {
             case PAUSE -> pause(victim);
             case SLOW_DISK -> victim.stallDisk(random.nextLong(MAX_STALL_NS));
             case SLOW_THREAD -> slowThread(victim);
+            case SLOW_APPLY -> SlowRounds.ofApply(cluster, leaderOr(victim), random);
+            case SLOW_SYNCS -> SlowRounds.ofLog(cluster, leaderOr(victim), random);
             case BAD_NETWORK -> degradeNetwork();
             case MOVE_LEADER -> moveLeader(victim);
             case SET_DATE -> victim.setDate(random.nextLong(-MAX_CLOCK_JUMP_MS, MAX_CLOCK_JUMP_MS));
@@ -187,8 +190,12 @@ final class FaultInjector {
         victim.stallThread(thread, ns);
     }
 
+    private Machine leaderOr(Machine victim) {
+        return leaders().isEmpty() || random.nextBoolean() ? victim : leaders().getFirst();
+    }
+
     private void isolate(Machine victim) {
-        Machine one = leaders().isEmpty() || random.nextBoolean() ? victim : leaders().getFirst();
+        Machine one = leaderOr(victim);
         cutWhere((from, to) -> from == one.number() != (to == one.number()));
     }
 

@@ -1,6 +1,7 @@
 package kv.simulation.cluster;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,11 +33,13 @@ final class LeaseClient {
     private static final int SPAN_S = 8;
     private static final int FAVOURITES = 4;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long KEEPER_IDS = 1_000_000;
 
     private final Cluster cluster;
     private final SplittableRandom random;
     private final Caller caller;
     private final LeaseChecker checker;
+    private final List<LeaseKeeper> keepers;
     private long granted;
     private boolean stopped;
 
@@ -45,12 +48,15 @@ final class LeaseClient {
         this.random = cluster.world().random().split();
         this.caller = new Caller(cluster);
         this.checker = cluster.checkers().leases();
+        this.keepers = List.of(
+                new LeaseKeeper(cluster, KEEPER_IDS), new LeaseKeeper(cluster, 2 * KEEPER_IDS));
         next();
     }
 
     /// Makes the client send no more requests.
     void stop() {
         stopped = true;
+        keepers.forEach(LeaseKeeper::stop);
     }
 
     private void next() {
@@ -74,7 +80,7 @@ final class LeaseClient {
         }
     }
 
-    private static LeaseService leases(Services services) {
+    static LeaseService leases(Services services) {
         return services.find(LeaseService.class).orElseThrow();
     }
 
@@ -127,13 +133,19 @@ final class LeaseClient {
         long id = anyId();
         long askedNs = now();
         long promised = checker.promised(id);
-        var renewals = new Renewals(answer -> {
+        renew(cluster, machine, id, answer -> {
             if (answer.getTTL() > 0) {
                 checker.promises(id, askedNs, answer.getTTL());
             } else {
                 checker.ends(id, 0, promised);
             }
         });
+    }
+
+    /// Sends a renewal, which arrives at once.
+    static void renew(
+            Cluster cluster, Machine machine, long id, Consumer<LeaseKeepAliveResponse> onAnswer) {
+        var renewals = new Renewals(onAnswer);
         try {
             RequestSink<LeaseKeepAliveRequest> requests = leases(cluster.services(machine))
                     .leaseKeepAlive(new SimulatedCall(machine.running().loop()), renewals);

@@ -3,6 +3,7 @@ package kv.simulation.cluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,13 +79,17 @@ final class Machine implements NetworkHost, Clock {
 
     /// A running member.
     ///
-    /// @param threads the threads for its loops: raft, wal, apply, background loops, event loop,
-    ///     and the backup if there is one
+    /// @param threads the threads for its loops: raft, wal, apply, background loops, leases, event
+    ///     loop, and the backup if there is one. A sole voter has the same for the first three
     record Running(Member member, MemberObserver observer, List<SimulatedThread> threads,
             EventLoop loop, PeerRequestHandler peerHandler, Optional<BackupWriter> backup) {
 
         SimulatedThread wal() {
             return threads.get(1);
+        }
+
+        SimulatedThread leases() {
+            return threads.get(4);
         }
     }
 
@@ -236,14 +241,15 @@ final class Machine implements NetworkHost, Clock {
                 DirectoryEngines.check(disk, directory, heap, StorageOptions.small(), log());
         MemberObserver observer = shared.checkers().observer(number);
         SplittableRandom elections = new SplittableRandom(random.nextLong());
-        Wakeup[] threads = new Wakeup[4];
+        Wakeup[] threads = new Wakeup[5];
         MemberLoops.Wakeups wakeups = new MemberLoops.Wakeups(() -> threads[0].wake(),
-                () -> threads[1].wake(), () -> threads[2].wake(), () -> threads[3].wake());
+                () -> threads[1].wake(), () -> threads[2].wake(), () -> threads[3].wake(),
+                () -> threads[4].wake());
         Arrays.fill(threads, Wakeup.NONE);
         Member member = Member.open(config, bootstrap, engines, new MemberEnvironment(disk, this,
                 elections::nextInt, MetricRegistry.none(), shared.network().of(number, clock::at),
-                new PlantedInterceptor(observer, shared.plant()), shared.limits(),
-                new MemberMemory(shared.memory()), Map.of(),
+                new PlantedInterceptor(observer, shared.plant(), shared.checkers().leases().time()),
+                shared.limits(), new MemberMemory(shared.memory()), Map.of(),
                 Trace.Starter.NONE), wakeups, this::read);
         opened(member, observer);
         EventLoop loop = new EventLoop();
@@ -257,7 +263,7 @@ final class Machine implements NetworkHost, Clock {
                 member, observer, created, loop, new PeerRequestHandler(member), backup);
         member.loops().peers().expulsion().thenRun(() ->
                 world.trace().add("m" + number + " learns that it was removed"));
-        created.forEach(SimulatedThread::start);
+        created.stream().distinct().forEach(SimulatedThread::start);
         ready = new CompletableFuture<>();
         member.publish(ready);
     }
@@ -287,12 +293,13 @@ final class Machine implements NetworkHost, Clock {
 
     private List<SimulatedThread> threads(Member member, EventLoop loop) {
         MemberLoops loops = member.loops();
-        List<SimulatedThread> created = List.of(
-                thread(List.of(loops.raft())),
-                thread(List.of(loops.wal())),
-                thread(List.of(loops.apply(), member.services().leases())),
-                thread(member.loopsOfEngineThread()),
-                thread(List.of(loop)));
+        List<SimulatedThread> created = new ArrayList<>(founders().size() == 1
+                ? Collections.nCopies(3, thread(member.loopsOfOneThread()))
+                : List.of(thread(List.of(loops.raft())), thread(List.of(loops.wal())),
+                        thread(List.of(loops.apply()))));
+        created.add(thread(member.loopsOfEngineThread()));
+        created.add(thread(List.of(shared.plant().leases(member))));
+        created.add(thread(List.of(loop)));
         loop.runOn(created.getLast());
         return created;
     }

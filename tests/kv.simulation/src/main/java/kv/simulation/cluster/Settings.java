@@ -48,6 +48,11 @@ public record Settings(int members, int seconds, int spares, boolean restored,
                 smallMemory);
     }
 
+    /// Returns the same settings for a sole voter that stays alone.
+    Settings alone() {
+        return new Settings(1, seconds, 0, restored, plant, faults, users, backup, smallMemory);
+    }
+
     /// Returns the same settings with another duration.
     public Settings withSeconds(int length) {
         return new Settings(members, length, spares, restored, plant, faults, users, backup,

@@ -1,6 +1,10 @@
 package kv.simulation.cluster;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
@@ -24,6 +28,14 @@ final class SimulatedThread implements Wakeup {
     private long dueNs = NEVER;
     private long stalledNs;
     private long scheduled;
+    private final Map<Loop, Slowness> slow = new HashMap<>();
+    /// The loops that the current round has yet to run.
+    private Iterator<Loop> round = Collections.emptyIterator();
+    private long roundNs;
+    private int work;
+
+    private record Slowness(long turnNs, long untilNs) {
+    }
 
     /// Runs turns, unless the machine is down.
     interface TurnRunner {
@@ -50,6 +62,17 @@ final class SimulatedThread implements Wakeup {
         stalledNs = Math.max(stalledNs, world.timeline().nowNs() + ns);
     }
 
+    /// The end of the latest stall.
+    long stalledNs() {
+        return stalledNs;
+    }
+
+    /// For a period, makes each turn in which a loop has work take this long. The rest of the round
+    /// runs after that, with the time at which the round began.
+    void slowDown(Loop loop, long turnNs, long periodNs) {
+        slow.put(loop, new Slowness(turnNs, world.timeline().nowNs() + periodNs));
+    }
+
     @Override
     public void wake() {
         at(world.timeline().nowNs() + SOONEST_NS + random.nextLong(LATEST_NS));
@@ -70,13 +93,9 @@ final class SimulatedThread implements Wakeup {
 
     private void turn() {
         dueNs = NEVER;
-        if (stalledNs > world.timeline().nowNs()) {
+        if (!finishRound()) {
             at(stalledNs);
             return;
-        }
-        int work = 0;
-        for (Loop loop : loops) {
-            work += loop.doWork(clock.nowNs());
         }
         if (work > 0) {
             wake();
@@ -90,5 +109,27 @@ final class SimulatedThread implements Wakeup {
             long delayNs = earliest - clock.nowNs();
             at(world.timeline().nowNs() + (delayNs > 0 ? clock.worldNs(delayNs) : IDLE_NS));
         }
+    }
+
+    /// Begins or continues a round. Returns false if a stall interrupts it.
+    private boolean finishRound() {
+        while (stalledNs <= world.timeline().nowNs()) {
+            if (!round.hasNext()) {
+                round = loops.iterator();
+                roundNs = clock.nowNs();
+                work = 0;
+            }
+            Loop loop = round.next();
+            int done = loop.doWork(roundNs);
+            work += done;
+            Slowness slowness = slow.get(loop);
+            if (done > 0 && slowness != null && world.timeline().nowNs() < slowness.untilNs()) {
+                stall(slowness.turnNs());
+            }
+            if (!round.hasNext()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -139,6 +139,30 @@ public enum Bug {
         }
     },
 
+    /// A renewal counts only when the leader has applied all that was committed before.
+    RENEWAL_BEHIND_APPLY {
+        @Override
+        public PlantedBug plant() {
+            return new BuggyLeases.RenewalBehindApply();
+        }
+    },
+
+    /// No lease expires while committed entries wait to be applied.
+    EXPIRY_BEHIND_APPLY {
+        @Override
+        public PlantedBug plant() {
+            return new BuggyLeases.ExpiryBehindApply();
+        }
+    },
+
+    /// The leader notices the revocation of a lease only when it applies it.
+    REVOCATION_UNSEEN {
+        @Override
+        public PlantedBug plant() {
+            return of(BuggyLeases::hidesRevocations);
+        }
+    },
+
     /// After each start, one entry is not applied.
     APPLY_SKIPPED {
         @Override

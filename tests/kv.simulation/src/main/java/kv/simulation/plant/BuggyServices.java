@@ -54,12 +54,12 @@ final class BuggyServices {
                 (call, reply) -> Skipping.open(watch, call, reply));
     }
 
-    private static <T> T instead(Class<T> type, T real, InvocationHandler handler) {
+    static <T> T instead(Class<T> type, T real, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(
                 real.getClass().getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private static Object call(Object real, Method method, Object[] args) throws Throwable {
+    static Object call(Object real, Method method, Object[] args) throws Throwable {
         try {
             return method.invoke(real, args);
         } catch (InvocationTargetException failed) {

@@ -6,6 +6,7 @@ import kv.api.service.Services;
 import kv.member.Member;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.command.PendingProposal;
+import kv.member.loop.Loop;
 import kv.simulation.disk.SimulatedDisk;
 
 /// A bug in every member of a run. Each run needs its own instance.
@@ -28,6 +29,11 @@ public interface PlantedBug {
     /// Wraps the services that clients call.
     default Services services(Services real) {
         return real;
+    }
+
+    /// Returns the loop that counts the time of a member's leases.
+    default Loop leases(Member member) {
+        return member.services().leases();
     }
 
     /// Changes a disk before its first use.

@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import kv.member.ConsensusInterceptor;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.command.PendingProposal;
+import kv.simulation.checker.LeaseTimeChecker;
 import kv.simulation.checker.MemberObserver;
 
 /// Combines the checkers with a planted bug. The checkers see the outputs of the Raft core before
@@ -11,8 +12,9 @@ import kv.simulation.checker.MemberObserver;
 ///
 /// @param checkers the checkers
 /// @param plant the planted bug
-public record PlantedInterceptor(MemberObserver checkers, PlantedBug plant)
-        implements ConsensusInterceptor {
+/// @param leases sees the proposals before the bug changes them
+public record PlantedInterceptor(MemberObserver checkers, PlantedBug plant,
+        LeaseTimeChecker leases) implements ConsensusInterceptor {
 
     @Override
     public RaftOutputs outputs(RaftOutputs real) {
@@ -21,6 +23,7 @@ public record PlantedInterceptor(MemberObserver checkers, PlantedBug plant)
 
     @Override
     public Consumer<PendingProposal> proposals(Consumer<PendingProposal> real) {
-        return plant.proposals(real);
+        Consumer<PendingProposal> checked = leases::proposed;
+        return checked.andThen(plant.proposals(real));
     }
 }

@@ -11,6 +11,7 @@ import kv.simulation.checker.Rights;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulated clusters of three, five and seven members with injected faults. `-Dkvd.seed=N` runs
 /// only one seed, `-Dkvd.cluster.seeds=N` the seeds 1 to N.
@@ -29,6 +30,15 @@ class ClusterSimulationTest {
 
         assertTrue(report.entries() > 0 && report.answers() > 0 && report.watched() > 0,
                 report::toString);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 8})
+    void aSoleVoterKeepsTheTimeOfLeasesWhileItsThreadIsHeld(long seed) {
+        Settings settings = Settings.of(seed).alone().withFaults(
+                List.of(FaultInjector.Kind.SLOW_APPLY, FaultInjector.Kind.SLOW_SYNCS));
+
+        assertTrue(Simulation.run(seed, settings).expired() > 0);
     }
 
     @Test

@@ -1,17 +1,26 @@
 package kv.simulation.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.member.loop.Loop;
+import kv.member.service.lease.expiry.Renewal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The order in which the thread of a sole voter runs its loops.
+/// Leases while the one thread of a sole voter is held.
 class OneThreadTest {
 
+    private static final long SECOND_MS = 1_000;
+
+    private final List<Long> renewed = new ArrayList<>();
     private final SimulatedMember world = new SimulatedMember(1);
     private final MemberUsers users = new MemberUsers(world);
 
@@ -20,31 +29,56 @@ class OneThreadTest {
         world.start();
         users.connect();
         world.awaitReady();
+        assertEquals("", users.call("etcdserverpb.Lease/LeaseGrant",
+                LeaseGrantRequest.newBuilder().setID(1).setTTL(5).build(), ""));
+        rounds(3, 100, () -> { });
     }
 
-    /// Runs rounds in each of which the log takes this long.
-    private void rounds(int count, long logMs) {
+    /// Runs rounds in each of which the log takes this long. The lease loop runs meanwhile.
+    private void rounds(int count, long logMs, Runnable eachSecond) {
         for (int i = 0; i < count; i++) {
             long startNs = world.nowNs();
             for (Loop loop : world.member().loopsOfOneThread()) {
                 loop.doWork(startNs);
-                if (loop == world.member().loops().wal()) {
-                    world.rest(TimeUnit.MILLISECONDS.toNanos(logMs));
-                }
+            }
+            for (long leftMs = logMs; leftMs > 0; leftMs -= SECOND_MS) {
+                world.rest(TimeUnit.MILLISECONDS.toNanos(Math.min(leftMs, SECOND_MS)));
+                eachSecond.run();
+                world.member().services().leases().doWork(world.nowNs());
             }
         }
     }
 
-    @Test
-    void aLeaseOutlastsASyncDuringWhichItCouldNotBeRenewed() throws Exception {
-        assertEquals("", users.call("etcdserverpb.Lease/LeaseGrant",
-                LeaseGrantRequest.newBuilder().setID(1).setTTL(5).build(), ""));
-        rounds(10, 1);
-        rounds(1, 20_000);
-        rounds(10, 1);
-        assertTrue(world.member().state().store().lessor().find(1).isPresent());
+    private void renew() {
+        world.member().services().leaseRouting().renewHere(
+                new Renewal(1, Runnable::run, new Renewal.Outcome() {
+                    @Override
+                    public void renewed(long ttlSeconds) {
+                        renewed.add(ttlSeconds);
+                    }
 
-        rounds(1_000, 10);
-        assertTrue(world.member().state().store().lessor().find(1).isEmpty());
+                    @Override
+                    public void refused(KvException reason) {
+                        throw reason;
+                    }
+                }));
+    }
+
+    private boolean lives() {
+        return world.member().state().store().lessor().find(1).isPresent();
+    }
+
+    @Test
+    void aLeaseIsRenewedDuringASync() {
+        rounds(1, 20_000, this::renew);
+        assertEquals(Collections.nCopies(20, 5L), renewed);
+        rounds(10, 1, () -> { });
+        assertTrue(lives());
+    }
+
+    @Test
+    void aLeaseExpiresAlthoughEachRoundIsLongerThanARequestMayTake() {
+        rounds(3, 20_000, () -> { });
+        assertFalse(lives());
     }
 }

@@ -9,19 +9,22 @@ import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.member.call.audit.Audit;
 import kv.member.call.audit.LeaseKeys;
 import kv.member.cluster.MemberPrograms;
+import kv.member.consensus.ConsensusState;
+import kv.member.consensus.apply.ApplyLoop;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
+import kv.store.mvcc.ReadView;
 
 /// Proposes the changes of leases for the lease loop, and tells the audit of expired ones.
 ///
 /// @param members returns what the members run
-public record LeaderProposals(Proposer proposer, Supplier<MemberPrograms> members, Audit audit)
-        implements LeaderGate {
+public record LeaderProposals(Proposer proposer, Supplier<MemberPrograms> members, Audit audit,
+        ConsensusState consensus, ApplyLoop apply, Supplier<ReadView> view) implements LeaderGate {
 
     @Override
-    public void propose(long term, Executor loop, InternalRaftRequest.Builder command,
+    public long propose(long term, Executor loop, InternalRaftRequest.Builder command,
             PendingProposal.Waiter waiter) {
-        proposer.proposeAsLeader(term, loop, command,
+        return proposer.proposeAsLeader(term, loop, command,
                 command.hasLeaseRevoke() ? new Expiry(command.getLeaseRevoke(), audit, waiter)
                         : waiter);
     }
@@ -29,6 +32,31 @@ public record LeaderProposals(Proposer proposer, Supplier<MemberPrograms> member
     @Override
     public MemberPrograms programs() {
         return members.get();
+    }
+
+    @Override
+    public long leadingTerm() {
+        return consensus.view().leadingTerm(view.get().term());
+    }
+
+    @Override
+    public boolean leads() {
+        return consensus.view().leads();
+    }
+
+    @Override
+    public long commitIndex() {
+        return consensus.commitIndex();
+    }
+
+    @Override
+    public long appliedIndex() {
+        return view.get().appliedIndex();
+    }
+
+    @Override
+    public void afterBatch(Runnable task) {
+        apply.run(task);
     }
 
     private static final class Expiry implements PendingProposal.Waiter {

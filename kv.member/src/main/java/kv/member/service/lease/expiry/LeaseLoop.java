@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.consensus.command.CommandPayload;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Outbox;
 import kv.member.loop.Wakeup;
+import kv.raft.model.Entry;
+import kv.raft.model.Payload;
 import kv.store.lease.Lease;
 import kv.store.lease.LeaseListener;
 import kv.store.lease.Lessor;
@@ -28,34 +31,32 @@ import kv.store.lease.Lessor;
 /// leader has promised. Proposals are valid only in this term, so a leader that was replaced
 /// without noticing cannot revoke a lease.
 ///
-/// The loop shares its thread with kvd-apply. While a large entry holds the thread, no lease can be
-/// renewed, so that time is not counted.
+/// The loop has a thread of its own, so the time runs and renewals are answered whatever apply is
+/// doing. It learns of revocations when they enter the log ([#appended]).
 public final class LeaseLoop implements Loop, LeaseListener {
 
     /// etcd's error for a lease request that another member sends to a follower. It must not reach
     /// clients, because they would conclude that the lease is lost.
     public static final String NOT_PRIMARY = "not a primary lessor";
 
-    private static final int MAX_TASKS = 4096;
-    /// Each applied entry and each request is a turn too. So this only matters to a leader that
-    /// steps down and hears of no successor.
+    /// Nothing wakes the loop of a leader that steps down and hears of no successor.
     private static final long TERM_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
-    /// The shortest delay of a turn that is not counted.
-    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LOG_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final Lessor lessor;
-    private final LongSupplier leadingTerm;
+    private final LeaderGate gate;
     private final LongConsumer grantedSeconds;
     private final Mailbox<Runnable> tasks;
     private final Outbox outbox = new Outbox();
     private final LeaseTimers timers;
+    private final LeaderLog log;
     private final LeaseProposals proposals;
     /// Renewals that arrived after their lease had expired, by its id. They are answered when the
     /// lease is revoked.
     private final Map<Long, List<Renewal>> late = new LinkedHashMap<>();
+    private final Timing timing;
     private long term;
-    private long nowNs;
-    private volatile Timing timing;
+    /// The start of the last turn. Leases whose deadline is not later have expired.
+    private long turnNs;
     private volatile long renewedTotal;
 
     /// The time scale of the loop.
@@ -75,23 +76,45 @@ public final class LeaseLoop implements Loop, LeaseListener {
         }
     }
 
-    /// @param leadingTerm returns the term in which this member leads and has applied an entry; 0
-    ///     if there is none. Any thread may call it
     /// @param grantedSeconds receives the granted time of each new lease, on kvd-apply
-    public LeaseLoop(Lessor lessor, LongSupplier leadingTerm, LeaderGate gate, Timing timing,
-            LongConsumer grantedSeconds, Wakeup wakeup) {
-        this.lessor = lessor;
-        this.leadingTerm = leadingTerm;
+    public LeaseLoop(Lessor lessor, LeaderGate gate, Timing timing, LongConsumer grantedSeconds,
+            Wakeup wakeup) {
+        this.gate = gate;
         this.timing = timing;
         this.grantedSeconds = grantedSeconds;
         this.tasks = new Mailbox<>(wakeup);
         this.timers = new LeaseTimers(lessor, timing.extensionNs());
-        this.proposals = new LeaseProposals(gate, timers, tasks::put);
+        this.log = new LeaderLog(gate);
+        this.proposals = new LeaseProposals(gate, timers, log, tasks::put);
     }
 
-    /// Renews a lease. The result includes everything that was applied before the call. Any thread.
+    /// Keeps a lease from expiring while its renewal waits for the confirmation of the leadership.
+    /// Wakes no thread, because the loop takes its tasks before it lets leases expire. Any thread.
+    public void arrived(long leaseId) {
+        tasks.leave(() -> {
+            followLeadership();
+            if (term != 0) {
+                timers.find(leaseId).ifPresent(this::extend);
+            }
+        });
+    }
+
+    /// Renews a lease, after the leadership has been confirmed. Any thread.
     public void renew(Renewal renewal) {
-        tasks.put(() -> take(renewal));
+        tasks.put(new Pending(renewal)::done);
+    }
+
+    /// Notes the entries that this member appends to its log, before they can be committed. Decodes
+    /// none, because a leader has them decoded. Called on kvd-raft.
+    public void appended(List<Entry> entries) {
+        for (Entry entry : entries) {
+            InternalRaftRequest command = entry.payload() instanceof CommandPayload payload
+                    ? payload.decoded() : InternalRaftRequest.getDefaultInstance();
+            boolean beginsTerm = entry.payload() == Payload.EMPTY;
+            if (beginsTerm || command.hasLeaseRevoke() || command.hasLeaseCheckpoint()) {
+                tasks.put(() -> log.appended(entry.term(), entry.index(), command));
+            }
+        }
     }
 
     /// Runs `task` on `loop` when [#remainingNs] includes everything that was applied before the
@@ -117,15 +140,17 @@ public final class LeaseLoop implements Loop, LeaseListener {
         return proposals.expiredTotal();
     }
 
+    /// The time begins with the response, for which a large entry in the same batch is a delay.
     @Override
     public void granted(Lease lease) {
         grantedSeconds.accept(lease.grantedTtlSeconds());
-        tasks.put(() -> {
-            if (term != 0) {
-                readClock();
-                timers.granted(lease, nowNs);
-            }
-        });
+        if (gate.leads()) {
+            gate.afterBatch(() -> tasks.put(() -> {
+                if (term != 0) {
+                    timers.granted(lease, timing.nowNs());
+                }
+            }));
+        }
     }
 
     @Override
@@ -139,16 +164,17 @@ public final class LeaseLoop implements Loop, LeaseListener {
         });
     }
 
+    /// Takes all tasks first, so that each renewal that arrived before `nowNs` is in time.
     @Override
-    public int doWork(long turnNs) {
-        nowNs = turnNs - timing.originNs();
-        if (timers.firstExpiryNs() != DeadlineQueue.NEVER) {
-            skipStall();
-        }
-        int work = followLeadership();
-        work += tasks.drain(MAX_TASKS, Runnable::run);
+    public int doWork(long nowNs) {
+        int work = tasks.drain(Integer.MAX_VALUE, Runnable::run);
+        long commitIndex = gate.commitIndex();
+        long appliedIndex = gate.appliedIndex();
+        followLeadership();
+        log.advance(commitIndex, appliedIndex);
+        turnNs = nowNs - timing.originNs();
         if (term != 0) {
-            work += proposals.makeDue(term, nowNs);
+            work += proposals.makeDue(term, turnNs);
         }
         outbox.flush();
         return work;
@@ -156,8 +182,9 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     @Override
     public long nextDeadlineNs() {
+        boolean polls = log.awaited() || term == 0 && gate.leads();
         long dueNs = term == 0 ? DeadlineQueue.NEVER : proposals.nextDueNs();
-        return timing.originNs() + Math.min(nowNs + TERM_CHECK_NS, dueNs);
+        return timing.originNs() + Math.min(turnNs + (polls ? LOG_CHECK_NS : TERM_CHECK_NS), dueNs);
     }
 
     /// Called when the member stops. Refuses all pending renewals. The loops that complete
@@ -170,68 +197,39 @@ public final class LeaseLoop implements Loop, LeaseListener {
         outbox.flush();
     }
 
-    /// Takes the time since the start of this round out of the time scale, if it is long.
-    private void skipStall() {
-        long lateNs = timing.nowNs() - nowNs;
-        if (lateNs >= STALL_NS) {
-            timing = new Timing(timing.clock(), timing.originNs() + lateNs, timing.extensionNs());
-        }
-    }
-
-    private int followLeadership() {
-        long leads = leadingTerm.getAsLong();
+    private void followLeadership() {
+        long leads = gate.leadingTerm();
         if (leads == term) {
-            return 0;
+            return;
         }
-        stop(notPrimary());
+        if (term != 0) {
+            stop(notPrimary());
+        }
         term = leads;
         if (leads != 0) {
-            readClock();
-            timers.begin(nowNs);
+            timers.begin(timing.nowNs());
         }
-        return 1;
     }
 
     private void stop(KvException reason) {
         timers.stop();
         late.values().forEach(waiting -> waiting.forEach(renewal -> refuse(renewal, reason)));
         late.clear();
+        log.stop(reason);
         proposals.stop(reason);
         term = 0;
     }
 
-    /// Reads the clock again, instead of using the time at which the turn started. A request may
-    /// have arrived later than that, while the turn was waiting for the disk. With the earlier
-    /// time, its lease would expire too early.
-    private void readClock() {
-        nowNs = timing.nowNs();
-    }
-
-    private void take(Renewal renewal) {
-        readClock();
-        followLeadership();
-        if (term == 0) {
-            refuse(renewal, notPrimary());
-        } else {
-            lessor.find(renewal.leaseId())
-                    .ifPresentOrElse(lease -> renew(lease, renewal), () -> answer(renewal, 0));
+    /// Gives a lease its full time, unless it has expired. Reads the clock, because the request may
+    /// have arrived after the start of the turn.
+    private boolean extend(Lease lease) {
+        long nowNs = timing.nowNs();
+        timers.granted(lease, nowNs); // the notice of the grant may be on its way
+        boolean lives = timers.deadlineNs(lease) > turnNs;
+        if (lives) {
+            timers.renew(lease, nowNs);
         }
-    }
-
-    private void renew(Lease lease, Renewal renewal) {
-        // The notice of the grant may still be in the mailbox.
-        timers.granted(lease, nowNs);
-        if (timers.deadlineNs(lease) <= nowNs) {
-            late.computeIfAbsent(lease.id(), id -> new ArrayList<>(1)).add(renewal);
-            return;
-        }
-        timers.renew(lease, nowNs);
-        if (timers.checkpointed(lease)) {
-            proposals.resetCheckpoint(lease, new RenewalAfterReset(renewal));
-            return;
-        }
-        renewedTotal = renewedTotal + 1;
-        answer(renewal, lease.grantedTtlSeconds());
+        return lives;
     }
 
     private static KvException notPrimary() {
@@ -246,18 +244,61 @@ public final class LeaseLoop implements Loop, LeaseListener {
         outbox.add(renewal.loop(), () -> renewal.outcome().refused(reason));
     }
 
-    /// A renewal that waits until the checkpoint of its lease is reset in the log.
-    private final class RenewalAfterReset implements LeaseProposals.ResetWaiter {
+    /// A confirmed renewal, which is judged again after each wait for the log.
+    private final class Pending implements LeaderLog.Waiter {
 
         private final Renewal renewal;
+        /// Whether all that was committed at its arrival is applied.
+        private boolean current;
+        /// Whether it has reset the checkpoint. Later ones include this renewal.
+        private boolean reset;
+        /// The serial of the lease whose revocation it has waited for. If that lease is still
+        /// there, the revocation was denied, and more of those must not hold the renewal up.
+        private long spared;
 
-        RenewalAfterReset(Renewal renewal) {
+        Pending(Renewal renewal) {
             this.renewal = renewal;
         }
 
         @Override
         public void done() {
-            take(renewal);
+            followLeadership();
+            long commitIndex = gate.commitIndex();
+            if (term != 0) {
+                timers.find(renewal.leaseId())
+                        .ifPresentOrElse(this::renew, () -> unknown(commitIndex));
+            } else if (gate.leads() && gate.appliedIndex() < commitIndex) {
+                log.afterApply(commitIndex, this);
+            } else {
+                refused(notPrimary());
+            }
+        }
+
+        private void unknown(long commitIndex) {
+            if (current) {
+                answer(renewal, 0);
+            } else {
+                current = true;
+                log.afterApply(commitIndex, this);
+            }
+        }
+
+        private void renew(Lease lease) {
+            long revocation = log.revocation(lease.id());
+            if (revocation != 0 && spared != lease.serial()) {
+                spared = lease.serial();
+                current = true;
+                log.afterApply(Math.max(revocation, gate.commitIndex()), this);
+            } else if (!extend(lease)) {
+                late.computeIfAbsent(lease.id(), id -> new ArrayList<>(1)).add(renewal);
+            } else if (!reset && timers.checkpointed(lease)) {
+                reset = true;
+                spared = 0;
+                proposals.resetCheckpoint(lease, this);
+            } else {
+                renewedTotal = renewedTotal + 1;
+                answer(renewal, lease.grantedTtlSeconds());
+            }
         }
 
         @Override

@@ -31,6 +31,7 @@ final class LeaseProposals {
 
     private final LeaderGate gate;
     private final LeaseTimers timers;
+    private final LeaderLog log;
     private final Executor loop;
     private final List<Request> resets = new ArrayList<>();
     private int revoking;
@@ -41,24 +42,14 @@ final class LeaseProposals {
     private long nowNs;
     private volatile long expiredTotal;
 
-    /// Receives the outcome of the reset of a lease's checkpoint.
-    interface ResetWaiter {
-
-        /// Called when the checkpoint is reset, so that the lease has its full time again according
-        /// to the log.
-        void done();
-
-        /// Called when it is unknown whether the checkpoint was reset.
-        void refused(KvException reason);
-    }
-
-    private record Request(Lease lease, long mark, ResetWaiter waiter) {
+    private record Request(Lease lease, long mark, LeaderLog.Waiter waiter) {
     }
 
     /// @param loop the executor that runs the callbacks of proposals
-    LeaseProposals(LeaderGate gate, LeaseTimers timers, Executor loop) {
+    LeaseProposals(LeaderGate gate, LeaseTimers timers, LeaderLog log, Executor loop) {
         this.gate = gate;
         this.timers = timers;
+        this.log = log;
         this.loop = loop;
     }
 
@@ -68,7 +59,7 @@ final class LeaseProposals {
     }
 
     /// Resets the checkpoint of a lease. All resets of one turn are proposed in the same log entry.
-    void resetCheckpoint(Lease lease, ResetWaiter waiter) {
+    void resetCheckpoint(Lease lease, LeaderLog.Waiter waiter) {
         resets.add(new Request(lease, timers.checkpointMark(lease), waiter));
     }
 
@@ -103,9 +94,8 @@ final class LeaseProposals {
             }
             revoking++;
             proposed++;
-            propose(term, InternalRaftRequest.newBuilder().setLeaseRevoke(
-                    LeaseRevokeRequest.newBuilder().setID(expired.id())),
-                    new Revocation(expired));
+            // Behind a client's revocation, this one could hit a new lease with the same id.
+            log.afterApply(log.revocation(expired.id()), new Revocation(term, expired));
         }
         return proposed;
     }
@@ -136,7 +126,8 @@ final class LeaseProposals {
         allReset = false;
         int proposed = 0;
         while (nowNs >= nextCheckpointsNs && checkpointing < MAX_CHECKPOINTING) {
-            List<LeaseCheckpoint> due = timers.takeCheckpoints(nowNs, MAX_CHECKPOINTS);
+            List<LeaseCheckpoint> due = timers.takeCheckpoints(
+                    nowNs, MAX_CHECKPOINTS, id -> log.revocation(id) != 0);
             if (due.size() < MAX_CHECKPOINTS) {
                 nextCheckpointsNs = nowNs + ROUND_NS;
             }
@@ -162,7 +153,7 @@ final class LeaseProposals {
                         .setID(request.lease().id()).build());
             }
             proposed++;
-            propose(term, request(reset), new Resets(timers, batch));
+            log.commit(term, loop, request(reset), new Resets(timers, batch));
         }
         resets.clear();
         return proposed;
@@ -182,12 +173,24 @@ final class LeaseProposals {
         }
     }
 
-    private final class Revocation implements PendingProposal.Waiter {
+    private final class Revocation implements LeaderLog.Waiter, PendingProposal.Waiter {
 
+        private final long term;
         private final Lease lease;
 
-        Revocation(Lease lease) {
+        Revocation(long term, Lease lease) {
+            this.term = term;
             this.lease = lease;
+        }
+
+        @Override
+        public void done() {
+            if (timers.exists(lease)) {
+                propose(term, InternalRaftRequest.newBuilder().setLeaseRevoke(
+                        LeaseRevokeRequest.newBuilder().setID(lease.id())), this);
+            } else {
+                revoking--;
+            }
         }
 
         @Override
@@ -219,7 +222,7 @@ final class LeaseProposals {
     }
 
     /// Resets a checkpoint without a renewal, because an etcd member has joined.
-    private final class ResetWithoutRenewal implements ResetWaiter {
+    private final class ResetWithoutRenewal implements LeaderLog.Waiter {
 
         @Override
         public void done() {
@@ -232,11 +235,12 @@ final class LeaseProposals {
         }
     }
 
-    private record Resets(LeaseTimers timers, List<Request> batch)
-            implements PendingProposal.Waiter {
+    /// The resets of one entry. They count from its commit, because each later leader applies the
+    /// entry before it starts the timers.
+    private record Resets(LeaseTimers timers, List<Request> batch) implements LeaderLog.Waiter {
 
         @Override
-        public void applied(Object result) {
+        public void done() {
             for (Request request : batch) {
                 timers.noteReset(request.lease(), request.mark());
                 request.waiter().done();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.store.column.LongColumn;
@@ -47,6 +48,16 @@ final class LeaseTimers {
     LeaseTimers(Lessor lessor, long extensionNs) {
         this.lessor = lessor;
         this.extensionNs = extensionNs;
+    }
+
+    /// Finds a lease by its id. Its timer may not be started yet.
+    Optional<Lease> find(long id) {
+        return lessor.find(id);
+    }
+
+    /// Whether a lease is not revoked. Another one with its id does not count.
+    boolean exists(Lease lease) {
+        return find(lease.id()).filter(found -> found.serial() == lease.serial()).isPresent();
     }
 
     /// Starts the timers of all leases.
@@ -105,7 +116,10 @@ final class LeaseTimers {
     }
 
     /// Creates the checkpoints that are due, at most `limit`, and records them as proposed.
-    List<LeaseCheckpoint> takeCheckpoints(long nowNs, int limit) {
+    ///
+    /// @param ending tells the ids with a revocation in the log. They get none, because it could
+    ///     shorten a new lease with the same id
+    List<LeaseCheckpoint> takeCheckpoints(long nowNs, int limit, LongPredicate ending) {
         List<LeaseCheckpoint> due = new ArrayList<>();
         while (due.size() < limit) {
             Lease lease = take(checkpoints, nowNs);
@@ -113,7 +127,8 @@ final class LeaseTimers {
                 break;
             }
             long leftSeconds = Math.ceilDiv(deadlineNs(lease) - nowNs, NS_PER_SECOND);
-            if (leftSeconds > 0 && leftSeconds < lease.grantedTtlSeconds()) {
+            if (leftSeconds > 0 && leftSeconds < lease.grantedTtlSeconds()
+                    && !ending.test(lease.id())) {
                 checkpointMarks.set(lease.slot(), ++marks);
                 due.add(LeaseCheckpoint.newBuilder().setID(lease.id())
                         .setRemainingTTL(leftSeconds).build());

@@ -73,19 +73,6 @@ class LeaseLoopTest {
     }
 
     @Test
-    void theTimeOfALargeEntryIsNotCounted() {
-        world.grant(7, 5);
-        world.grant(8, 5);
-        world.after(4);
-        world.lateTurn(60, () -> { });
-        world.after(0.9);
-        assertEquals(new Renewed(5, null), world.renew(7));
-        assertEquals(List.of(), world.revoking());
-        world.after(0.2);
-        assertEquals(List.of(8L), world.revoking());
-    }
-
-    @Test
     void aRenewalOfAnUnknownLeaseReturnsZero() {
         assertEquals(new Renewed(0, null), world.renew(7));
         assertEquals(new Renewed(0, null), world.renew(0));

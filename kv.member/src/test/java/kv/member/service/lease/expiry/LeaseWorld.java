@@ -12,9 +12,12 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.member.cluster.MemberPrograms;
+import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryKind;
 import kv.store.lease.Lease;
 import kv.store.lease.Lessor;
 
@@ -22,6 +25,8 @@ import kv.store.lease.Lessor;
 final class LeaseWorld implements Clock {
 
     static final long EXTENSION_S = 1;
+    /// A user whose revocations are denied.
+    static final String NO_RIGHTS = "guest";
     private static final long MIN_TTL_S = 2;
 
     final Lessor lessor;
@@ -30,11 +35,16 @@ final class LeaseWorld implements Clock {
     final ArrayDeque<Proposed> log = new ArrayDeque<>();
     final Map<Long, Renewed> answers = new HashMap<>();
     long leads = 1;
+    /// Whether the member leads even while [#leads] is 0, because its first entry is not applied.
+    boolean elected;
+    Executor batchEnd = Runnable::run;
+    private long commitIndex;
+    private long appliedIndex;
     MemberPrograms programs = MemberPrograms.KVD_ALONE;
     private long nowNs = -TimeUnit.DAYS.toNanos(1);
 
     /// A proposed command.
-    record Proposed(long term, InternalRaftRequest command, Executor loop,
+    record Proposed(long term, long index, InternalRaftRequest command, Executor loop,
             PendingProposal.Waiter waiter) {
     }
 
@@ -49,7 +59,7 @@ final class LeaseWorld implements Clock {
     /// Restarts a member with the leases of an earlier run.
     LeaseWorld(Lessor lessor) {
         this.lessor = lessor;
-        loop = new LeaseLoop(lessor, () -> leads, new Gate(),
+        loop = new LeaseLoop(lessor, new Gate(),
                 LeaseLoop.Timing.from(this, TimeUnit.SECONDS.toNanos(EXTENSION_S)),
                 grantedSeconds::add, Wakeup.NONE);
         lessor.listen(loop);
@@ -59,9 +69,38 @@ final class LeaseWorld implements Clock {
     private final class Gate implements LeaderGate {
 
         @Override
-        public void propose(long term, Executor executor, InternalRaftRequest.Builder command,
+        public long propose(long term, Executor executor, InternalRaftRequest.Builder command,
                 PendingProposal.Waiter waiter) {
-            log.add(new Proposed(term, command.build(), executor, waiter));
+            long index = appliedIndex + log.size() + 1;
+            command.getHeaderBuilder().setID(nowNs + index);
+            InternalRaftRequest built = command.build();
+            log.add(new Proposed(term, index, built, executor, waiter));
+            return built.getHeader().getID();
+        }
+
+        @Override
+        public long leadingTerm() {
+            return leads;
+        }
+
+        @Override
+        public boolean leads() {
+            return leads != 0 || elected;
+        }
+
+        @Override
+        public void afterBatch(Runnable task) {
+            batchEnd.execute(task);
+        }
+
+        @Override
+        public long commitIndex() {
+            return commitIndex;
+        }
+
+        @Override
+        public long appliedIndex() {
+            return appliedIndex;
         }
 
         @Override
@@ -100,11 +139,38 @@ final class LeaseWorld implements Clock {
         }
     }
 
-    /// Applies all proposed commands.
+    /// Proposes the command of a client at any member.
+    void request(InternalRaftRequest.Builder command) {
+        new Gate().propose(leads, Runnable::run, command, PendingProposal.Waiter.NONE);
+    }
+
+    /// Appends all proposed commands to the log.
+    void append() {
+        loop.appended(log.stream().map(proposed -> new Entry(proposed.term(), proposed.index(),
+                EntryKind.NORMAL, CommandPayload.of(proposed.command()))).toList());
+        turn();
+    }
+
+    /// Commits all proposed commands, and applies none.
+    void commitOnly() {
+        long last = appliedIndex + log.size();
+        append();
+        commitIndex = last;
+        turn();
+    }
+
+    /// Commits and applies all proposed commands.
     void commit() {
-        for (int left = log.size(); left > 0; left--) {
+        commitOnly();
+        apply(commitIndex - appliedIndex);
+    }
+
+    /// Applies committed commands.
+    void apply(long count) {
+        for (long left = count; left > 0; left--) {
             Proposed proposed = log.poll();
             apply(proposed.command());
+            appliedIndex = proposed.index();
             proposed.loop().execute(() -> proposed.waiter().applied(proposed.command()));
         }
         turn();
@@ -120,7 +186,10 @@ final class LeaseWorld implements Clock {
     }
 
     private void apply(InternalRaftRequest command) {
-        if (command.hasLeaseRevoke()) {
+        if (command.hasLeaseGrant()) {
+            lessor.grant(command.getLeaseGrant().getID(), command.getLeaseGrant().getTTL());
+        }
+        if (command.hasLeaseRevoke() && !command.getHeader().getUsername().equals(NO_RIGHTS)) {
             lessor.find(command.getLeaseRevoke().getID()).ifPresent(lessor::remove);
         }
         for (LeaseCheckpoint checkpoint : command.getLeaseCheckpoint().getCheckpointsList()) {
