@@ -29,6 +29,7 @@ class ReplayTest {
     private final List<EncodedEntry> entries = new ArrayList<>();
     private final StorageEngine engine = new OverlayEngine(new EmptyEngine());
     private int scans;
+    private int mostRows;
 
     private void add(InternalRaftRequest.Builder command) {
         entries.add(EncodedEntry.of(entries.size() + 1, 1, 0, command.build().toByteArray()));
@@ -107,6 +108,29 @@ class ReplayTest {
         }
         replay.apply(entries, Long.MAX_VALUE);
         assertTrue(rows(engine, Table.KEY).size() < 5000);
+    }
+
+    @Test
+    void historyDoesNotPileUpWithinFewLargeEntries() {
+        StorageEngine watched = (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("commit")) {
+                        mostRows = Math.max(mostRows, rows(engine, Table.KEY).size());
+                    }
+                    return method.invoke(engine, arguments);
+                });
+        for (int i = 1; i <= 150; i++) {
+            ByteString key = key(i).concat(ByteString.copyFrom(new byte[1000]));
+            add(InternalRaftRequest.newBuilder().setPut(PutRequest.newBuilder().setKey(key)));
+            add(InternalRaftRequest.newBuilder()
+                    .setDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)));
+            if (i % 10 == 0) {
+                compact(2 * i + 1);
+            }
+        }
+        new Replay(watched, MvccOptions.defaults().withBatchBytes(10_000))
+                .apply(entries, Long.MAX_VALUE);
+        assertTrue(mostRows > 0 && mostRows < 150, mostRows + " rows");
     }
 
     @Test

@@ -35,7 +35,7 @@ final class Compactor {
 
     /// A compaction that has not begun.
     ///
-    /// @param patientUntilNs when it ends to wait for clients
+    /// @param patientUntilNs the end of its wait for clients
     private record Accepted(Order order, long patientUntilNs) {
     }
 

@@ -37,7 +37,6 @@ public final class WatchHub {
     private final CatchUps catchUps;
     private final Timers timers;
     private long revision;
-    private volatile long neededRevision;
     private Pin pin;
     private int watchers;
     private int watchersWithPrev;
@@ -116,14 +115,14 @@ public final class WatchHub {
         }
     }
 
-    /// The revision from which on this hub's watchers need the history: the one before their next
-    /// events, which has the previous pairs. It may be too low until the next turn. Any thread.
+    /// The oldest revision that this hub's watchers need: the one before their next events, which
+    /// has the previous pairs. It may be too low until the next turn. Any thread.
     long neededRevision() {
-        return neededRevision;
+        return table.held.shown();
     }
 
     private void showNeededRevision() {
-        neededRevision = Math.min(revision, table.held.lowest() - 1);
+        table.held.show(revision);
     }
 
     /// Delivers everything that was published before this call.

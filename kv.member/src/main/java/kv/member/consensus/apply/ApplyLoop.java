@@ -53,7 +53,6 @@ public final class ApplyLoop implements Loop {
     private final Mailbox<Runnable> tasks;
     private final PendingResponses responses;
     private final ArrayDeque<ReadBatch> waiting = new ArrayDeque<>();
-    private final ArrayDeque<Runnable> afterEntries = new ArrayDeque<>();
     private boolean unsealed;
     private long nextSealNs = Long.MAX_VALUE;
     private long nextCompactionNs = Long.MAX_VALUE;
@@ -119,7 +118,7 @@ public final class ApplyLoop implements Loop {
 
     /// Runs a task as soon as no committed entries are queued. Any thread.
     public void afterAll(Runnable task) {
-        run(() -> afterEntries.add(task));
+        run(() -> committed.whenEmpty(task));
     }
 
     /// Reloads the data that this loop keeps in memory, after a snapshot has replaced the store's
@@ -165,9 +164,7 @@ public final class ApplyLoop implements Loop {
     /// Runs the queued tasks. Then wakes kvd-engine, because a task may have requested a snapshot.
     private int runTasks() {
         int ran = tasks.drain(MAX_ENTRIES, Runnable::run);
-        for (; !afterEntries.isEmpty() && committed.isEmpty(); ran++) {
-            afterEntries.remove().run();
-        }
+        ran += committed.runIfEmpty();
         if (ran > 0) {
             engine.wake();
         }

@@ -1,6 +1,7 @@
 package kv.member.consensus.apply;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -15,6 +16,7 @@ import kv.raft.model.Entry;
 final class EntryQueue {
 
     private final Mailbox<List<Entry>> lists;
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private Iterator<Entry> current = Collections.emptyIterator();
     /// The next entry, if it is known to add data; otherwise null.
     private Entry growing;
@@ -29,6 +31,20 @@ final class EntryQueue {
 
     boolean isEmpty() {
         return growing == null && !current.hasNext() && lists.isEmpty();
+    }
+
+    /// Keeps a task for [#runIfEmpty]. Called on kvd-apply.
+    void whenEmpty(Runnable task) {
+        tasks.add(task);
+    }
+
+    /// Runs the kept tasks while no entry is queued, and returns their number.
+    int runIfEmpty() {
+        int ran = 0;
+        for (; !tasks.isEmpty() && isEmpty(); ran++) {
+            tasks.remove().run();
+        }
+        return ran;
     }
 
     /// Removes and returns the next entry; null if there is none.

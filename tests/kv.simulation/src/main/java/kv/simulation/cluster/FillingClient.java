@@ -93,7 +93,7 @@ final class FillingClient {
     /// It usually returns after the next round, which it then has to replay behind the compaction.
     private void crashOneMachine() {
         Machine victim = cluster.anyUp(random);
-        if (victim != null && !stopped && cluster.up().size() >= cluster.settings().members()) {
+        if (victim != null && cluster.up().size() >= cluster.settings().members()) {
             victim.crash("loses power before a compaction");
         }
     }
@@ -112,24 +112,21 @@ final class FillingClient {
     private <M extends MessageLite> void repeat(
             long pauseNs, Caller.Asking<M> request, Consumer<M> next) {
         long mine = ++attempts;
-        Runnable again = () -> {
-            if (mine == attempts) {
-                repeat(PAUSE_NS, request, next);
-            }
-        };
+        Runnable again = () -> unlessOutdated(mine, () -> repeat(PAUSE_NS, request, next));
+        var outcome = new Caller.Outcome<M>(
+                answer -> unlessOutdated(mine, () -> next.accept(answer)), _ -> again.run());
         cluster.world().timeline().after(random.nextLong(pauseNs), () -> {
             Machine machine = cluster.anyUp(random);
-            if (stopped) {
-                return;
-            }
             cluster.world().timeline().after(TIMEOUT_NS, again);
-            if (machine != null) {
-                caller.call(machine, request, new Caller.Outcome<>(answer -> {
-                    if (mine == attempts) {
-                        next.accept(answer);
-                    }
-                }, _ -> again.run()));
+            if (machine != null && !stopped) {
+                caller.call(machine, request, outcome);
             }
         });
+    }
+
+    private void unlessOutdated(long attempt, Runnable action) {
+        if (attempt == attempts && !stopped) {
+            action.run();
+        }
     }
 }

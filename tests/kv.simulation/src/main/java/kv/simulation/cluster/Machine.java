@@ -58,7 +58,6 @@ final class Machine implements NetworkHost, Clock {
     private ServerConfig config;
     private ClusterBootstrap bootstrap;
     private Running running;
-    private CompletableFuture<Void> ready;
     private long life;
     private boolean hasPast;
 
@@ -82,7 +81,8 @@ final class Machine implements NetworkHost, Clock {
     /// @param threads the threads for its loops: raft, wal, apply, background loops, leases, event
     ///     loop, and the backup if there is one. A sole voter has the same for the first three
     record Running(Member member, MemberObserver observer, List<SimulatedThread> threads,
-            EventLoop loop, PeerRequestHandler peerHandler, Optional<BackupWriter> backup) {
+            EventLoop loop, PeerRequestHandler peerHandler, Optional<BackupWriter> backup,
+            CompletableFuture<Void> ready) {
 
         SimulatedThread wal() {
             return threads.get(1);
@@ -168,7 +168,7 @@ final class Machine implements NetworkHost, Clock {
 
     /// Whether the member would serve clients, because it has replayed its log.
     boolean ready() {
-        return up() && ready.isDone();
+        return up() && running.ready().isDone();
     }
 
     @Override
@@ -259,13 +259,12 @@ final class Machine implements NetworkHost, Clock {
         }
         Optional<BackupWriter> backup = shared.target().map(target -> backUp(member, target));
         backup.ifPresent(writer -> created.add(thread(List.of(writer))));
-        running = new Running(
-                member, observer, created, loop, new PeerRequestHandler(member), backup);
+        running = new Running(member, observer, created, loop, new PeerRequestHandler(member),
+                backup, new CompletableFuture<>());
         member.loops().peers().expulsion().thenRun(() ->
                 world.trace().add("m" + number + " learns that it was removed"));
         created.stream().distinct().forEach(SimulatedThread::start);
-        ready = new CompletableFuture<>();
-        member.publish(ready);
+        member.publish(running.ready());
     }
 
     private WalDirectory log() {

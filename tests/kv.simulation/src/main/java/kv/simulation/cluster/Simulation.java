@@ -35,7 +35,6 @@ public final class Simulation {
     private static final List<String> CLIENTS = List.of("c0", "c1", "c2", "c3");
 
     private final World world;
-    private final Settings settings;
     private final Cluster cluster;
     private final List<KeyClient> clients = new ArrayList<>();
     private final List<WatchClient> watchers = new ArrayList<>();
@@ -49,7 +48,6 @@ public final class Simulation {
     private final List<Integer> hashes = new ArrayList<>();
 
     public Simulation(long seed, Settings settings) {
-        this.settings = settings;
         world = World.of(seed);
         cluster = new Cluster(world, settings);
         cluster.choosePast();
@@ -99,7 +97,7 @@ public final class Simulation {
     ///
     /// @throws Invariants.Violation if a rule was violated
     public Report run() {
-        runFor(TimeUnit.SECONDS.toNanos(settings.seconds()));
+        runFor(TimeUnit.SECONDS.toNanos(cluster.settings().seconds()));
         faults.end();
         cluster.target().ifPresent(FailingTarget::endFaults);
         runFor(CALM_NS);
