@@ -15,8 +15,8 @@ import kv.api.service.Reply;
 /// One `Campaign` call. It puts the candidate's key into the queue, waits until the key is first,
 /// and responds. Confined to the call's event loop.
 ///
-/// Cancelling the call removes the key. If the candidate already has a key in the queue, the key
-/// keeps its place and gets the new value.
+/// Cancelling the call removes the key, with the same exception as in [LockAttempt]. If the
+/// candidate already has a key in the queue, the key keeps its place and gets the new value.
 final class Campaign {
 
     private final LocalServices services;
@@ -53,7 +53,7 @@ final class Campaign {
                         ? response.getHeader().getRevision() : present.getCreateRevision())
                 .build();
         if (ended) {
-            if (response.getSucceeded()) {
+            if (request.getLease() == 0) {
                 leave();
             }
         } else if (response.getSucceeded() || present.getValue().equals(request.getValue())) {

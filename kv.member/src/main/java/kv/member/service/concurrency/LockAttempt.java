@@ -15,13 +15,18 @@ import kv.api.service.Reply;
 /// One `Lock` call. It puts the client's key into the queue, waits until the key is first, and
 /// responds. Confined to the call's event loop.
 ///
-/// If the call fails or is cancelled, the key is removed. A client that already holds the lock gets
-/// it at once.
+/// If the call fails or is cancelled while it waits, the key is removed. A client that already
+/// holds the lock gets it at once.
+///
+/// If the call is cancelled while its key is being created, the key stays, as in etcd: a retry with
+/// the same lease may already have found it, and been told that it holds the lock. A call that
+/// names no lease can have no such retry.
 final class LockAttempt {
 
     private final LocalServices services;
     private final KeyQueue queue;
     private final Reply<LockResponse> reply;
+    private final boolean namesLease;
     private ByteString key = ByteString.EMPTY;
     private boolean queued;
     private boolean ended;
@@ -31,6 +36,7 @@ final class LockAttempt {
         services = new LocalServices(backend, call, this::fail);
         queue = new KeyQueue(services, request.getName());
         this.reply = reply;
+        namesLease = request.getLease() != 0;
         call.onCancel(this::abandon);
         services.session(request.getLease(), this::enqueue);
     }
@@ -49,7 +55,7 @@ final class LockAttempt {
     private void entered(TxnResponse response) {
         queued = true;
         if (ended) {
-            if (response.getSucceeded()) {
+            if (!namesLease) {
                 leave();
             }
             return;

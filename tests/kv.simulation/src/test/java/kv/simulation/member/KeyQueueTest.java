@@ -98,6 +98,34 @@ class KeyQueueTest {
         assertEquals(before, queue().getHeader().getRevision());
     }
 
+    /// The client gives up while its entry is on its way, as on a slow disk, and asks again.
+    @ParameterizedTest
+    @EnumSource
+    void aCancelledCallDoesNotDeleteTheKeyOfItsRetry(Kind kind) throws Exception {
+        giveUpWithTheKeyCreated(kind, 1);
+        assertEquals("", users.end(ask(kind, 1)));
+
+        assertEquals(List.of("k/1"), keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCancelledCallWithoutALeaseLeavesNoKey(Kind kind) throws Exception {
+        giveUpWithTheKeyCreated(kind, 0);
+
+        assertEquals(List.of(), keys());
+    }
+
+    /// Cancels a call whose key exists, before the call has been told so.
+    private void giveUpWithTheKeyCreated(Kind kind, long lease) throws Exception {
+        ServedCall call = ask(kind, lease);
+        while (world.member().state().store().view().keyCount() == 0) {
+            world.turn();
+        }
+        assertFalse(call.ended());
+        call.leave();
+    }
+
     private ServedCall ask(Kind kind, long lease) throws Exception {
         ServedCall call = new ServedCall(world, token);
         if (kind == Kind.LOCK) {
