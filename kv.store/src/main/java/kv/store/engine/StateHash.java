@@ -1,20 +1,23 @@
 package kv.store.engine;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.IndexRoot;
+import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
 
 /// Hashes of an engine's content. Any thread on which reads may block.
 public final class StateHash {
 
-    private static final Set<String> UNCOUNTED = Set.of(
-            MetaRows.CONSISTENT_INDEX, MetaRows.TERM, MetaRows.STORAGE_VERSION);
+    private static final Map<Table, Set<String>> UNCOUNTED = Map.of(
+            Table.META, Set.of(MetaRows.CONSISTENT_INDEX, MetaRows.TERM, MetaRows.STORAGE_VERSION),
+            Table.CLUSTER, Set.of(ClusterRows.APPLY_RULES, ClusterRows.RULES_INDEX));
 
     private StateHash() {
     }
@@ -40,14 +43,16 @@ public final class StateHash {
         return new KvHash(hasher.value(), revision, compactRevision);
     }
 
-    /// Computes the hash that etcd's `Hash` request returns: of all tables, without the rows of
-    /// `meta` that differ between members.
+    /// Computes the hash that etcd's `Hash` request returns: of all tables, without the rows that
+    /// differ between members with the same data.
     public static int hash(StorageReads rows) {
         CRC32C crc = new CRC32C();
         for (Table table : Table.values()) {
             crc.update(table.bucket().getBytes(StandardCharsets.US_ASCII));
+            Set<String> uncounted = UNCOUNTED.get(table);
             rows.scan(table, new byte[0], null, (key, value) -> {
-                if (table != Table.META || counted(key)) {
+                if (uncounted == null
+                        || !uncounted.contains(new String(key, StandardCharsets.US_ASCII))) {
                     crc.update(key);
                     crc.update(value);
                 }
@@ -55,9 +60,5 @@ public final class StateHash {
             });
         }
         return (int) crc.getValue();
-    }
-
-    private static boolean counted(byte[] key) {
-        return !UNCOUNTED.contains(new String(key, StandardCharsets.US_ASCII));
     }
 }

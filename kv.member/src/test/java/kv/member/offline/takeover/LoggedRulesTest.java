@@ -8,17 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.cluster.version.Deviation;
+import kv.member.storage.LoadedSnapshot;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.raft.model.EntryKind;
+import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader;
+import kv.store.engine.StateHash;
 import kv.store.file.DiskFiles;
 import kv.store.rows.TableRows;
 import kv.store.wal.EncodedEntry;
@@ -62,6 +66,25 @@ class LoggedRulesTest {
                 var engine = new HeapEngine(HeapState.EMPTY)) {
             EngineLoader.load(file, engine, read.contents(file), _ -> { });
             assertEquals(OLDER, new Cluster(TableRows.load(engine), new LearnerLimit(1)).rules());
+        }
+    }
+
+    /// Members are taken over at different positions, and others get a snapshot of etcd.
+    @Test
+    void theHashOfAMemberDoesNotShowItsTakeover(@TempDir Path temp) throws IOException {
+        Path member = GoldenMember.unpack("v3.7.1-full-kill9", temp.resolve("data")).directory()
+                .resolve("member");
+        EtcdMember read = new EtcdMemberReader(DiskFiles.INSTANCE, member.resolve("snap"),
+                WalDirectory.of(DiskFiles.INSTANCE, member.resolve("wal"))).read(false);
+        try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, read.database());
+                var takenOver = new HeapEngine(HeapState.EMPTY);
+                var received = new HeapEngine(HeapState.EMPTY)) {
+            EngineLoader.load(file, takenOver, read.contents(file), _ -> { });
+            LoadedSnapshot.load(DiskFiles.INSTANCE, read.database(), received,
+                    new SnapshotMeta(read.at().index(), read.at().term(),
+                            read.members().configuration()),
+                    Optional.of(read.members()), ApplyRules.CURRENT);
+            assertEquals(StateHash.hash(received), StateHash.hash(takenOver));
         }
     }
 
