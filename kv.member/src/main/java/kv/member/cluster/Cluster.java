@@ -219,7 +219,7 @@ public final class Cluster {
 
     /// Applies new rules. Unless they are those of 3.4, they outlast the cluster version.
     public void applyRules(ApplyRules agreed, WriteTxn txn) {
-        standing.set(agreed, membership.version(), txn);
+        standing.applyRules(agreed, membership.version(), txn);
     }
 
     /// Stores the storage version that etcd uses at this cluster version, so that an etcd of that

@@ -25,6 +25,8 @@ public final class StandingRules {
     private volatile ApplyRules inEffect;
     private volatile long index;
     private volatile ApplyRules assumed = ApplyRules.CURRENT;
+    /// Whether an entry with rules was applied since the rows were read or the version was set.
+    private boolean logged;
 
     /// Reads the rows, at a start or after a snapshot.
     ///
@@ -41,6 +43,7 @@ public final class StandingRules {
         byte[] setAt =
                 stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.RULES_INDEX)).orElse(null);
         index = Math.max(MetaRows.number(setAt, 0), afterEtcd ? 1 : 0);
+        logged = false;
     }
 
     /// The rules by which the next entry is applied.
@@ -66,8 +69,16 @@ public final class StandingRules {
         return given.equals(ApplyRules.BY_VERSION) ? assumed : given;
     }
 
-    /// Applies an entry that sets rules.
-    void set(ApplyRules agreed, String version, WriteTxn txn) {
+    /// Applies an entry that sets rules. One that repeats the last changes nothing: each start
+    /// proposes one, and a member that is behind just then would need a snapshot.
+    void applyRules(ApplyRules agreed, String version, WriteTxn txn) {
+        if (!logged || !agreed.equals(given)) {
+            set(agreed, version, txn);
+        }
+        logged = true;
+    }
+
+    private void set(ApplyRules agreed, String version, WriteTxn txn) {
         follow(agreed, version);
         index = txn.index();
         txn.putRow(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES), agreed.row());
@@ -76,6 +87,7 @@ public final class StandingRules {
 
     /// Applies an entry that sets the cluster version.
     void applyVersion(String version, WriteTxn txn) {
+        logged = false;
         boolean open = given.equals(ApplyRules.BY_VERSION);
         if (open && is34(version)) {
             set(given, version, txn); // without the row, the state would be taken for level 0's

@@ -2,10 +2,12 @@ package kv.member.consensus.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Set;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.version.ApplyRules;
+import kv.member.cluster.version.Deviation;
 import kv.store.mvcc.WriteTxn;
 import kv.store.schema.ClusterRows;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,21 @@ class RulesIndexTest {
         world.commit();
         assertEquals(ended, world.cluster.standingRules().index());
         assertEquals(ended, storedIndex());
+    }
+
+    /// Each start beside an older etcd proposes the rules again. A member that is behind just then
+    /// must not need a snapshot.
+    @Test
+    void onlyTheFirstEntryWithTheSameRulesCountsAlsoIfTheyWereAssumed() {
+        var older = new ApplyRules(Set.of(Deviation.NESTED_PUT_FREE));
+        world.cluster.standingRules().assume(older);
+        world.setVersion("3.5.0");
+        world.apply(older.command());
+        long first = world.store.appliedIndex();
+        assertEquals(first, storedIndex());
+        world.apply(older.command());
+        assertEquals(first, world.cluster.standingRules().index());
+        assertEquals(first, storedIndex());
     }
 
     @Test
