@@ -1,6 +1,7 @@
 package kv.daemon.damage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -33,6 +34,8 @@ final class Directories {
     static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(Files::isRegularFile).map(directory::relativize).sorted().toList();
+        } catch (UncheckedIOException walking) {
+            throw walking.getCause();
         }
     }
 
