@@ -2,9 +2,14 @@ package kv.simulation.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.simulation.plant.Bug;
 import org.junit.jupiter.api.Tag;
@@ -28,9 +33,18 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    void isDetected(Bug bug) {
-        BugSearch search = BugSearch.of(bug, SEEDS != null ? SEEDS : FEW_SEEDS);
+    void isDetected(Bug bug) throws IOException {
+        if (BugSearch.verdict(bug, documentedSeed(bug)).isEmpty()) {
+            BugSearch search = BugSearch.of(bug, SEEDS != null ? SEEDS : FEW_SEEDS);
+            assertTrue(search.seed() > 0, search::toString);
+        }
+    }
 
-        assertTrue(search.seed() > 0, search::toString);
+    /// This seed saves the search, until a change of the simulation or the member moves it.
+    private static long documentedSeed(Bug bug) throws IOException {
+        Matcher row = Pattern.compile("`" + bug + "`[^|]*\\| (\\d+) ").matcher(
+                Files.readString(Path.of(System.getProperty("kvd.root"), "docs/testing.md")));
+        assertTrue(row.find(), "add " + bug + " to the table in docs/testing.md");
+        return Long.parseLong(row.group(1));
     }
 }
