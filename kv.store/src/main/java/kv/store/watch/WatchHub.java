@@ -100,6 +100,7 @@ public final class WatchHub {
             loop.execute(task);
         } catch (RejectedExecutionException stopped) {
             called.set(true); // the event loop has ended, and its connections too
+            feed.unregister(this); // or each compaction would wait for its watchers
         }
     }
 

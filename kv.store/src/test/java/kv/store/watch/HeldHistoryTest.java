@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -151,6 +152,17 @@ class HeldHistoryTest {
         deleteAndCompact();
         stream.create(2, TestClient.options("other", "", 0));
         stream.cancel(1);
+        assertTrue(removed());
+    }
+
+    @Test
+    void anEventLoopThatHasEndedHoldsNothing() {
+        WatchHub hub = new WatchHub(world.store.watch(), _ -> {
+            throw new RejectedExecutionException();
+        }, new WatchHub.Shared(Runnable::run, () -> 0, WatchedStore.LIMITS));
+        hub.open(new TestClient()).create(1, TestClient.options("mine", "", 0));
+        world.put("mine", "new");
+        world.compact(2);
         assertTrue(removed());
     }
 
