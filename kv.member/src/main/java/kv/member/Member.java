@@ -220,10 +220,11 @@ public final class Member {
     ///
     /// @param ready completes when that is applied
     public void publish(CompletableFuture<Void> ready) {
-        ready.thenRun(services.growth()::replayed);
-        new Publication(context, services.versions(), world.clock(), config.member().name(),
-                config.cluster().advertiseClient().stream().map(Object::toString).toList())
-                .begin(ready);
+        var publication = new Publication(context, services.versions(), world.clock(),
+                config.member().name(),
+                config.cluster().advertiseClient().stream().map(Object::toString).toList());
+        publication.replayed().thenRun(services.growth()::replayed);
+        publication.begin(ready);
     }
 
     /// Saves the key index for the next start. After a failure it deletes it instead, so that the

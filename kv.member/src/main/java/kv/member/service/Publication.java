@@ -32,6 +32,7 @@ public final class Publication {
     private final Clock clock;
     private final String name;
     private final List<String> clientUrls;
+    private final CompletableFuture<Void> replayed = new CompletableFuture<>();
 
     /// @param clock schedules another attempt if the member is overloaded
     /// @param clientUrls the URLs at which clients reach this member
@@ -58,7 +59,14 @@ public final class Publication {
                 () -> agreeOnVersion(done));
     }
 
+    /// Completes when the member has applied all that was committed before its start. That does not
+    /// depend on a successful attempt, because each one times out while apply is far behind.
+    public CompletableFuture<Void> replayed() {
+        return replayed;
+    }
+
     private void agreeOnVersion(CompletableFuture<Void> done) {
+        replayed.complete(null);
         versions.logReplayed();
         Membership membership = context.cluster().membership();
         boolean alone = membership.members().size() == 1;
@@ -98,9 +106,12 @@ public final class Publication {
             public void refused(KvException refusal) {
                 if (refusal.code().filter(ErrorCode.STOPPED::equals).isPresent()) {
                     done.completeExceptionally(refusal);
-                } else {
-                    propose(command, done, next);
+                    return;
                 }
+                if (refusal.code().filter(ErrorCode.TIMEOUT::equals).isPresent()) {
+                    context.reads().catchUp().thenRun(() -> replayed.complete(null));
+                }
+                propose(command, done, next);
             }
         };
         try {

@@ -60,7 +60,7 @@ public final class Quota {
     }
 
     /// Raises the alarm if an applied command exceeds the quota or the memory. The command remains
-    /// applied, as on all members. Not called in a replay or during a compaction.
+    /// applied, as on all members. Not called until the replay and its compactions have ended.
     public void applied(long costBytes) {
         if (exceeds(costBytes)) {
             raise();

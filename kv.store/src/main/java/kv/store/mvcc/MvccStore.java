@@ -302,12 +302,7 @@ public final class MvccStore {
 
     /// Whether a compaction is unfinished and hurries, see [#hurryCompactionsWhile]. Any thread.
     public boolean compactionFirst() {
-        return compacting() && hurry.getAsBoolean();
-    }
-
-    /// Whether the [#footprint] counts history that an accepted compaction will free. Any thread.
-    public boolean compacting() {
-        return state.compactor().unfinished();
+        return state.compactor().unfinished() && hurry.getAsBoolean();
     }
 
     /// Runs all accepted compactions to their end on this thread, in at most two passes over the

@@ -1,6 +1,7 @@
 package kv.member.storage.growth;
 
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.cluster.version.Program;
@@ -26,6 +27,8 @@ public final class DataGrowth {
     private final MemberMemory memory;
     private final DataRoom room;
     private volatile boolean replaying = true;
+    /// The compactions that the first write after the replay has found; null until then.
+    private Future<Void> replayedCompactions;
 
     /// @param rowsInHeap whether the storage engine keeps its rows in the heap
     public DataGrowth(long selfId, String name, MvccStore store, boolean rowsInHeap,
@@ -51,15 +54,19 @@ public final class DataGrowth {
         return room;
     }
 
-    /// Called when the member has applied a proposal that it made after its start.
+    /// Called when the member has applied all that was committed before its start.
     public void replayed() {
         replaying = false;
     }
 
-    /// Whether the size of the data is a reason to act: it is not one of the past, and no
-    /// compaction is about to reduce it.
+    /// Whether the size of the data is a reason to act, because the replay and its compactions have
+    /// ended. Later compactions do not count, as they may follow each other without a gap. Called
+    /// on kvd-apply.
     public boolean settled() {
-        return !replaying && !store.compacting();
+        if (replayedCompactions == null && !replaying) {
+            replayedCompactions = store.compactions();
+        }
+        return replayedCompactions != null && replayedCompactions.isDone();
     }
 
     /// What this member tells the others. While it has to catch up with their compactions, it tells

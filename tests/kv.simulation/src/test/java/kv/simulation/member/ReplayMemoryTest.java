@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.MemberLoops;
@@ -27,11 +28,13 @@ class ReplayMemoryTest {
     private static final long SHARE_BYTES = PLAN.bytes(Share.DATA);
     private static final int KEYS = 140;
     private static final int KEY_BYTES = 4_000;
+    private static final int QUOTA_BYTES = 2_000_000;
     private static final int MAX_TURNS = 20_000;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private final SimulatedMember world = new SimulatedMember(1, "--election-timeout", "50000",
-            "--compaction-batch-limit", "4", "--compaction-sleep-interval", "1h");
+            "--compaction-batch-limit", "4", "--compaction-sleep-interval", "1h",
+            "--quota-backend-bytes", Integer.toString(QUOTA_BYTES));
     private final Random random = new Random(1);
     private long peakBytes;
 
@@ -42,9 +45,7 @@ class ReplayMemoryTest {
         fill(KEYS);
         await(() -> store().view().keyCount() == KEYS);
         deleteAll();
-        var compaction = InternalRaftRequest.newBuilder();
-        compaction.getCompactionBuilder().setRevision(store().view().revision() + 1);
-        propose(compaction);
+        compact(store().view().revision() + 1);
         await(() -> store().view().compactRevision() > 0);
         assertTrue(peakBytes > SHARE_BYTES / 3 * 2 && peakBytes < SHARE_BYTES);
     }
@@ -82,7 +83,72 @@ class ReplayMemoryTest {
         assertNoAlarmFollows();
     }
 
+    @Test
+    void whileItServesClientsACompactionDoesNotSuspendTheQuota() {
+        exceedTheQuota();
+        await(() -> !world.member().state().alarms().active().isEmpty());
+        assertFalse(store().compactions().isDone());
+    }
+
+    @Test
+    void aReplayRaisesNoAlarmForSpaceThatItsLastCompactionWillFree() throws Exception {
+        fill(KEYS);
+        exceedTheQuota();
+        deleteAll();
+        compact(store().view().revision() + KEYS + 2);
+        crashBeforeApplyAndReplay();
+
+        fill(1);
+        await(() -> store().view().keyCount() == 1);
+        assertTrue(store().sizeBytes() > QUOTA_BYTES);
+        assertNoAlarmFollows();
+    }
+
+    @Test
+    void aReplayEndsAlthoughCompactionsComeFasterThanTheyFinish() throws Exception {
+        fill(KEYS / 2);
+        await(() -> store().view().keyCount() == KEYS / 2);
+        long revision = store().view().revision();
+        for (int i = 0; i < 5; i++) {
+            overwriteAndCompact(++revision);
+        }
+        crashBeforeApply();
+
+        for (int turn = 1; !world.isReady(); turn++) {
+            assertTrue(turn < MAX_TURNS / 4, "the member does not become ready");
+            if (turn % 50 == 0) {
+                overwriteAndCompact(++revision);
+            }
+            world.rest(TimeUnit.MILLISECONDS.toNanos(500));
+            world.turn();
+        }
+    }
+
+    private void exceedTheQuota() {
+        var put = InternalRaftRequest.newBuilder();
+        put.getPutBuilder().setKey(ZERO).setValue(ByteString.copyFrom(new byte[QUOTA_BYTES]));
+        propose(put);
+    }
+
+    private void overwriteAndCompact(long revision) {
+        var put = InternalRaftRequest.newBuilder();
+        put.getPutBuilder().setKey(ZERO);
+        propose(put);
+        compact(revision);
+    }
+
+    private void compact(long revision) {
+        var compaction = InternalRaftRequest.newBuilder();
+        compaction.getCompactionBuilder().setRevision(revision);
+        propose(compaction);
+    }
+
     private void crashBeforeApplyAndReplay() throws Exception {
+        crashBeforeApply();
+        await(world::isReady);
+    }
+
+    private void crashBeforeApply() throws Exception {
         MemberLoops loops = world.member().loops();
         int work;
         do {
@@ -90,7 +156,6 @@ class ReplayMemoryTest {
         } while (work > 0);
         world.loseAndRestorePower();
         world.start(new MemberMemory(PLAN));
-        await(world::isReady);
     }
 
     private void assertNoAlarmFollows() {
