@@ -19,6 +19,7 @@ final class CLibrary {
     private static final int AF_UNIX = 1;
     private static final int SOCK_DGRAM = 2;
     private static final int SOCK_CLOEXEC = 0x80000;
+    private static final int MSG_DONTWAIT = 0x40;
     private static final int FAMILY_BYTES = 2;
 
     private CLibrary() {
@@ -51,8 +52,9 @@ final class CLibrary {
     ///
     /// @param path the path of the socket, or an abstract socket name, which begins with a zero
     ///     byte
+    /// @param waits whether to wait while the receiver's queue is full
     /// @return whether the datagram was sent
-    static boolean sendDatagram(byte[] path, byte[] text) {
+    static boolean sendDatagram(byte[] path, byte[] text, boolean waits) {
         MethodHandle send = bind("sendto",
                 FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT, POINTER, INT));
         int socket = (int) call(bind("socket", FunctionDescriptor.of(INT, INT, INT, INT)),
@@ -63,7 +65,7 @@ final class CLibrary {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment message = arena.allocateFrom(ValueLayout.JAVA_BYTE, text);
             MemorySegment address = address(arena, path);
-            return (long) call(send, socket, message, message.byteSize(), 0,
+            return (long) call(send, socket, message, message.byteSize(), waits ? 0 : MSG_DONTWAIT,
                     address, (int) address.byteSize()) == text.length;
         } finally {
             call(bind("close", FunctionDescriptor.of(INT, INT)), socket);

@@ -8,11 +8,13 @@ import kv.member.log.Log;
 
 /// Reports the server's state to the service manager, usually systemd, with the protocol of
 /// `sd_notify`: one datagram to the socket in the variable `NOTIFY_SOCKET`. Sends nothing if the
-/// variable is not set. Any thread; a call may take tens of milliseconds.
+/// variable is not set. Any thread; a call may take tens of milliseconds. Only [#ready()] waits for
+/// a manager that does not read; the other reports are then dropped.
 public final class ServiceNotifier {
 
     private static final Log LOG = Log.of(ServiceNotifier.class);
     private static final String SOCKET = "NOTIFY_SOCKET";
+    private static final String READY = "READY=1";
     private static final int MAX_PATH_BYTES = 107;
 
     private final Map<String, String> environment;
@@ -34,7 +36,7 @@ public final class ServiceNotifier {
             return;
         }
         LOG.info("notifying init daemon");
-        if (send("READY=1")) {
+        if (send(READY)) {
             LOG.info("successfully notified init daemon");
         } else {
             LOG.error("failed to notify systemd for readiness", "socket", environment.get(SOCKET));
@@ -85,7 +87,8 @@ public final class ServiceNotifier {
             path[0] = 0;
         }
         try {
-            return CLibrary.sendDatagram(path, state.getBytes(StandardCharsets.US_ASCII));
+            return CLibrary.sendDatagram(
+                    path, state.getBytes(StandardCharsets.US_ASCII), state.equals(READY));
         } catch (RuntimeException | LinkageError e) {
             LOG.warn("cannot call the C library", "error", e);
             return false;

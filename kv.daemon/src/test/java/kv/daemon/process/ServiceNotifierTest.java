@@ -3,11 +3,13 @@ package kv.daemon.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +43,24 @@ class ServiceNotifierTest {
     @Test
     void isNotifiedThroughAnAbstractSocket() throws Throwable {
         tellAll("@kvd-test-" + UUID.randomUUID());
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void thatDoesNotReadHoldsUpNeitherTheWatchdogNorAStop() throws Throwable {
+        String socket = directory.resolve("notify").toString();
+        int room = Integer.parseInt(
+                Files.readAllLines(Path.of("/proc/sys/net/unix/max_dgram_qlen")).getFirst());
+        try (var systemd = new DatagramReceiver(socket)) {
+            for (int i = 0; i <= room; i++) {
+                at(socket).starting();
+            }
+            at(socket).alive();
+            at(socket).stopping();
+            for (String state = systemd.next(); !state.isEmpty(); state = systemd.next()) {
+                assertEquals("EXTEND_TIMEOUT_USEC=300000000", state);
+            }
+        }
     }
 
     @Test
