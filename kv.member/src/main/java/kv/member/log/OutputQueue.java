@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// The records that wait for one output of the log or the audit, in bounded memory. Nobody who adds
 /// a record waits for the output: what does not fit is dropped and counted. Any thread.
@@ -67,7 +68,11 @@ public final class OutputQueue<T> implements AutoCloseable {
     ///     records cannot fill
     public void offer(T record, long sizeBytes, boolean important) {
         if (add(record, sizeBytes, important ? MAX_BYTES : MAX_BYTES / 4 * 3)) {
-            threads.execute(this::drain);
+            try {
+                threads.execute(() -> drain(this::write));
+            } catch (VirtualMachineError noThread) {
+                drain(records -> lose(records, noThread));
+            }
         }
     }
 
@@ -93,9 +98,9 @@ public final class OutputQueue<T> implements AutoCloseable {
         return writing;
     }
 
-    private void drain() {
+    private void drain(Consumer<List<T>> target) {
         for (Batch<T> batch = taken(); batch != null; batch = next()) {
-            write(batch.records);
+            target.accept(batch.records);
             batch.done.complete(null);
         }
     }
@@ -109,10 +114,14 @@ public final class OutputQueue<T> implements AutoCloseable {
         try {
             output.write(all);
             succeeded(unnoted);
-        } catch (IOException | RuntimeException | LinkageError e) {
-            if (failed(records.size())) {
-                output.failed(e);
-            }
+        } catch (IOException | RuntimeException | Error e) {
+            lose(records, e);
+        }
+    }
+
+    private void lose(List<T> records, Throwable failure) {
+        if (failed(records.size())) {
+            output.failed(failure);
         }
     }
 

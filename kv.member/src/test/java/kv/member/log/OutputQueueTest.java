@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,6 +50,39 @@ class OutputQueueTest {
         log("info", "x".repeat(2 * OutputQueue.MAX_BYTES));
         assertEquals(1, drain().size());
         assertEquals(0, queue.lost());
+    }
+
+    @Test
+    void aLackOfThreadsLosesOnlyTheRecordsOfThatMoment() {
+        var threads = new ArrayDeque<Executor>(List.of(_ -> {
+            throw new InternalError("unable to create native thread");
+        }, Runnable::run));
+        requireOneLoss(new OutputQueue<>(new LogOutput("test", written, new JsonForm()),
+                task -> threads.remove().execute(task)));
+    }
+
+    @Test
+    void anOutputThatThrowsAnErrorGetsTheNextRecords() {
+        var first = new AtomicBoolean(true);
+        var stream = new FilterOutputStream(written) {
+            @Override
+            public void write(byte[] line) throws IOException {
+                if (first.getAndSet(false)) {
+                    throw new StackOverflowError();
+                }
+                out.write(line);
+            }
+        };
+        requireOneLoss(
+                new OutputQueue<>(new LogOutput("test", stream, new JsonForm()), Runnable::run));
+    }
+
+    private void requireOneLoss(OutputQueue<Line> failingOnce) {
+        for (String text : List.of("first", "second")) {
+            new Line("info", text.getBytes(StandardCharsets.UTF_8)).offerTo(failingOnce);
+        }
+        assertEquals(1, failingOnce.lost());
+        assertTrue(written.toString(StandardCharsets.UTF_8).endsWith("\"records\":1}\nsecond"));
     }
 
     @Test
