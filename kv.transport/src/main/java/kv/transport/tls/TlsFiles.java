@@ -1,11 +1,11 @@
 package kv.transport.tls;
 
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.Certificates;
@@ -42,25 +42,30 @@ final class TlsFiles {
         }
     }
 
-    @FunctionalInterface
-    private interface Part<T> {
-        T read() throws BadTlsFile;
-    }
-
-    /// Reads the files on the caller's thread.
+    /// Reads the files on the caller's thread. If one cannot be used, none is watched.
     TlsFiles(TlsSettings settings) throws BadTlsFile {
         identity = watch(() -> identity(settings),
                 Stream.concat(settings.certificate().stream(), settings.key().stream()));
-        authorities = watch(() -> settings.authorities().isEmpty() ? List.of()
-                : Certificates.read(settings.authorities().get()), settings.authorities().stream());
-        revoked = watch(() -> settings.revoked().isEmpty() ? Set.of()
-                : Certificates.revoked(settings.revoked().get()), settings.revoked().stream());
+        authorities = watch(() -> authorities(settings), settings.authorities().stream());
+        revoked = watch(() -> revoked(settings), settings.revoked().stream());
+        var first = new TlsContent(identity(settings), authorities(settings), revoked(settings));
+        identity.start(first.identity());
+        authorities.start(first.authorities());
+        revoked.start(first.revoked());
     }
 
-    private static <T> WatchedFiles<T> watch(Part<T> part, Stream<TlsFile> files)
-            throws BadTlsFile {
-        List<Path> paths = files.map(TlsFile::path).toList();
-        return new WatchedFiles<T>(paths, part::read).start(part.read());
+    private static <T> WatchedFiles<T> watch(Callable<T> reader, Stream<TlsFile> files) {
+        return new WatchedFiles<>(files.map(TlsFile::path).toList(), reader);
+    }
+
+    private static List<X509Certificate> authorities(TlsSettings settings) throws BadTlsFile {
+        return settings.authorities().isEmpty() ? List.of()
+                : Certificates.read(settings.authorities().get());
+    }
+
+    private static Set<BigInteger> revoked(TlsSettings settings) throws BadTlsFile {
+        return settings.revoked().isEmpty() ? Set.of()
+                : Certificates.revoked(settings.revoked().get());
     }
 
     private static Optional<TlsIdentity> identity(TlsSettings settings) throws BadTlsFile {

@@ -1,6 +1,7 @@
 package kv.transport.peer.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import kv.net.FileThreads;
 import kv.transport.tls.TlsContext;
@@ -10,6 +11,7 @@ import kv.transport.tls.TlsContext;
 final class DialerTls {
 
     private final Supplier<TlsContext> supplier;
+    private final Executor reader = FileThreads.serial("kvd-files");
     private CompletableFuture<?> loaded;
 
     DialerTls(Supplier<TlsContext> supplier) {
@@ -19,7 +21,7 @@ final class DialerTls {
     /// Completes when [#get] may be called. After a failure, the next call tries again.
     synchronized CompletableFuture<?> loaded() {
         if (loaded == null || loaded.isCompletedExceptionally()) {
-            loaded = CompletableFuture.supplyAsync(supplier, FileThreads.parallel("kvd-files"));
+            loaded = CompletableFuture.supplyAsync(supplier, reader);
         }
         return loaded;
     }

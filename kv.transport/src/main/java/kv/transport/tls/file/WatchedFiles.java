@@ -28,11 +28,16 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private static final long CHECK_MS = 500;
     private static final long HANG_MS = 5_000;
     private static final Executor THREADS = FileThreads.parallel("kvd-files");
-    private static final Executor LATER =
-            CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, THREADS);
+    private static final Executor TIMER =
+            CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final List<Path> files;
     private final Callable<T> reader;
+    private final Executor threads;
+    /// Whether the newest check has got the state of the files. Confined to the timer, like
+    /// [#missedTicks].
+    private CompletableFuture<Void> looked = CompletableFuture.completedFuture(null);
+    private long missedTicks;
     private volatile Version<T> latest;
     private volatile boolean closed;
     /// The state of the files before the newest read; empty if that must be repeated. This object's
@@ -53,6 +58,11 @@ public final class WatchedFiles<T> implements AutoCloseable {
     ///
     /// @param reader reads and parses the files
     public WatchedFiles(List<Path> files, Callable<T> reader) {
+        this(files, reader, THREADS);
+    }
+
+    WatchedFiles(List<Path> files, Callable<T> reader, Executor threads) {
+        this.threads = threads;
         this.files = List.copyOf(files);
         this.reader = reader;
         seen = state(files);
@@ -75,28 +85,42 @@ public final class WatchedFiles<T> implements AutoCloseable {
     }
 
     private static void schedule(WeakReference<WatchedFiles<?>> reference) {
-        LATER.execute(() -> {
+        TIMER.execute(() -> {
             WatchedFiles<?> watched = reference.get();
             if (watched != null && !watched.closed) {
-                watched.check(() -> schedule(reference));
+                schedule(reference); // first, because a tick fails if no thread can be created
+                watched.tick();
             }
         });
     }
 
-    /// The next check does not wait for the read, so a file that hangs can be replaced.
-    private void check(Runnable scheduleNext) {
-        var ended = new CompletableFuture<Void>();
-        ended.orTimeout(HANG_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> {
-            LOG.log(System.Logger.Level.WARNING,
-                    "a file does not respond; its previous content stays in use: " + files);
-            return null;
-        });
-        long number = numberOfRead(state(files));
-        scheduleNext.run();
-        if (number > 0) {
-            read(number);
+    private void tick() {
+        if (looked.isDone()) {
+            var next = new CompletableFuture<Void>();
+            threads.execute(() -> check(next));
+            looked = next;
+            missedTicks = 0;
+        } else if (++missedTicks == HANG_MS / CHECK_MS) {
+            warnOfHang();
         }
-        ended.complete(null);
+    }
+
+    /// The next check does not wait for the read, so a file that hangs can be replaced.
+    private void check(CompletableFuture<Void> stateKnown) {
+        long number = numberOfRead(state(files));
+        stateKnown.complete(null);
+        if (number > 0) {
+            var ended = new CompletableFuture<Void>();
+            ended.orTimeout(HANG_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> warnOfHang());
+            read(number);
+            ended.complete(null);
+        }
+    }
+
+    private Void warnOfHang() {
+        LOG.log(System.Logger.Level.WARNING,
+                "a file does not respond; its previous content stays in use: " + files);
+        return null;
     }
 
     private static List<Object> state(List<Path> files) {

@@ -38,6 +38,22 @@ class WatchedFilesTest {
     }
 
     @Test
+    void theChecksOutliveALackOfThreads() throws IOException {
+        Path file = Files.writeString(directory.resolve("list"), "old");
+        var first = new AtomicBoolean(true);
+        try (var watched = new WatchedFiles<>(List.of(file), () -> Files.readString(file), task -> {
+            if (first.getAndSet(false)) {
+                throw new InternalError("unable to create native thread");
+            }
+            Thread.ofPlatform().daemon().start(task);
+        })) {
+            watched.start("old");
+            Files.writeString(file, "newer");
+            Reloads.await(() -> watched.latest().content().equals("newer"));
+        }
+    }
+
+    @Test
     void repeatsAReadThatHasFailedAndKeepsTheContentMeanwhile() throws IOException {
         Path file = Files.writeString(directory.resolve("list"), "old");
         var failing = new AtomicBoolean(true);

@@ -22,8 +22,8 @@ import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.TlsFile;
 
-/// The client's TLS settings as gRPC's Netty transport expects them. Each new connection reads the
-/// files again, so renewed certificates take effect. Thread-safe.
+/// The client's TLS settings as gRPC's Netty transport expects them. Renewed certificates apply to
+/// new connections within a second. Thread-safe.
 final class ClientCertificates extends SslContext {
 
     private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
