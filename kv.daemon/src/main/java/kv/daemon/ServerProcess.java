@@ -1,5 +1,6 @@
 package kv.daemon;
 
+import java.io.PrintStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +35,15 @@ final class ServerProcess implements Host {
     private static final Log LOG = Log.of(ServerProcess.class);
     private static final LogConfig FIRST_LOG =
             new LogConfig(System.Logger.Level.INFO, Optional.empty(), List.of("stderr"));
+    private static final String CARRIERS = "jdk.virtualThreadScheduler.parallelism";
+    /// For virtual threads of plugins that hang on a file, because each of those holds its carrier.
+    private static final int SPARE_CARRIERS = 4;
 
     private final List<String> arguments;
     private final Map<String, String> environment;
     private final boolean terminal = Terminal.onStandardError();
+    /// Standard error without the log's queue, for text that must wait for a slow reader.
+    private final PrintStream err = System.err;
     private final ServiceNotifier notifier;
     private final StopHook hook;
 
@@ -55,9 +61,11 @@ final class ServerProcess implements Host {
     /// Runs the server until it stops. After a signal, the shutdown hook ends the process instead.
     ExitCode run() {
         hook.install();
+        System.getProperties().putIfAbsent(CARRIERS,
+                String.valueOf(Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS));
         conversational = terminal
                 && !Flags.logFormat(arguments, environment).equals(Optional.of("json"));
-        Logging.install(FIRST_LOG, conversational);
+        Logging.installForServer(FIRST_LOG, conversational);
         try {
             Kvd.builder().arguments(arguments).environment(environment).start(this)
                     .stopped().join();
@@ -126,9 +134,9 @@ final class ServerProcess implements Host {
                 "exit-code", code.number());
     }
 
-    private static ExitCode print(Flags.Request.Print print) {
+    private ExitCode print(Flags.Request.Print print) {
         System.out.print(print.out());
-        System.err.print(print.err());
+        err.print(print.err());
         return print.exitCode() == 0 ? ExitCode.STOPPED : ExitCode.BAD_COMMAND_LINE;
     }
 

@@ -3,12 +3,11 @@ package kv.net;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /// Threads for work that may block on a file. They are never virtual: a virtual thread keeps its
-/// carrier during a file call, and all virtual threads share one carrier for each processor.
+/// carrier during a file call, and all virtual threads share a few carriers, or only one.
 ///
 /// Idle threads end, so the executors need no closing.
 public final class FileThreads {
@@ -20,13 +19,8 @@ public final class FileThreads {
 
     /// Runs each task at once, on an idle thread or a new one. The caller bounds their number.
     public static ExecutorService parallel(String name) {
-        return parallel(Thread.ofPlatform().daemon().name(name).factory());
-    }
-
-    /// Like [#parallel(String)], with the caller's platform threads.
-    public static ExecutorService parallel(ThreadFactory threads) {
         return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
-                new SynchronousQueue<>(), threads);
+                new SynchronousQueue<>(), Thread.ofPlatform().daemon().name(name).factory());
     }
 
     /// Runs one task after the other, so a file that hangs holds only one thread.

@@ -91,7 +91,7 @@ class PluginContextTest {
     @Test
     void requestsTasksAndRepliesHaveThePluginsThreadsAndLoader() throws IOException {
         assertEquals("true", ask("loader"));
-        assertEquals("kvd-plugin-probe true", ask("task"));
+        assertEquals("kvd-plugin-probe true true", ask("task"));
         assertEquals("kvd-plugin-probe true", ask("reply"));
     }
 

@@ -60,7 +60,8 @@ public final class ProbePlugin implements HttpHandlerProvider, HttpHandler {
             case "/probe/created" -> answer.accept(created);
             case "/probe/name" -> answer.accept(exchange.caller().commonName());
             case "/probe/loader" -> answer.accept(hasOwnLoader());
-            case "/probe/task" -> context.executor().execute(() -> answer.accept(thread()));
+            case "/probe/task" -> context.executor().execute(
+                    () -> answer.accept(thread() + " " + Thread.currentThread().isVirtual()));
             case "/probe/read" -> read(exchange.caller(), answer, () -> "read");
             default -> read(ClientCall.unlimited(), answer, this::thread);
         }

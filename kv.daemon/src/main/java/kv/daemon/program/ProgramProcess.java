@@ -38,7 +38,7 @@ public final class ProgramProcess {
     /// @param plugins the plugins that the program may use
     /// @param environment the environment variables of the process
     /// @param out receives the help text
-    /// @param err receives errors
+    /// @param err receives errors in the command line
     public ProgramProcess(ProgramProvider program, ProgramPlugins plugins,
             Map<String, String> environment, PrintStream out, PrintStream err) {
         this.program = program;
@@ -84,8 +84,8 @@ public final class ProgramProcess {
             SystemdWatchdog.startWithoutReads(notifier, Clock.SYSTEM);
             return new CompletableFuture<Integer>().join();
         } catch (ProgramRefusal | UncheckedIOException e) {
-            Logging.flush(); // the reason is the last line
-            err.println(e.getMessage());
+            // Passes the log's queue, so it follows the records and cannot hold up the exit.
+            System.err.println(e.getMessage());
         }
         return 1;
     }

@@ -8,7 +8,6 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.audit.AuditProvider;
-import kv.api.spi.plugin.PluginContext;
 import kv.member.ThreadedMember;
 import kv.member.call.audit.AuditFile;
 import kv.member.call.audit.AuditSearch;
@@ -52,9 +51,8 @@ record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly)
                             StatusCode.FAILED_PRECONDITION, "it runs with --audit-file=off");
                 }));
         for (Plugin<AuditProvider> plugin : plugins.audits()) {
-            PluginContext context = plugin.context();
-            assembly.add(Part.AUDIT, member.audit().add(
-                    plugin.name(), plugin.provider().create(context), context.executor()));
+            assembly.add(Part.AUDIT, member.audit().add(plugin.name(),
+                    plugin.provider().create(plugin.context()), FileThreads.parallel("kvd-audit")));
             LOG.info("a plugin receives audit records", "plugin", plugin);
         }
     }

@@ -12,7 +12,6 @@ import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.PluginLog;
 import kv.api.spi.plugin.Setting;
 import kv.member.log.Log;
-import kv.net.FileThreads;
 
 /// The context of one plugin. Its threads end when they have no work, so it needs no closing. Any
 /// thread.
@@ -23,7 +22,6 @@ final class OfferedContext implements PluginContext {
     private final boolean measured;
     private final Log log;
     private final ThreadFactory threads;
-    private final Executor executor;
     private Services offered;
     private Services services;
 
@@ -34,16 +32,15 @@ final class OfferedContext implements PluginContext {
         this.facilities = facilities;
         this.measured = measured;
         log = Log.named("kv.plugin." + settings.plugin());
-        ThreadFactory named = Thread.ofPlatform().daemon().name("kvd-plugin-" + settings.plugin())
+        ThreadFactory virtual = Thread.ofVirtual().name("kvd-plugin-" + settings.plugin())
                 .uncaughtExceptionHandler((_, failure) -> log.failure(
                         "a task of the plugin " + settings.plugin() + " has failed", failure))
                 .factory();
         threads = task -> {
-            Thread thread = named.newThread(task);
+            Thread thread = virtual.newThread(task);
             thread.setContextClassLoader(loader);
             return thread;
         };
-        executor = FileThreads.parallel(threads);
     }
 
     @Override
@@ -64,7 +61,7 @@ final class OfferedContext implements PluginContext {
 
     @Override
     public Executor executor() {
-        return executor::execute;
+        return task -> threads.newThread(task).start();
     }
 
     @Override

@@ -18,9 +18,11 @@ public interface PluginContext {
     /// tool, and for the metrics plugin itself.
     MetricRegistry metrics();
 
-    /// For work that may block, also on a file. Each task starts at once on a platform thread, with
-    /// the plugin's class loader as its context class loader. A failure is logged. kvd does not
-    /// wait for tasks when it stops.
+    /// For work that may block. Each task gets a virtual thread, with the plugin's class loader as
+    /// its context class loader. A failure is logged. kvd does not wait for tasks when it stops.
+    ///
+    /// A file call holds one of the few carriers that all virtual threads share. If many tasks may
+    /// hang on a file at once, run them on a platform thread of your own.
     Executor executor();
 
     /// The member's services. Each call is checked like one of a client, and has the rights of the

@@ -32,6 +32,7 @@ import kv.api.spi.authentication.AuthenticatorProvider;
 import kv.harness.Await;
 import kv.harness.Certificate;
 import kv.harness.Member;
+import kv.harness.PluginJar;
 import kv.integration.console.ConsoleClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,7 +66,7 @@ class AuthenticationPluginsIT {
         data = folder.resolve("data");
         server = Member.kvd(data).start("--bcrypt-cost=4", "--enable-v2",
                 "--listen-admin-urls=http://127.0.0.1:0",
-                "--plugin-dir=" + EntrancesIT.pluginIn(folder.resolve("plugins"),
+                "--plugin-dir=" + PluginJar.in(folder.resolve("plugins"),
                         AuthenticatorProvider.class, DirectoryPlugin.class),
                 "--plugin-option=oidc.issuer=" + issuerUrl(), "--plugin-option=oidc.audiences=kvd",
                 "--plugin-option=oidc.ca-file=" + certificate.file());

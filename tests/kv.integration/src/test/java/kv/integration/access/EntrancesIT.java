@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -19,8 +18,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.method.Method;
@@ -28,6 +25,7 @@ import kv.api.method.Methods;
 import kv.api.spi.http.HttpHandlerProvider;
 import kv.harness.Image;
 import kv.harness.Member;
+import kv.harness.PluginJar;
 import kv.harness.Running;
 import kv.integration.console.ConsoleClient;
 import kv.integration.wire.Replay;
@@ -74,7 +72,7 @@ class EntrancesIT {
         Path key = Files.writeString(folder.resolve("key"), AccessTable.KEY);
         server = Member.kvd(folder.resolve("data")).start("--storage-engine=heap",
                 "--enable-v2", "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
-                "--plugin-dir=" + pluginIn(folder.resolve("plugins"),
+                "--plugin-dir=" + PluginJar.in(folder.resolve("plugins"),
                         HttpHandlerProvider.class, CallingPlugin.class),
                 "--auth-token=jwt,sign-method=HS256,priv-key=" + key);
         proxy = Image.BUILT.kvd().start("grpc-proxy", "start",
@@ -83,22 +81,6 @@ class EntrancesIT {
         grpc = new Replay(server.clientUrl());
         tokens = AccessTable.tokens(AccessTable.prepare(grpc));
         rows = AccessTable.lines().stream().skip(1).map(line -> line.split("\t")).toList();
-    }
-
-    static Path pluginIn(Path folder, Class<?> kind, Class<?> plugin) throws IOException {
-        try (var jar = new JarOutputStream(
-                Files.newOutputStream(Files.createDirectory(folder).resolve("plugin.jar")))) {
-            jar.putNextEntry(new JarEntry("META-INF/services/" + kind.getName()));
-            jar.write(plugin.getName().getBytes(StandardCharsets.UTF_8));
-            for (Class<?> type : plugin.getNestMembers()) {
-                String name = type.getName().replace('.', '/') + ".class";
-                jar.putNextEntry(new JarEntry(name));
-                try (InputStream in = type.getResourceAsStream("/" + name)) {
-                    in.transferTo(jar);
-                }
-            }
-        }
-        return folder;
     }
 
     @AfterAll

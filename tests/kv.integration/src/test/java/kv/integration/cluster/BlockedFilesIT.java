@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.Pattern;
+import kv.api.spi.audit.AuditProvider;
 import kv.harness.Await;
 import kv.harness.Certificate;
 import kv.harness.Cluster;
 import kv.harness.Command;
 import kv.harness.ExternalProgram;
 import kv.harness.Member;
+import kv.harness.PluginJar;
 import kv.harness.Program;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +79,7 @@ class BlockedFilesIT {
         start();
         logIn();
         for (String output : OUTPUTS) {
-            Command.of("dd", "if=/dev/zero", "of=" + file(output), "oflag=nonblock").run();
+            fill(output);
             requireService(output);
         }
         requireCountedLosses();
@@ -89,6 +91,31 @@ class BlockedFilesIT {
 
         assertEquals(DEATH_BY_SIGTERM, member.stop());
         assertTrue(member.log().contains("closed etcd server"), member.process()::tail);
+    }
+
+    @Test
+    void aRefusedStartEndsWhileStandardErrorHangs() throws IOException {
+        openPipe("stderr");
+        fill("stderr");
+        assertEquals(1, Member.kvd(file("data")).launchedBy(this::withErrorsInPipe)
+                .run("--heartbeat-interval=5000").exitCode());
+        assertEquals(1, withErrorsInPipe(Command.of(Program.KVD.path(), "gateway", "start"))
+                .run("--listen-addr=127.0.0.1:65536").exitCode());
+    }
+
+    private Command withErrorsInPipe(Command command) {
+        return command.through("sh", "-c", "exec \"$@\" 2>\"$0\"", file("stderr"));
+    }
+
+    /// The test keeps the pipe open, and neither reads nor writes it.
+    private Path openPipe(String name) throws IOException {
+        Command.of("mkfifo", file(name)).succeed();
+        keep(new RandomAccessFile(file(name).toFile(), "rw"));
+        return file(name);
+    }
+
+    private void fill(String pipe) throws IOException {
+        Command.of("dd", "if=/dev/zero", "of=" + file(pipe), "oflag=nonblock").run();
     }
 
     private Path file(String name) {
@@ -110,20 +137,21 @@ class BlockedFilesIT {
         peer.advertise(relays.getLast().url());
         addOutputs();
         addFiles();
+        member.with("--plugin-option=reader.file=" + openPipe("plugin-file"),
+                "--plugin-dir=" + PluginJar.in(
+                        file("plugins"), AuditProvider.class, ReaderPlugin.class));
         String processor = Files.readString(Path.of("/proc/self/status"))
                 .replaceFirst("(?s).*Cpus_allowed_list:\\s*(\\d+).*", "$1");
         Path taskset = ExternalProgram.require("taskset", "util-linux");
-        member.launchedBy(command -> command.through(taskset, "-c", processor,
-                "sh", "-c", "exec \"$@\" 2>\"$0\"", file("stderr")));
+        member.launchedBy(command -> withErrorsInPipe(command).through(taskset, "-c", processor));
         cluster.start();
         connect();
     }
 
-    /// The test keeps the pipes open without reading them. Standard output stays in its file.
+    /// Standard output stays in its file.
     private void addOutputs() throws IOException {
         for (String output : OUTPUTS) {
-            Command.of("mkfifo", file(output)).succeed();
-            keep(new RandomAccessFile(file(output).toFile(), "rw"));
+            openPipe(output);
         }
         var collector = keep(new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
         member.with("--log-outputs=stderr," + file("log") + ",stdout",

@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.authentication.AuthenticatorProvider;
 import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.Setting;
+import kv.net.FileThreads;
 import kv.net.Url;
 
 /// The plugin `oidc`. Until it is configured, no other class of it is loaded.
@@ -60,24 +62,24 @@ public final class OidcProvider implements AuthenticatorProvider {
 
     @Override
     public Authenticator create(PluginContext context) {
-        return create(context, InstantSource.system());
+        return create(context, FileThreads.serial("kvd-oidc"), InstantSource.system());
     }
 
-    static Authenticator create(PluginContext context, InstantSource clock) {
+    /// @param fetches runs the fetches of keys, which read files
+    static Authenticator create(PluginContext context, Executor fetches, InstantSource clock) {
         String issuer = context.setting(ISSUER);
         URI discovery = context.setting(DISCOVERY_URL).orElseGet(() ->
                 https(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration"));
         var client = new IssuerClient(
                 issuer, discovery, context.setting(CA_FILE), context.setting(TOKEN_FILE));
         client.checkFiles();
-        var keys = new IssuerKeys(client::fetchKeys, context.executor(), clock, context.log());
+        var keys = new IssuerKeys(client::fetchKeys, fetches, clock, context.log());
         keys.prefetch();
         var claims = new ClaimRules(context.setting(AUDIENCES), context.setting(USERNAME_CLAIM),
                 context.setting(USERNAME_PREFIX), context.setting(REQUIRED_CLAIMS).orElse(Map.of()),
                 context.setting(CLOCK_SKEW));
-        // Many checks may wait for one fetch, and only that reads files.
-        return new OidcAuthenticator(issuer, context.setting(ALGORITHMS), keys, claims,
-                Thread::startVirtualThread, clock);
+        return new OidcAuthenticator(
+                issuer, context.setting(ALGORITHMS), keys, claims, context.executor(), clock);
     }
 
     /// Keys that arrive without TLS would let everybody on the way sign tokens.

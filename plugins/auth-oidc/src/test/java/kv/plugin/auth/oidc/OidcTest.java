@@ -78,7 +78,7 @@ class OidcTest {
     }
 
     private void start() {
-        plugin = OidcProvider.create(new GivenSettings(settings), () -> now);
+        plugin = OidcProvider.create(new GivenSettings(settings), Runnable::run, () -> now);
     }
 
     /// @param changes names and values; null removes a claim
