@@ -77,6 +77,8 @@
     <kvd.test.jvm></kvd.test.jvm>
     <!-- Test JVMs live for seconds. The C2 compiler would take half of the CPU without paying off. -->
     <kvd.test.compiler>-XX:TieredStopAtLevel=1</kvd.test.compiler>
+    <!-- A server would also compile in advance all that its training has used. -->
+    <kvd.test.server>${kvd.test.compiler} -XX:-AOTReplayTraining</kvd.test.server>
     <!--
       The serial collector and huge pages save a sixth of the CPU time. Only Linux has the latter
       option, and Java would warn if the system has turned it off.
@@ -612,6 +614,7 @@
       <id>long</id>
       <properties>
         <kvd.test.compiler></kvd.test.compiler>
+        <kvd.test.server></kvd.test.server>
         <kvd.test.excluded></kvd.test.excluded>
       </properties>
       <build>

@@ -124,7 +124,7 @@
           <runOrder>alphabetical</runOrder>
           <!-- The servers and shells live for seconds too, so they use the same compiler option. -->
           <environmentVariables>
-            <KVD_JVM_OPTS>${kvd.test.compiler}</KVD_JVM_OPTS>
+            <KVD_JVM_OPTS>${kvd.test.server}</KVD_JVM_OPTS>
             <KVSH_JVM_OPTS>${kvd.test.compiler}</KVSH_JVM_OPTS>
           </environmentVariables>
         </configuration>

@@ -90,7 +90,7 @@
           <!-- The tests of kv.integration run at the same time. -->
           <forkCount>2</forkCount>
           <environmentVariables>
-            <KVD_JVM_OPTS>${kvd.test.compiler}</KVD_JVM_OPTS>
+            <KVD_JVM_OPTS>${kvd.test.server}</KVD_JVM_OPTS>
             <KVSH_JVM_OPTS>${kvd.test.compiler}</KVSH_JVM_OPTS>
           </environmentVariables>
         </configuration>
