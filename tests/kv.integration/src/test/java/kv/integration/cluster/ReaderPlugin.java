@@ -10,9 +10,11 @@ import kv.api.spi.audit.AuditSink;
 import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.Setting;
 
-/// A plugin with a task that reads a file, for [BlockedFilesIT].
+/// A plugin whose tasks hang on a file, for [BlockedFilesIT]. They hold all spare carriers, which
+/// would otherwise hide a virtual thread of kvd that waits for a file.
 public final class ReaderPlugin implements AuditProvider {
 
+    private static final int SPARE_CARRIERS = 4;
     private static final Setting<Path> FILE = Setting.of("file", "what to read", Path::of);
 
     /// Called by the server.
@@ -32,13 +34,17 @@ public final class ReaderPlugin implements AuditProvider {
 
     @Override
     public AuditSink create(PluginContext context) {
-        context.executor().execute(() -> {
-            try {
-                Files.readAllBytes(context.setting(FILE));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        for (int i = 0; i < SPARE_CARRIERS; i++) {
+            context.executor().execute(() -> read(context.setting(FILE)));
+        }
         return _ -> { };
+    }
+
+    private static void read(Path file) {
+        try {
+            Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
