@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedBugsTest {
 
     private static final Integer SEEDS = Integer.getInteger("kvd.bugs.seeds");
-    private static final int FEW_SEEDS = 12;
+    private static final int FEW_SEEDS = 40;
     private static final Set<Bug> SLOW =
             EnumSet.of(Bug.SEND_BEFORE_SYNC, Bug.STALE_LEADER_REVOKES);
 
