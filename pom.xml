@@ -77,8 +77,11 @@
     <kvd.test.jvm></kvd.test.jvm>
     <!-- Test JVMs live for seconds. The C2 compiler would take half of the CPU without paying off. -->
     <kvd.test.compiler>-XX:TieredStopAtLevel=1</kvd.test.compiler>
-    <!-- A server would also compile in advance all that its training has used. -->
-    <kvd.test.server>${kvd.test.compiler} -XX:-AOTReplayTraining</kvd.test.server>
+    <!--
+      A server would also compile in advance all that its training has used, and generate code for
+      the C calls of its stop.
+    -->
+    <kvd.test.server>${kvd.test.compiler} -XX:-AOTReplayTraining -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false</kvd.test.server>
     <!--
       The serial collector and huge pages save a sixth of the CPU time. Only Linux has the latter
       option, and Java would warn if the system has turned it off.

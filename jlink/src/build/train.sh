@@ -6,6 +6,7 @@
 #          Kubernetes. The cache comes from the first member, which is a follower for one half of
 #          the load and the leader for the other. Most connections have TLS with client
 #          certificates; those to the third member and to one port of the first have none.
+# trial    The same steps with a small load and without profiles, for CI.
 # classes  Only the classes of one member, for tests: their servers do not use the C2 compiler.
 #
 # Exits with 3 if a cache is missing or the load had errors. The image then still works, but starts
@@ -30,12 +31,12 @@ case $training in
             -XX:Tier4CompileThreshold=1500"
         rm -f "$notice"
         ;;
-    classes)
+    trial | classes)
         writes=10 shell_writes=50 shell_compiler=$c1 compiler=$c1
         echo "This image is for tests and has no JIT profiles. Run ./mvnw -DskipTests package." \
             >"$notice"
         ;;
-    *) echo "the training is full or classes, not $training" >&2 && exit 2 ;;
+    *) echo "the training is full, trial or classes, not $training" >&2 && exit 2 ;;
 esac
 rm -f "$image"/lib/*.aot
 work=$(mktemp -d) || exit 1
@@ -99,7 +100,7 @@ member m1 "$url1" "-XX:AOTCacheOutput=$work/kvd.aot $compiler" \
     --listen-client-urls "$client,$secure" --cert-file "$keys/own.pem" --key-file "$keys/own.key" \
     --trusted-ca-file "$keys/ca.pem" --client-cert-auth
 first=$!
-if [ "$training" = full ]; then
+if [ "$training" != classes ]; then
     # The other two use only the C1 compiler, to leave more CPU time to the first.
     member m2 "$url2" "$c1"
     member m3 "$url3" "$c1"
@@ -196,7 +197,7 @@ move() {
         || HOME="$work" "$image/bin/kvsh" --endpoints "$second" move-leader "$own" >/dev/null 2>&1 \
         || HOME="$work" "$image/bin/kvsh" --endpoints "$third" move-leader "$own" >/dev/null 2>&1
 }
-if [ "$training" = full ]; then
+if [ "$training" != classes ]; then
     load load1 "$secure" "$second"
     move
     load load2 "$secure" "$client" "$third"

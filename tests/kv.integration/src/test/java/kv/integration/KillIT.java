@@ -18,9 +18,9 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Await;
 import kv.harness.Member;
 import kv.harness.Rpc;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// Kills the server at random moments. Runs once with each durable engine. Each write has a unique
 /// key, so the store sorted by revision is the complete history. It must contain every acknowledged
@@ -33,10 +33,18 @@ class KillIT {
     private final Set<String> sent = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
 
-    @ParameterizedTest
-    @CsvSource({"rocksdb, 6", "mapdb, 4"})
-    void keepsAllAcknowledgedWrites(String engine, int ordinary, @TempDir Path directory)
-            throws IOException {
+    @Test
+    void keepsAllAcknowledgedWrites(@TempDir Path directory) throws IOException {
+        run("rocksdb", 6, directory);
+    }
+
+    @Tag("long")
+    @Test
+    void keepsThemWithMapdb(@TempDir Path directory) throws IOException {
+        run("mapdb", 4, directory);
+    }
+
+    private void run(String engine, int ordinary, Path directory) throws IOException {
         int rounds = Integer.getInteger("kvd.kills", ordinary);
         String flag = "--storage-engine=" + engine;
         long seed = Long.getLong("kvd.seed", System.nanoTime());

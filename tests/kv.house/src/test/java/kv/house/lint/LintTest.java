@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import kv.house.Findings;
 import kv.house.Repository;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class LintTest {
     @TempDir
     private Path folder;
 
+    @Tag("long")
     @Test
     void newJavaFilesPassCheckstyle() throws CheckstyleException {
         Findings findings = new Findings("a Java file must follow the rules of checkstyle.xml");
