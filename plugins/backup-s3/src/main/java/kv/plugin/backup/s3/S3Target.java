@@ -38,16 +38,29 @@ record S3Target(Bucket bucket) implements BackupTarget {
                 .startAfter(after.isEmpty() ? null : bucket.key(after));
         int folder = bucket.key("").length();
         List<StoredObject> found = new ArrayList<>();
-        ListObjectsV2Response page;
+        String lastKey = "";
+        boolean more;
         do {
             ListObjectsV2Request next =
                     request.maxKeys(Math.min(PAGE, limit - found.size())).build();
-            page = bucket.call("list", prefix, s3 -> s3.listObjectsV2(next));
+            ListObjectsV2Response page = bucket.call("list", prefix, s3 -> s3.listObjectsV2(next));
             // Other tools mark folders with empty objects.
             page.contents().stream().filter(object -> !object.key().endsWith("/")).forEach(object ->
                     found.add(new StoredObject(object.key().substring(folder), object.size())));
-            request.continuationToken(page.nextContinuationToken());
-        } while (page.nextContinuationToken() != null && found.size() < limit);
+            String token = page.nextContinuationToken();
+            boolean hasToken = token != null && !token.isEmpty();
+            more = hasToken || Boolean.TRUE.equals(page.isTruncated());
+            String pageEnd = page.contents().isEmpty() ? lastKey : page.contents().getLast().key();
+            if (more && (hasToken ? token.equals(next.continuationToken())
+                    : pageEnd.equals(lastKey))) {
+                throw new IOException("cannot list " + bucket.key(prefix)
+                        + ": the server says that the list goes on, but does not continue it");
+            }
+            lastKey = pageEnd;
+            // Some servers cut a list without giving a token.
+            request.continuationToken(hasToken ? token : null)
+                    .startAfter(hasToken ? next.startAfter() : lastKey);
+        } while (more && found.size() < limit);
         return found;
     }
 

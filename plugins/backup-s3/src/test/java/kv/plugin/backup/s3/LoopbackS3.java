@@ -30,6 +30,10 @@ final class LoopbackS3 implements AutoCloseable {
     /// How many of the next responses with an object end in the middle.
     final AtomicInteger breaks = new AtomicInteger();
 
+    /// Whether a list that goes on lacks its token, and whether it then ignores `start-after`.
+    volatile boolean omitsTokens;
+    volatile boolean repeatsPages;
+
     private final HttpServer server;
 
     LoopbackS3() throws IOException {
@@ -79,14 +83,15 @@ final class LoopbackS3 implements AutoCloseable {
     private String list(Map<String, String> query) {
         String after =
                 query.getOrDefault("continuation-token", query.getOrDefault("start-after", ""));
-        List<String> all = objects.tailMap(after, false).keySet().stream()
+        List<String> all = objects.tailMap(repeatsPages ? "" : after, false).keySet().stream()
                 .filter(key -> key.startsWith(query.get("prefix"))).toList();
         List<String> page =
                 all.stream().limit(Math.min(3, Long.parseLong(query.get("max-keys")))).toList();
+        String end = page.equals(all) ? "" : omitsTokens ? "<IsTruncated>true</IsTruncated>"
+                : "<NextContinuationToken>" + page.getLast() + "</NextContinuationToken>";
         return page.stream().map(key -> "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
-                .formatted(key, objects.get(key).length)).collect(Collectors.joining("", "<R>",
-                        page.equals(all) ? "</R>" : "<NextContinuationToken>" + page.getLast()
-                                + "</NextContinuationToken></R>"));
+                .formatted(key, objects.get(key).length))
+                .collect(Collectors.joining("", "<R>", end + "</R>"));
     }
 
     private void get(HttpExchange exchange, byte[] object) throws IOException {

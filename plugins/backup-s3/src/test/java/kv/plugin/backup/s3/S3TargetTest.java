@@ -63,6 +63,19 @@ class S3TargetTest extends BackupTargetContract {
     }
 
     @Test
+    void aListWithoutATokenIsContinuedOrFails() throws IOException {
+        try (BackupTarget target = open()) {
+            for (int i = 0; i < 8; i++) {
+                server.objects.put("kvd/" + i, new byte[1]);
+            }
+            server.omitsTokens = true;
+            assertEquals(8, target.list("").size());
+            server.repeatsPages = true;
+            assertThrows(IOException.class, () -> target.list(""));
+        }
+    }
+
+    @Test
     void aFullPartIsSentAtOnceAndFreedAfterAFailure() throws IOException {
         try (BackupTarget target = open()) {
             assertThrows(IOException.class, () -> target.write("a", out -> {
