@@ -201,6 +201,29 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_backup_failures_total{job="kvd", zone="bad"}', values: 0+1x60}
+      - {series: 'kvd_backup_failures_total{job="kvd", zone="good"}', values: 0 1x60}
+      - {series: 'kvd_backup_gaps_total{job="kvd", instance="bad"}', values: 1x90}
+      - {series: 'kvd_backup_gaps_total{job="kvd", instance="good"}', values: 0x90}
+    alert_rule_test:
+      - alertname: KvdBackupFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, zone: bad, severity: warning}
+            exp_annotations:
+              summary: A step of the backup keeps failing. kvsh status and the leader's log tell why.
+      - alertname: KvdBackupGap
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: warning}
+            exp_annotations:
+              summary: The backup had a gap. Read the member's log, and run kvd backup verify.
+      - alertname: KvdBackupGap
+        eval_time: 80m
+        exp_alerts: []
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_members_with_different_data{job="kvd", instance="bad"}', values: 1x60}
       - {series: 'kvd_members_with_different_data{job="kvd", instance="good"}', values: 0x60}
     alert_rule_test:

@@ -108,6 +108,22 @@ groups:
         annotations:
           summary: No member writes the backup. The leader needs kvd and --backup-url.
 
+      - alert: KvdBackupFailing
+        expr: max without (instance, pod) (increase(kvd_backup_failures_total{job="kvd"}[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A step of the backup keeps failing. kvsh status and the leader's log tell why.
+
+      - alert: KvdBackupGap
+        # A member may find a gap before its first scrape.
+        expr: >-
+          kvd_backup_gaps_total{job="kvd"} > 0
+          unless kvd_backup_gaps_total == kvd_backup_gaps_total offset 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The backup had a gap. Read the member's log, and run kvd backup verify.
+
       - alert: KvdMemberDataDiffers
         expr: kvd_members_with_different_data{job="kvd"} > 0
         labels: {severity: critical}

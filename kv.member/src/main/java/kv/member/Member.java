@@ -198,8 +198,8 @@ public final class Member {
     /// @param blocking runs the calls of the target
     /// @param thread wakes the thread of the loop
     public BackupWriter backUpTo(BackupTarget target, Executor blocking, Wakeup thread) {
-        var settings =
-                BackupWriter.Settings.of(config, world.memory(), world.limits().segmentBytes());
+        var settings = BackupWriter.Settings.of(
+                config, world.memory(), world.limits().segmentBytes(), world.files());
         var source = new MemberSource(state.store(), loops.wal(), loops.apply(), context.reads(),
                 integrity, loops::leadingTerm, () -> origin(settings.config()));
         var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));
@@ -207,6 +207,10 @@ public final class Member {
                 world.clock(), random, world.metrics(), blocking, thread));
         services.localCalls()
                 .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
+        services.localCalls().add(LocalCall.change("order-snapshot", (_, _) -> {
+            writer.orderSnapshot();
+            return writer.metrics().report();
+        }));
         return writer;
     }
 

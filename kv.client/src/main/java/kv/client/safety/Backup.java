@@ -1,12 +1,16 @@
 package kv.client.safety;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import kv.api.text.GoDuration;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
+import kv.client.local.MemberCalls;
 
 /// The state of the continuous backup, as one member with `--backup-url` reports it.
 ///
@@ -17,13 +21,29 @@ import kv.client.cluster.Verdict.Level;
 /// @param revision the newest that can be restored; 0 before the first snapshot
 /// @param error why the target fails; empty if it works
 /// @param differs whether the member stores no snapshots, because its data differs
+/// @param snapshot the time of the newest snapshot that was read back; empty if it is not known
+/// @param checked when that snapshot and the log after it were last read back
 public record Backup(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
-        String error, boolean differs) {
+        String error, boolean differs, Optional<Instant> snapshot, Optional<Instant> checked) {
 
     /// A change of the leader or one slow request stays below this.
     private static final Duration TOLERATED = Duration.ofSeconds(30);
     /// The same for a first snapshot. It needs a limit too: a target that hangs reports no error.
     private static final Duration TOLERATED_AT_FIRST = Duration.ofMinutes(5);
+
+    /// The state at a member that has read nothing back.
+    public Backup(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
+            String error, boolean differs) {
+        this(writing, age, maxLag, revision, error, differs, Optional.empty(), Optional.empty());
+    }
+
+    /// Tells the member that writes the backup to store a snapshot now.
+    ///
+    /// @return whether there is such a member
+    public static boolean orderSnapshot(MemberCalls calls) {
+        return calls.askAll("order-snapshot", new JsonObject(), (_, json) -> of(json)).values()
+                .stream().anyMatch(Backup::writing);
+    }
 
     static Backup of(JsonObject json) {
         return new Backup(json.get("writing").getAsBoolean(),
@@ -31,7 +51,12 @@ public record Backup(boolean writing, Optional<Duration> age, Duration maxLag, l
                         : Optional.of(Duration.ofMillis(json.get("ageMs").getAsLong())),
                 Duration.ofMillis(json.get("maxLagMs").getAsLong()),
                 json.get("revision").getAsLong(), json.get("error").getAsString(),
-                flag(json, "differs"));
+                flag(json, "differs"), time(json, "snapshotTimeMs"), time(json, "checkedTimeMs"));
+    }
+
+    private static Optional<Instant> time(JsonObject json, String name) {
+        return Optional.ofNullable(json.get(name)).map(JsonElement::getAsLong).filter(ms -> ms > 0)
+                .map(ms -> Instant.ofEpochMilli(ms).truncatedTo(ChronoUnit.SECONDS));
     }
 
     /// Older members lack some.
@@ -65,7 +90,13 @@ public record Backup(boolean writing, Optional<Duration> age, Duration maxLag, l
         return age.get().compareTo(maxLag.plus(revision == 0 ? TOLERATED_AT_FIRST : TOLERATED)) > 0
                 ? concern("The backup is behind: " + state + ".",
                         "Check the speed of the target, and the leader's log.")
-                : new Verdict(Level.HEALTHY, "Backup: " + state + ".", "", List.of());
+                : new Verdict(Level.HEALTHY, "Backup: " + state + "." + checks(), "", List.of());
+    }
+
+    private String checks() {
+        return snapshot.filter(_ -> revision > 0).map(time -> " Its newest snapshot is from " + time
+                + checked.map(last -> ", and was read back with the log at " + last)
+                        .orElse(", and the log after it is being read back") + ".").orElse("");
     }
 
     private static Verdict concern(String sentence, String advice) {

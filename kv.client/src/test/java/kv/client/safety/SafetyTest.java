@@ -33,6 +33,16 @@ class SafetyTest {
     }
 
     @Test
+    void saysWhenTheBackupWasReadBack() {
+        assertEquals("Backup: it can be restored up to revision 7, 0s ago. Its newest snapshot is"
+                + " from 1970-01-01T00:00:01Z, and was read back with the log at"
+                + " 1970-01-01T00:00:02Z.", Backup.of(JsonParser.parseString("""
+                        {writing: true, ageMs: 0, maxLagMs: 5000, revision: 7, error: "",
+                         snapshotTimeMs: 1500, checkedTimeMs: 2500}""").getAsJsonObject())
+                .verdict().sentence());
+    }
+
+    @Test
     void theWriterSpeaksForTheBackup() {
         assertEquals(List.of(), said());
         assertEquals(List.of("HEALTHY Backup: it can be restored up to revision 7, 3s ago."),

@@ -2,10 +2,13 @@ package kv.daemon.backup;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.Lineage;
+import kv.member.backup.archive.Origin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -28,7 +31,7 @@ final class BackupList implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (BackupTarget target = source.open(providers)) {
+        try (BackupTarget target = source.open(providers, err)) {
             Archive archive = new Archive(target);
             source.select(archive.histories()).forEach(history -> print(archive, history));
         }
@@ -36,7 +39,12 @@ final class BackupList implements Callable<Integer> {
     }
 
     private void print(Archive archive, History history) {
-        out.println("history " + history.id() + cluster(archive, history));
+        Optional<Origin> writer = writer(archive, history);
+        out.println("history " + history.id() + writer
+                .map(origin -> " of cluster " + Long.toHexString(origin.clusterId())).orElse(""));
+        writer.map(origin -> origin.notes().lineage())
+                .filter(lineage -> lineage.kind() != Lineage.Kind.UNKNOWN)
+                .ifPresent(lineage -> out.println("  " + lineage));
         out.println("  snapshots: " + history.snapshots().size() + ", pieces of the log: "
                 + history.logs().size());
         for (History.Span span : history.spans()) {
@@ -47,13 +55,12 @@ final class BackupList implements Callable<Integer> {
                 out.println("  missing: entries " + gap.first() + " to " + gap.last()));
     }
 
-    private String cluster(Archive archive, History history) {
+    private Optional<Origin> writer(Archive archive, History history) {
         try {
-            return " of cluster " + Long.toHexString(archive
-                    .header(history.pieces().findFirst().orElseThrow()).origin().clusterId());
+            return Optional.of(archive.header(history.pieces().toList().getLast()).origin());
         } catch (IOException unreadable) {
             err.println("warning: " + CommandErrors.text(unreadable));
-            return "";
+            return Optional.empty();
         }
     }
 }

@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /// The command line of `kvd backup`.
-@Command(name = "kvd backup", description = "Lists, checks and restores the continuous backup that"
-        + " members write to their --backup-url.", synopsisSubcommandLabel = "COMMAND")
+@Command(name = "kvd backup", description = "Lists, checks, restores and prunes the continuous"
+        + " backup that members write to their --backup-url.", synopsisSubcommandLabel = "COMMAND")
 public final class BackupProgram implements Runnable {
 
     private final PrintStream out;
@@ -27,6 +27,7 @@ public final class BackupProgram implements Runnable {
         line.addSubcommand(new BackupList(providers, out, err));
         line.addSubcommand(new BackupVerify(providers, out, err));
         line.addSubcommand(new BackupRestore(providers, out, err));
+        line.addSubcommand(new BackupPrune(providers, out, err));
         line.setOverwrittenOptionsAllowed(true);
         CommandErrors.explainOn(err, line);
     }

@@ -7,17 +7,21 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.daemon.backup.progress.ProgressLines;
 import kv.member.backup.archive.ApplyInputs;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.EntryChain;
 import kv.member.backup.archive.LogPiece;
+import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.offline.Replay;
+import kv.net.FileThreads;
 import kv.raft.model.InvariantError;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader;
@@ -39,6 +43,7 @@ final class BackupReplay {
     /// Those of the previous piece; null before the first.
     private ApplyInputs inputs;
     private long unshownBytes;
+    private boolean checksRevisions = true;
     private Reached reached;
 
     /// The state in the file.
@@ -55,6 +60,11 @@ final class BackupReplay {
         this.provider = provider;
         this.options = options;
         this.err = err;
+    }
+
+    /// Accepts other revisions than the recorded ones.
+    void skipRevisionCheck() {
+        checksRevisions = false;
     }
 
     /// Writes the file.
@@ -114,7 +124,9 @@ final class BackupReplay {
 
     private Reached applyEntries(Piece snapshot, StorageEngine engine) {
         Replay replay = new Replay(engine, MvccOptions.defaults().withValueCacheBytes(0));
-        EntryChain chain = archive.entriesAfter(point.history(), snapshot);
+        EntryChain chain = archive.entriesAfter(
+                point.history(), snapshot, Optional.of(FileThreads.parallel("kvd-read")));
+        requireRecorded(List.of(snapshot.end()), replay);
         try {
             while (replay.index() < point.index() && replay.revision() < point.revision()) {
                 apply(chain.next().orElseThrow(() -> RestorePoint.unreachable(
@@ -144,12 +156,26 @@ final class BackupReplay {
                     + " cannot apply (" + unknown.getMessage() + "). Next: restore with kvd "
                     + piece.origin().release() + ", which wrote it.");
         }
+        requireRecorded(piece.moments(), replay);
         unshownBytes += entries.stream().mapToLong(EncodedEntry::sizeBytes).sum();
         if (unshownBytes >= STEP_BYTES) {
             unshownBytes = 0;
             err.println("applied the entries up to " + (point.index() == Long.MAX_VALUE
                     ? "revision " + replay.revision() + " of " + point.revision()
                     : replay.index() + " of " + point.index()));
+        }
+    }
+
+    /// A replay differs from the cluster if its snapshot or its log is from a member with wrong
+    /// data.
+    private void requireRecorded(List<Moment> moments, Replay replay) {
+        for (Moment moment : moments) {
+            if (checksRevisions && moment.index() == replay.index()
+                    && moment.revision() != replay.revision()) {
+                throw SnapshotFailure.because("the replay reaches revision " + replay.revision()
+                        + ", but the cluster had " + moment + ". Next: restore an earlier moment,"
+                        + " or accept the difference with --skip-revision-check.");
+            }
         }
     }
 }

@@ -10,8 +10,10 @@ import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
+import kv.daemon.backup.progress.ProgressLines;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.RestoreMark;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
@@ -54,6 +56,10 @@ final class BackupRestore implements Callable<Integer> {
             + " compacted; implied by a bump")
     private Optional<Boolean> markCompacted = Optional.empty();
 
+    @Option(names = "--skip-revision-check", description = "go on if the replay reaches other"
+            + " revisions than the leader has recorded")
+    private boolean skipRevisionCheck;
+
     BackupRestore(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;
         this.out = out;
@@ -66,7 +72,7 @@ final class BackupRestore implements Callable<Integer> {
         Goal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
         Restore.requireDurable(provider);
-        try (BackupTarget target = source.open(providers)) {
+        try (BackupTarget target = source.open(providers, err)) {
             Archive archive = new Archive(target);
             List<History> all = archive.histories();
             RestorePoint point = goal.find(archive, source.select(all), err);
@@ -76,7 +82,10 @@ final class BackupRestore implements Callable<Integer> {
             }
             var replay =
                     new BackupReplay(archive, point, provider, source.settings().options(), err);
-            String next = file.isPresent() ? toFile(replay) : toDirectory(replay, provider);
+            if (skipRevisionCheck) {
+                replay.skipRevisionCheck();
+            }
+            String next = file.isPresent() ? toFile(replay) : toDirectory(replay, provider, point);
             report(point.history(), replay.reached(), used);
             out.println(next);
         } catch (BrokenStore broken) {
@@ -129,7 +138,8 @@ final class BackupRestore implements Callable<Integer> {
         return "Snapshot saved at " + path;
     }
 
-    private String toDirectory(BackupReplay replay, StorageProvider provider) {
+    private String toDirectory(BackupReplay replay, StorageProvider provider, RestorePoint point)
+            throws IOException {
         Path work = Restore.workDirectory(member.directory());
         Restore.Plan plan =
                 member.plan(work.resolve("restored.db"), true, 0, source.settings(), providers);
@@ -137,6 +147,8 @@ final class BackupRestore implements Callable<Integer> {
                 .run(() -> replay.write(plan.snapshot(), work, bump()),
                         new ProgressLines(err, "loaded")::reached)
                 .forEach(warning -> err.println("warning: " + warning));
+        new RestoreMark(point.history().id(), replay.reached().index())
+                .write(DiskFiles.INSTANCE, member.directory());
         return member.howToStart();
     }
 

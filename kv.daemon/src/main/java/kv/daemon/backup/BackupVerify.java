@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
+import kv.daemon.backup.progress.ProgressLines;
+import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.EntryChain;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
+import kv.net.FileThreads;
 import kv.store.wal.EncodedEntry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +25,12 @@ import picocli.CommandLine.Mixin;
         + " that no entry is missing.")
 final class BackupVerify implements Callable<Integer> {
 
+    /// The exit code if the target fails, so that nothing is known about damage.
+    private static final int UNREACHABLE = 2;
+
     private final Providers providers;
     private final PrintStream out;
+    private final PrintStream err;
     private final ProgressLines progress;
     private boolean damaged;
 
@@ -32,71 +40,93 @@ final class BackupVerify implements Callable<Integer> {
     BackupVerify(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;
         this.out = out;
+        this.err = err;
         progress = new ProgressLines(err, "checked");
     }
 
     @Override
-    public Integer call() throws IOException {
-        try (BackupTarget target = source.open(providers)) {
+    public Integer call() {
+        try (BackupTarget target = source.open(providers, err)) {
             Archive archive = new Archive(target);
-            List<History> histories = source.select(archive.histories());
+            List<History> all = archive.histories();
+            List<History> histories = source.select(all);
             for (History history : histories) {
                 out.println("history " + history.id());
                 if (history.snapshots().isEmpty()) {
                     out.println("  cannot be restored: its snapshot is missing or not complete");
-                    // A leader that fails during its first snapshot leaves such a history.
-                    damaged |= history == histories.getLast()
-                            && !Goal.abandoned(history, histories);
+                    damaged |= hasLostSnapshot(new Ancestry(archive, all), history)
+                            || history == histories.getLast()
+                                    && !Goal.abandoned(history, histories);
                 }
                 check(archive, history);
             }
+        } catch (IOException failed) {
+            throw SnapshotFailure.of(damaged ? 1 : UNREACHABLE, CommandErrors.text(failed)
+                    + ". Next: verify again when the target works.");
         }
         if (damaged) {
             throw SnapshotFailure.because("only the moments marked ok can be restored. Next: if"
-                    + " the cluster still runs, save a snapshot of it.");
+                    + " the cluster still runs, order a snapshot with kvsh snapshot order.");
         }
         return 0;
     }
 
+    /// No snapshot is lost if a leader has failed during the first one, or if the history is
+    /// being deleted because it has expired.
+    private static boolean hasLostSnapshot(Ancestry ancestry, History history) throws IOException {
+        long newestMs = ancestry.histories().stream().mapToLong(one -> Goal.last(one).timeMs())
+                .max().orElseThrow();
+        return ancestry.writer(history).filter(origin -> origin.notes().checked().isPresent()
+                && newestMs - Goal.last(history).timeMs() < origin.retentionMs()).isPresent();
+    }
+
     /// Follows the log from each intact snapshot that the log before it does not reach.
-    private void check(Archive archive, History history) {
+    private void check(Archive archive, History history) throws IOException {
         long reached = -1;
         for (Piece snapshot : history.snapshots()) {
-            if (intact(archive, snapshot) && snapshot.last() > reached) {
-                reached = follow(archive.entriesAfter(history, snapshot)).index();
+            if (intact(archive, history, snapshot) && snapshot.last() > reached) {
+                reached = follow(archive, history, snapshot).index();
             }
+        }
+        try {
+            archive.requireOneLog(history, reached);
+        } catch (DamagedPiece damage) {
+            report(damage, false);
         }
     }
 
-    private boolean intact(Archive archive, Piece snapshot) {
+    private boolean intact(Archive archive, History history, Piece snapshot) throws IOException {
         try {
             archive.readSnapshot(snapshot, progress.counting(OutputStream.nullOutputStream()));
             return true;
-        } catch (IOException failed) {
-            report(failed);
+        } catch (DamagedPiece damage) {
+            report(damage, archive.hasExpired(history, snapshot.last()));
             return false;
         }
     }
 
-    private Moment follow(EntryChain chain) {
-        Moment from = chain.reached();
-        Optional<IOException> failure = Optional.empty();
+    private Moment follow(Archive archive, History history, Piece snapshot) throws IOException {
+        EntryChain chain = archive.entriesAfter(
+                history, snapshot, Optional.of(FileThreads.parallel("kvd-read")));
+        Optional<DamagedPiece> damage = Optional.empty();
         try {
             for (var piece = chain.next(); piece.isPresent(); piece = chain.next()) {
                 progress.add(
                         piece.get().entries().stream().mapToLong(EncodedEntry::sizeBytes).sum());
             }
-        } catch (IOException failed) {
-            failure = Optional.of(failed);
+        } catch (DamagedPiece found) {
+            damage = Optional.of(found);
         }
-        out.println("  ok from " + from);
+        out.println("  ok from " + snapshot.end());
         out.println("     to   " + chain.reached());
-        failure.ifPresent(this::report);
+        if (damage.isPresent()) {
+            report(damage.get(), archive.hasExpired(history, chain.reached().index() + 1));
+        }
         return chain.reached();
     }
 
-    private void report(IOException failure) {
-        damaged = true;
-        out.println("  error: " + CommandErrors.text(failure));
+    private void report(DamagedPiece damage, boolean expired) {
+        damaged |= !expired;
+        out.println((expired ? "  expired meanwhile: " : "  error: ") + damage.getMessage());
     }
 }

@@ -3,13 +3,16 @@ package kv.daemon.backup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 
@@ -48,6 +51,9 @@ record Goal(Scale scale, long value) {
             throw withoutSnapshot(history, histories);
         }
         requireNoGap(history);
+        if (scale == Scale.TIME) {
+            requireNoRival(new Ancestry(archive, histories), history);
+        }
         if (equals(END)) {
             warnOfHigherRevisions(history, histories, err);
         }
@@ -57,6 +63,33 @@ record Goal(Scale scale, long value) {
             case TIME ->
                     new RestorePoint(history, indexAtTime(archive, history, err), Long.MAX_VALUE);
         };
+    }
+
+    /// A cluster that starts empty after a disaster writes the newest history. So if a line began
+    /// without a parent beside earlier histories, only the operator knows which is meant.
+    private void requireNoRival(Ancestry ancestry, History chosen) throws IOException {
+        List<History> line = new ArrayList<>(List.of(chosen));
+        Lineage lineage = ancestry.of(chosen);
+        while (lineage.kind() != Lineage.Kind.RESTORED
+                && ancestry.parent(lineage).filter(parent -> !line.contains(parent)).isPresent()) {
+            line.add(ancestry.parent(lineage).orElseThrow());
+            lineage = ancestry.of(line.getLast());
+        }
+        if (lineage.kind() == Lineage.Kind.UNKNOWN || !lineage.parent().isEmpty()) {
+            return;
+        }
+        List<String> candidates = new ArrayList<>();
+        for (History one : ancestry.histories()) {
+            if (one == chosen || !line.contains(one) && ancestry.hadSnapshot(one)
+                    && first(one).timeMs() <= Math.min(value, first(chosen).timeMs())) {
+                candidates.add("\n  " + one.id() + ", " + ancestry.of(one) + ", ends at "
+                        + last(one));
+            }
+        }
+        if (candidates.size() > 1) {
+            throw SnapshotFailure.because("the newest history does not continue the earlier ones:"
+                    + String.join("", candidates) + "\nNext: choose with --history.");
+        }
     }
 
     /// Histories are ordered by the clocks of their leaders, which may have been wrong.
@@ -72,20 +105,41 @@ record Goal(Scale scale, long value) {
 
     private long indexAtTime(Archive archive, History history, PrintStream err) throws IOException {
         Moment last = last(history);
-        if (equals(END)) {
-            return last.index();
-        }
-        if (value > last.timeMs()) {
+        if (!equals(END) && value > last.timeMs()) {
             err.println("warning: the backup has nothing between " + last + " and " + this);
         }
         try {
-            Moment found = archive.momentAt(history, value).orElseThrow();
-            err.println("the newest moment up to that time is " + found);
+            Moment found = equals(END) ? last : timedMoment(archive, history, err);
+            requireOneLog(archive, history, found);
             return found.index();
         } catch (DamagedPiece damaged) {
             throw RestorePoint.unreachable(damaged.getMessage(), history,
                     history.pieces().map(Piece::end).filter(end -> end.timeMs() < value)
                             .max(Comparator.comparingLong(Moment::index)).orElse(first(history)));
+        }
+    }
+
+    private Moment timedMoment(Archive archive, History history, PrintStream err)
+            throws IOException {
+        Moment found = archive.momentAt(history, value).orElseThrow();
+        Optional<Moment> next = archive.untimedAfter(history, found, value);
+        if (next.isPresent()) {
+            throw SnapshotFailure.because("the times of the writes between " + found + " and "
+                    + next.get() + " are not known. Next: choose one of these with --to-index, or"
+                    + " a revision between them with --to-revision.");
+        }
+        err.println("the newest moment up to that time is " + found);
+        return found;
+    }
+
+    private static void requireOneLog(Archive archive, History history, Moment found)
+            throws IOException {
+        try {
+            archive.requireOneLog(history, found.index());
+        } catch (DamagedPiece damaged) {
+            throw SnapshotFailure.because(damaged.getMessage() + ". Next: the data of the copy"
+                    + " that came furthest is restored with "
+                    + RestorePoint.flags(history, found.index()) + ".");
         }
     }
 

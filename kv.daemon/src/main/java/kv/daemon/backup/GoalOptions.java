@@ -22,7 +22,8 @@ final class GoalOptions {
     private Optional<Long> index = Optional.empty();
 
     Goal goal() {
-        List<Goal> goals = Stream.of(time.map(text -> new Goal(Goal.Scale.TIME, millis(text))),
+        List<Goal> goals = Stream.of(
+                        time.map(text -> new Goal(Goal.Scale.TIME, millis("--to-time", text))),
                         revision.map(value -> new Goal(Goal.Scale.REVISION, value)),
                         index.map(value -> new Goal(Goal.Scale.INDEX, value)))
                 .flatMap(Optional::stream).toList();
@@ -34,11 +35,11 @@ final class GoalOptions {
     }
 
     /// A time needs a zone, because members in different zones must restore the same.
-    private static long millis(String text) {
+    static long millis(String flag, String text) {
         try {
             return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli();
         } catch (DateTimeParseException | ArithmeticException invalid) {
-            throw SnapshotFailure.arguments("--to-time needs a date, a time and a zone, such as"
+            throw SnapshotFailure.arguments(flag + " needs a date, a time and a zone, such as"
                     + " 2026-01-31T09:30:00Z or 2026-01-31T10:30:00+01:00");
         }
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.spi.storage.StorageProvider;
+import kv.daemon.backup.progress.ProgressLines;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;

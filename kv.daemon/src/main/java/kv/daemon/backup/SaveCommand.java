@@ -13,6 +13,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.client.file.SnapshotFile;
+import kv.daemon.backup.progress.ProgressLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

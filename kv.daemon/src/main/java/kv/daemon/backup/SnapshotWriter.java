@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import kv.api.spi.storage.StorageReads;
 import kv.client.file.PrivateFile;
+import kv.daemon.backup.progress.ProgressLines;
 import kv.store.bolt.BoltStream;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.lease.RowsWithoutCheckpoints;

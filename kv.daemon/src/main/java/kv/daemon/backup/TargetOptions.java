@@ -1,11 +1,14 @@
 package kv.daemon.backup;
 
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kv.api.spi.backup.BackupTarget;
+import kv.daemon.backup.progress.PatientTarget;
 import kv.member.backup.archive.History;
+import kv.member.loop.Clock;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,8 +33,14 @@ final class TargetOptions {
         return settings;
     }
 
-    BackupTarget open(Providers providers) {
-        return providers.backupTarget(url, keyFile, settings.plugins());
+    boolean namesHistory() {
+        return history.isPresent();
+    }
+
+    /// @param err receives warnings while the target fails
+    BackupTarget open(Providers providers, PrintStream err) {
+        return new PatientTarget(
+                providers.backupTarget(url, keyFile, settings.plugins()), Clock.SYSTEM, err);
     }
 
     /// Those of the histories at the target that the flags select.

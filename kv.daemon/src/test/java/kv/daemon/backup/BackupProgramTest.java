@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageEngine;
@@ -18,8 +19,11 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.daemon.Fixtures;
+import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.RestoreMark;
 import kv.member.config.PluginConfig;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
@@ -117,6 +121,8 @@ class BackupProgramTest {
         Path data = temp.resolve("data");
         assertHas(run(0, "restore", "--data-dir", data.toString()),
                 "restored index 100, revision 100, bumped to 1000000100");
+        assertEquals(Optional.of(new RestoreMark("a", 100)),
+                RestoreMark.read(DiskFiles.INSTANCE, data));
         assertEquals(List.of("member"), names(data));
         try (StorageEngine engine = Fixtures.engine("rocksdb")
                 .open(data.resolve("member/rocksdb"), StorageOptions.small())) {
@@ -238,6 +244,89 @@ class BackupProgramTest {
         history.log(41, 70);
         assertHas(restoreFile(1), "several histories", "--history");
         assertRestores(history, 70, "--history", "a");
+    }
+
+    /// Writes a history with a snapshot and the log up to 8, which begins so many minutes after a.
+    private WrittenHistory later(String id, int minutes, Lineage.Kind kind, String parent)
+            throws IOException {
+        long beginMs = BEGIN_MS + minutes * 60_000L;
+        var next = new WrittenHistory(history.directory(), id, beginMs,
+                new Notes(new Lineage(kind, parent, 40, beginMs),
+                        Optional.of(Piece.snapshot(id, new Moment(2, 3, beginMs), 1)), 0, 0));
+        next.snapshot(2);
+        next.log(3, 8);
+        return next;
+    }
+
+    @Test
+    void asksAfterAnEmptyStartUntilAHistoryIsRestored() throws IOException {
+        later("b", 1, Lineage.Kind.FOUNDED, "");
+        Files.write(later("c", 2, Lineage.Kind.GAP, "b").log(9, 8), new byte[3]);
+        assertHas(restoreFile(1), "a, of unknown origin, ends at " + history.moment(40),
+                "c, begun after a gap in history b", "--history");
+        assertEquals(List.of("backup"), names(temp));
+        assertRestores(later("d", 3, Lineage.Kind.RESTORED, "a"), 8);
+        assertHas(run(0, "list"), "founded empty", "restored from history a at index 40");
+    }
+
+    @Test
+    void verifyFindsTheLostSnapshotOfAnEarlierHistory() throws IOException {
+        Files.delete(later("b", 1, Lineage.Kind.GAP, "a").snapshot(2));
+        later("c", 2, Lineage.Kind.GAP, "b");
+        assertHas(run(1, "verify"), "cannot be restored");
+    }
+
+    @Test
+    void verifyTellsAnUnreachableTargetFromDamage() throws IOException {
+        Files.move(history.directory(), temp.resolve("away"));
+        assertHas(run(2, "verify"), "when the target works");
+    }
+
+    @Test
+    void namesBothBoundsOfWritesWithoutATime() throws IOException {
+        Moment known = history.moment(40);
+        Moment next = new Moment(50, 51, history.moment(50).timeMs(), known.timeMs());
+        history.log(41, List.of(known, next));
+        assertHas(restoreFile(1, "--to-time=2026-01-31T09:00:45Z"), known + " and " + next);
+        assertEquals(List.of("backup"), names(temp));
+    }
+
+    @Test
+    void refusesAReplayThatReachesAnotherRevision() throws IOException {
+        history.log(41, List.of(history.moment(40), new Moment(45, 47, BEGIN_MS + 45_000)));
+        assertHas(restoreFile(1), "reaches revision 46", "revision 47, index 45");
+        assertRestores(history, 45, "--skip-revision-check");
+    }
+
+    @Test
+    void stopsAtACopyThatHasStayedBehindTheSnapshot() throws IOException {
+        Piece copy = new Piece("a", Piece.Kind.FIRST_LOG_OF_HOUR, 11, 13, 14, BEGIN_MS + 50_000, 7);
+        Files.createFile(history.directory().resolve(copy.name()));
+        assertHas(restoreFile(1), "copies of one cluster", "--to-index 40");
+    }
+
+    @Test
+    void damageBeforeTheSnapshotIsNotTakenForACopy() throws IOException {
+        history.log(41, List.of(new Moment(40, 41, BEGIN_MS + 40_500)));
+        damage(history.log(36, 40));
+        history.snapshot(40);
+        history.log(41, 42);
+        assertRestores(history, 42);
+    }
+
+    @Test
+    void prunesAfterAPreview() throws IOException {
+        String before = "--before=2026-01-31T09:00:30Z";
+        assertHas(run(128, "prune", "--yes"), "--history");
+        assertHas(run(0, "prune", "--history=a", before), "snapshots: 1", "add --yes");
+        assertTrue(Files.exists(oldSnapshot));
+        damage(newSnapshot);
+        assertHas(run(1, "prune", "--history=a", before, "--yes"), "is damaged");
+        damage(newSnapshot);
+        run(0, "prune", "--history=a", before, "--yes");
+        assertHas(run(0, "verify"), "ok from " + history.moment(25), "to   " + history.moment(40));
+        run(0, "prune", "--history=a", "--yes");
+        assertHas(run(1, "list"), "there is no backup");
     }
 
     @Test

@@ -18,6 +18,7 @@ import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.Fingerprint;
 import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Origin;
 import kv.member.backup.archive.Piece;
 import kv.member.config.PluginConfig;
@@ -33,12 +34,21 @@ import kv.store.wal.EncodedEntry;
 /// N makes revision N + 1. Only entry [#GRANT] grants a lease instead.
 ///
 /// @param beginMs the time of index 0
-record WrittenHistory(Path directory, String id, long beginMs) {
+record WrittenHistory(Path directory, String id, long beginMs, Notes notes) {
 
     static final long GRANT = 100;
     static final long MIN_TTL_SECONDS = 8;
-    private static final Origin ORIGIN =
-            new Origin(0xc1, 1, "test", 0, new ApplyInputs(MIN_TTL_SECONDS, 1, ""));
+    private static final long RETENTION_MS = 3_600_000;
+
+    /// A history of an earlier release.
+    WrittenHistory(Path directory, String id, long beginMs) {
+        this(directory, id, beginMs, Notes.NONE);
+    }
+
+    private Origin origin() {
+        return new Origin(
+                0xc1, 1, "test", RETENTION_MS, new ApplyInputs(MIN_TTL_SECONDS, 1, ""), notes);
+    }
 
     Moment moment(long index) {
         return new Moment(index, index < GRANT ? index + 1 : index, beginMs + 1000 * index);
@@ -80,19 +90,24 @@ record WrittenHistory(Path directory, String id, long beginMs) {
         Piece piece = Piece.snapshot(id, moment(index), fingerprint(index));
         try (BackupTarget target = target(); StorageEngine engine = state(index)) {
             new Archive(target).writeSnapshot(
-                    piece, ORIGIN, BoltStream.of(engine, () -> false).orElseThrow(), () -> { });
+                    piece, origin(), BoltStream.of(engine, () -> false).orElseThrow(), () -> { });
         }
         return directory.resolve(piece.name());
     }
 
     /// Writes a piece of the log, and returns its file.
     Path log(long first, long last) throws IOException {
-        Moment end = moment(last);
+        return log(first, LongStream.rangeClosed(first - 1, last).mapToObj(this::moment).toList());
+    }
+
+    /// Writes a piece of the log up to the last of these moments.
+    Path log(long first, List<Moment> moments) throws IOException {
+        Moment end = moments.getLast();
+        long last = end.index();
         Piece piece = new Piece(id, Piece.Kind.FIRST_LOG_OF_HOUR, first, last, end.revision(),
                 end.timeMs(), fingerprint(last));
         try (BackupTarget target = target()) {
-            new Archive(target).writeLog(new LogPiece(piece, ORIGIN,
-                    LongStream.rangeClosed(first - 1, last).mapToObj(this::moment).toList(),
+            new Archive(target).writeLog(new LogPiece(piece, origin(), moments,
                     fingerprint(first - 1), entries(first, last)));
         }
         return directory.resolve(piece.name());

@@ -19,8 +19,13 @@ public final class BackupMetrics {
     private volatile boolean differs;
     private volatile long restorableMs;
     private volatile long revision;
+    private volatile Check check = new Check(0, 0);
     private volatile long failures;
     private volatile long gaps;
+
+    /// The times of the newest intact snapshot and of the last whole pass; 0 if there is none.
+    private record Check(long snapshotMs, long passMs) {
+    }
 
     BackupMetrics(Clock clock, long maxLagMs) {
         this.clock = clock;
@@ -38,6 +43,7 @@ public final class BackupMetrics {
         registry.gauge("kvd_backup_revision",
                 "The newest restorable revision; 0 without a snapshot, or if this member does not"
                         + " write.", Map.of(), this::revision);
+        bindChecks(registry);
         registry.counter("kvd_backup_failures_total", "Steps of the backup that have failed.",
                 Map.of(), this::failures);
         registry.counter("kvd_backup_gaps_total",
@@ -45,6 +51,21 @@ public final class BackupMetrics {
                 this::gaps);
         registry.counter("kvd_backup_written_bytes_total",
                 "Compressed bytes of the stored pieces.", Map.of(), target::writtenBytes);
+    }
+
+    private void bindChecks(MetricRegistry registry) {
+        registry.gauge("kvd_backup_snapshot_timestamp_seconds",
+                "The time of the newest snapshot that was read back; 0 without one, or if this"
+                        + " member does not write.", Map.of(),
+                () -> check().snapshotMs() / MS_PER_SECOND);
+        registry.gauge("kvd_backup_checked_timestamp_seconds",
+                "When the newest snapshot and the log after it were last read back; 0 if never, or"
+                        + " if this member does not write.", Map.of(),
+                () -> check().passMs() / MS_PER_SECOND);
+    }
+
+    private Check check() {
+        return writing ? check : new Check(0, 0);
     }
 
     /// The response to the call `/kvd/backup`. Its error is that of a step which still fails.
@@ -56,6 +77,8 @@ public final class BackupMetrics {
         report.addProperty("differs", writing && differs);
         report.addProperty("maxLagMs", maxLagMs);
         report.addProperty("revision", revision());
+        report.addProperty("snapshotTimeMs", check().snapshotMs());
+        report.addProperty("checkedTimeMs", check().passMs());
         report.addProperty("error", writing ? errors.values().stream().findFirst().orElse("") : "");
         return report;
     }
@@ -97,6 +120,7 @@ public final class BackupMetrics {
             revision = 0;
             ageKnown = false;
             differs = false;
+            checked(0, 0);
             errors.clear();
         }
         writing = leads;
@@ -113,6 +137,10 @@ public final class BackupMetrics {
     /// @param sinceMs that moment as the target tells it, unless this leader has seen it itself
     void noSnapshot(long sinceMs) {
         restorable(ageKnown ? restorableMs : sinceMs, 0);
+    }
+
+    void checked(long snapshotMs, long passMs) {
+        check = new Check(snapshotMs, passMs);
     }
 
     void differs(boolean fromOthers) {

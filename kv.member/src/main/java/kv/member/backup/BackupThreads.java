@@ -18,8 +18,8 @@ public final class BackupThreads implements AutoCloseable {
 
     private static final Log LOG = Log.of(BackupThreads.class);
 
-    /// One for the log and one for snapshots, and the same for what an earlier term has left.
-    private static final int TARGET_THREADS = 4;
+    /// One each for the log, snapshots and the pass, and the same for an earlier term.
+    private static final int TARGET_THREADS = 6;
     /// How long a stop waits for the target.
     private static final long FLUSH_MS = 3_000;
 

@@ -1,5 +1,6 @@
 package kv.member.backup;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -7,12 +8,14 @@ import java.util.random.RandomGenerator;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.RestoreMark;
 import kv.member.config.BackupConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
+import kv.store.file.FileAccess;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.Share;
 
@@ -37,26 +40,29 @@ public final class BackupWriter implements Loop {
     ///
     /// @param pieceBytes the memory for the entries of one piece
     /// @param forced whether the member was started with `--force-new-cluster`
-    public record Settings(BackupConfig config, long pieceBytes, boolean forced) {
+    public record Settings(BackupConfig config, long pieceBytes, boolean forced,
+            Optional<RestoreMark> restoredFrom) {
 
         private static final long MAX_PIECE_BYTES = 8 << 20;
 
         /// The settings of a member that has a backup.
         ///
         /// @param segmentBytes the size of a segment of its log
-        public static Settings of(ServerConfig config, MemberMemory memory, long segmentBytes) {
+        public static Settings of(
+                ServerConfig config, MemberMemory memory, long segmentBytes, FileAccess files) {
             // A member that leads does not rebuild its index, so that share is free.
             long pieceBytes = Math.min(MAX_PIECE_BYTES,
                     Math.min(memory.bytes(Share.RECOVERY) / 2, segmentBytes / 4));
             return new Settings(config.storage().backup().orElseThrow(), pieceBytes,
-                    config.cluster().state() == ClusterState.FORCED);
+                    config.cluster().state() == ClusterState.FORCED,
+                    RestoreMark.read(files, config.member().dataDirectory()));
         }
     }
 
     /// What the writer runs on.
     ///
     /// @param random used by this loop alone
-    /// @param blocking runs the calls of the target, at least two at a time
+    /// @param blocking runs the calls of the target, at least three at a time
     /// @param wakeup wakes this loop's thread
     public record Environment(Clock clock, RandomGenerator random, MetricRegistry metrics,
             Executor blocking, Wakeup wakeup) {
@@ -90,6 +96,11 @@ public final class BackupWriter implements Loop {
             failuresBeforeFlush = parts.metrics().failures();
         });
         return done;
+    }
+
+    /// Makes a snapshot due, if this member writes a history. Any thread.
+    public void orderSnapshot() {
+        parts.jobs().onLoop(() -> Optional.ofNullable(term).ifPresent(Term::orderSnapshot));
     }
 
     @Override

@@ -2,18 +2,20 @@ package kv.member.backup;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.Fingerprint;
 import kv.member.backup.archive.Header;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Moment;
+import kv.member.backup.archive.Notes;
+import kv.member.backup.archive.Origin;
 import kv.member.backup.archive.Piece;
 import kv.store.mvcc.ReadView;
 
@@ -22,38 +24,27 @@ import kv.store.mvcc.ReadView;
 /// different past. Confined to the writer's loop, apart from the listing.
 final class HistoryChoice {
 
-    /// So many of the newest histories are tried, and so many of the nearest below the own index.
-    private static final int MAX_CANDIDATES = 3;
+    /// The term of the first leader of a cluster, unless the vote was split.
+    private static final long FIRST_TERM = 2;
 
     private final Parts parts;
     private final String newId;
     private final boolean mayContinue;
     private final List<String> reasons = new ArrayList<>();
-    /// The end of the newest history with a snapshot.
-    private OptionalLong earlierEndMs = OptionalLong.empty();
+    /// The last pieces of this cluster's histories that cannot be continued.
+    private final List<Piece> parents = new ArrayList<>();
+    private List<Candidate> candidates;
+    private Moment now;
 
     /// The result.
     ///
-    /// @param restorable whether the history has a snapshot
+    /// @param earlier the writer of the history's last piece, or this member for a new history
     /// @param reasons why earlier histories are not continued
     /// @param exposedSinceMs without a snapshot, changes from this time on cannot be restored
-    record Chosen(HistoryEnd end, boolean restorable, List<String> reasons, long exposedSinceMs) {
+    record Chosen(HistoryEnd end, Origin earlier, List<String> reasons, long exposedSinceMs) {
     }
 
-    private record Candidate(Piece last, boolean restorable, long beginMs) {
-    }
-
-    /// Why a history cannot be continued.
-    private static final class Unfit extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        Unfit(String reason) {
-            super(reason);
-        }
-    }
-
-    /// @param mayContinue false for a forced cluster, whose original may still write
+    /// @param mayContinue false if another copy of the cluster may write, as after a forced start
     HistoryChoice(Parts parts, RandomGenerator random, boolean mayContinue) {
         this.parts = parts;
         this.newId = History.newId(parts.nowMs(), random.nextInt());
@@ -64,105 +55,131 @@ final class HistoryChoice {
     /// its successor for those of another cluster.
     CompletableFuture<Chosen> choose(long term) {
         long index = parts.source().view().appliedIndex();
-        return parts.jobs().run(() -> candidates(index)).thenCompose(candidates ->
+        return parts.jobs().run(() -> Candidate.find(parts.archive(), index)).thenCompose(found ->
                 parts.jobs().await(parts.source().catchUp()).thenCompose(_ -> {
                     ReadView view = parts.source().view();
                     if (view.term() != term) {
                         throw new IllegalStateException("another member leads");
                     }
-                    earlierEndMs = candidates.stream().filter(Candidate::restorable)
-                            .mapToLong(candidate -> candidate.last().timeMs()).max();
-                    return tryNext(candidates,
-                            new Moment(view.appliedIndex(), view.revision(), parts.nowMs()));
+                    if (found.isEmpty() && term > FIRST_TERM && view.revision() > 1) {
+                        reasons.add("there is none, although the cluster is not new; unless the"
+                                + " backup was just turned on, check --backup-url");
+                    }
+                    candidates = found;
+                    now = new Moment(view.appliedIndex(), view.revision(), parts.nowMs());
+                    return tryFrom(0);
                 }));
     }
 
-    private List<Candidate> candidates(long ownIndex) throws IOException {
-        List<History> all = parts.archive().catalog().stream()
-                .filter(history -> !history.logs().isEmpty()).toList();
-        List<History> nearest = all.stream()
-                .filter(history -> history.logs().getLast().last() <= ownIndex)
-                .sorted(Comparator.comparingLong(history -> -history.logs().getLast().last()))
-                .limit(MAX_CANDIDATES).toList();
-        List<Candidate> candidates = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            History history = all.get(i);
-            if (i >= all.size() - MAX_CANDIDATES || nearest.contains(history)) {
-                candidates.add(new Candidate(lastPiece(history), !history.snapshots().isEmpty(),
-                        history.logs().getFirst().timeMs()));
-            }
+    private CompletableFuture<Chosen> tryFrom(int position) {
+        if (position == candidates.size()) {
+            candidates.forEach(this::requireKey);
+            return begin();
         }
-        candidates.sort(Comparator.comparing(Candidate::restorable)
-                .thenComparingLong(candidate -> candidate.last().last()).reversed());
-        return candidates;
-    }
-
-    /// Looks into two hours: a deposed leader may have begun the newest one with older entries.
-    private Piece lastPiece(History history) throws IOException {
-        List<Piece> pieces = new ArrayList<>(history.logs());
-        List<Long> hours = pieces.stream().map(Piece::hour).distinct()
-                .sorted(Comparator.reverseOrder()).limit(2).toList();
-        for (long hour : hours) {
-            pieces.addAll(parts.archive().restOfHour(history.logs().stream()
-                    .filter(first -> first.hour() == hour).findFirst().orElseThrow()));
-        }
-        return pieces.stream()
-                .max(Comparator.comparingLong(Piece::last).thenComparingLong(Piece::timeMs))
-                .orElseThrow();
-    }
-
-    private CompletableFuture<Chosen> tryNext(List<Candidate> candidates, Moment now) {
-        if (candidates.isEmpty()) {
-            return parts.log().fingerprintAt(now.index()).thenApply(print -> new Chosen(
-                    new HistoryEnd(newId, now.index(), print, now, HistoryEnd.NO_HOUR), false,
-                    reasons, exposedSinceMs(now.timeMs())));
-        }
-        Candidate candidate = candidates.removeFirst();
-        return prove(candidate.last(), now)
-                .thenApply(end -> new Chosen(end, candidate.restorable(), List.of(),
-                        exposedSinceMs(candidate.beginMs())))
-                .exceptionallyCompose(failure -> {
-                    if (!(failure.getCause() instanceof Unfit unfit)) {
-                        return CompletableFuture.failedFuture(failure);
+        Candidate candidate = candidates.get(position);
+        Piece last = candidate.last();
+        return (last.last() > now.index() ? completedFuture(Fingerprint.UNKNOWN)
+                : parts.log().fingerprintAt(last.last())).thenCompose(own -> {
+                    Optional<String> obstacle = obstacle(candidate, own);
+                    if (obstacle.isPresent()) {
+                        reasons.add(last.history() + ": " + obstacle.get());
+                        return tryFrom(position + 1);
                     }
-                    reasons.add(candidate.last().history() + ": " + unfit.getMessage());
-                    return tryNext(candidates, now);
+                    Header header = candidate.header().orElseThrow();
+                    return completedFuture(new Chosen(
+                            HistoryEnd.after(last, header.moments().getLast()), header.origin(),
+                            List.of(), exposedSinceMs(candidate.beginMs())));
                 });
     }
 
+    /// Says why a history cannot be continued, and notes it as a parent if it is of this cluster.
+    ///
+    /// @param own the fingerprint of this member's log at the history's end
+    private Optional<String> obstacle(Candidate candidate, long own) {
+        Piece last = candidate.last();
+        if (last.last() > now.index() || Fingerprint.differ(own, last.fingerprint())) {
+            return Optional.of("it is of another cluster");
+        }
+        boolean proven = own != Fingerprint.UNKNOWN && own == last.fingerprint();
+        if (proven || seemsOwn(candidate)) {
+            parents.add(last);
+        }
+        if (!proven) {
+            return Optional.of("the log of this member no longer has its end");
+        }
+        requireKey(candidate);
+        candidates.stream().filter(later -> later.beginMs() > last.timeMs())
+                .forEach(this::requireKey);
+        if (!mayContinue) {
+            return Optional.of("another copy of this cluster may write to it");
+        }
+        return candidate.problem().map(DamagedPiece::getMessage).or(() -> candidate.header()
+                .map(header -> HistoryEnd.after(last, header.moments().getLast()))
+                .filter(end -> end.isAheadOf(parts.nowMs()))
+                .map(_ -> "its time is ahead of this member's clock"));
+    }
+
+    /// The cluster id alone is not enough, because clusters that are founded again or restored
+    /// may have the same. So only the newest history with the id counts, and each history of a
+    /// restored cluster has a parent.
+    private boolean seemsOwn(Candidate candidate) {
+        Optional<Candidate> newest = candidates.stream().filter(one -> one.header()
+                        .filter(header -> header.origin().clusterId() != clusterId()).isEmpty())
+                .max(Comparator.comparingLong(one -> one.last().timeMs()));
+        if (candidate.header().isEmpty() || !newest.equals(Optional.of(candidate))
+                || candidate.last().revision() > now.revision()) {
+            return false;
+        }
+        Lineage lineage = candidate.header().get().origin().notes().lineage();
+        return parts.settings().restoredFrom().filter(mark -> lineage.parent().isEmpty()
+                || mark.history().equals(candidate.last().history())).isEmpty();
+    }
+
+    private long clusterId() {
+        return parts.source().origin().clusterId();
+    }
+
+    /// Without a key, only an encrypted piece fails to be decrypted.
+    private void requireKey(Candidate candidate) {
+        if (parts.settings().config().keyFile().isEmpty()
+                && candidate.problem().filter(DamagedPiece::failedToDecrypt).isPresent()) {
+            throw new IllegalStateException("history " + candidate.last().history() + " is"
+                    + " encrypted, so nothing is stored in clear; give this member"
+                    + " --backup-key-file, or give all members a new --backup-url");
+        }
+    }
+
+    private CompletableFuture<Chosen> begin() {
+        return parts.log().read(1, 1, 1).thenCompose(first -> parts.log().fingerprintAt(now.index())
+                .thenApply(print -> {
+                    Origin own = parts.source().origin();
+                    var notes = new Notes(lineage(!first.isEmpty()), Optional.empty(), 0, 0);
+                    return new Chosen(
+                            new HistoryEnd(newId, now.index(), print, now, HistoryEnd.NO_HOUR),
+                            own.with(own.retentionMs(), notes), reasons,
+                            exposedSinceMs(now.timeMs()));
+                }));
+    }
+
+    /// @param founded whether the log begins with the first entry of the cluster
+    private Lineage lineage(boolean founded) {
+        boolean forced = !mayContinue && parts.settings().forced();
+        Optional<Piece> parent = parents.stream().max(Comparator.comparingLong(Piece::last));
+        if (forced || parent.isPresent()) {
+            return new Lineage(forced ? Lineage.Kind.FORCED : Lineage.Kind.GAP,
+                    parent.map(Piece::history).orElse(""), parent.map(Piece::last).orElse(0L),
+                    now.timeMs());
+        }
+        return parts.settings().restoredFrom()
+                .map(mark -> new Lineage(
+                        Lineage.Kind.RESTORED, mark.history(), mark.index(), now.timeMs()))
+                .orElse(new Lineage(founded ? Lineage.Kind.FOUNDED : Lineage.Kind.EXISTING, "", 0,
+                        now.timeMs()));
+    }
+
+    /// Without a snapshot, the age counts from the end of the newest history that has one.
     private long exposedSinceMs(long beginMs) {
-        return Math.min(beginMs, earlierEndMs.orElse(beginMs));
-    }
-
-    private CompletableFuture<HistoryEnd> prove(Piece last, Moment now) {
-        return completedFuture(last.last()).thenCompose(index -> {
-            require(mayContinue, "this cluster was forced");
-            require(index <= now.index(), "it is of another cluster");
-            return parts.log().fingerprintAt(index);
-        }).thenCompose(own -> {
-            require(own != Fingerprint.UNKNOWN && last.fingerprint() != Fingerprint.UNKNOWN,
-                    "the log of this member no longer has its end");
-            require(own == last.fingerprint(), "it is of another cluster");
-            return parts.jobs().run(() -> header(last));
-        }).thenApply(header -> {
-            HistoryEnd end = HistoryEnd.after(last, header.moments().getLast());
-            require(!end.isAheadOf(parts.nowMs()), "its time is ahead of this member's clock");
-            return end;
-        });
-    }
-
-    /// Reading it shows that this member has the history's key and format.
-    private Header header(Piece piece) throws IOException {
-        try {
-            return parts.archive().header(piece);
-        } catch (DamagedPiece unreadable) {
-            throw new Unfit(unreadable.getMessage());
-        }
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Unfit(otherwise);
-        }
+        return Math.min(beginMs, candidates.stream().filter(Candidate::hasSnapshot)
+                .mapToLong(candidate -> candidate.last().timeMs()).max().orElse(beginMs));
     }
 }

@@ -15,6 +15,7 @@ import kv.store.wal.EncodedEntry;
 final class LogShipping {
 
     private final Parts parts;
+    private final HistoryNotes notes;
     private final Moments moments;
     private final Retries retries;
     private HistoryEnd end;
@@ -25,8 +26,9 @@ final class LogShipping {
     private long awaitedIndex;
     private CompletableFuture<Void> awaited = CompletableFuture.completedFuture(null);
 
-    LogShipping(Parts parts, HistoryEnd end, Moments moments, Retries retries) {
+    LogShipping(Parts parts, HistoryEnd end, HistoryNotes notes, Moments moments, Retries retries) {
         this.parts = parts;
+        this.notes = notes;
         this.end = end;
         this.moments = moments;
         this.retries = retries;
@@ -123,7 +125,7 @@ final class LogShipping {
                 ? Piece.Kind.LOG : Piece.Kind.FIRST_LOG_OF_HOUR;
         Piece piece = new Piece(end.history(), kind, end.index() + 1, end.index() + entries.size(),
                 newest.revision(), newest.timeMs(), Fingerprint.after(end.fingerprint(), entries));
-        return new LogPiece(piece, parts.source().origin(), among, end.fingerprint(), entries);
+        return new LogPiece(piece, notes.origin(), among, end.fingerprint(), entries);
     }
 
     private void ship(CompletableFuture<LogPiece> prepared) {

@@ -13,27 +13,40 @@ final class Moments {
     static final long STEP_MS = 100;
     static final int MAX_COUNT = 4096;
 
+    /// Entries that are known to this precision count as applied at the time of their moment.
+    private static final long PRECISION_MS = 1000;
+
     private List<Moment> noted = new ArrayList<>();
     private long stepMs = STEP_MS;
     private long oldestIndex = Long.MAX_VALUE;
     private long newestIndex;
+    /// The time of the last call of [#note]; 0 before the first.
+    private long lookedMs;
 
     /// Notes a moment, unless its index is known already. The newest one is always kept.
-    void note(Moment moment) {
+    void note(Moment seen) {
+        Moment moment = since(lookedMs, seen);
+        lookedMs = seen.timeMs();
         if (moment.index() <= newestIndex) {
             return;
         }
         oldestIndex = Math.min(oldestIndex, moment.index());
         newestIndex = moment.index();
         int size = noted.size();
-        if (size > 1 && noted.getLast().timeMs() - noted.get(size - 2).timeMs() < stepMs) {
-            noted.removeLast();
+        if (size > 1 && noted.getLast().timeMs() - noted.get(size - 2).timeMs() < stepMs
+                && moment.timeMs() - noted.getLast().timeMs() < 2 * stepMs) {
+            moment = since(noted.removeLast().sinceMs(), moment);
         } else if (size == MAX_COUNT) {
-            noted = new ArrayList<>(
-                    IntStream.range(0, size / 2).mapToObj(i -> noted.get(2 * i)).toList());
+            noted = new ArrayList<>(IntStream.range(0, size / 2)
+                    .mapToObj(i -> since(noted.get(2 * i).sinceMs(), noted.get(2 * i + 1)))
+                    .toList());
             stepMs *= 2;
         }
         noted.add(moment);
+    }
+
+    private static Moment since(long sinceMs, Moment moment) {
+        return new Moment(moment.index(), moment.revision(), moment.timeMs(), sinceMs);
     }
 
     long newestIndex() {
@@ -46,8 +59,10 @@ final class Moments {
         List<Moment> found = new ArrayList<>(List.of(stored));
         for (Moment moment : noted) {
             if (moment.index() > stored.index() && moment.index() <= lastIndex) {
-                found.add(new Moment(moment.index(), moment.revision(),
-                        Math.max(moment.timeMs(), found.getLast().timeMs())));
+                long timeMs = Math.max(moment.timeMs(), found.getLast().timeMs());
+                long sinceMs = Math.max(moment.sinceMs(), found.getLast().timeMs());
+                found.add(new Moment(moment.index(), moment.revision(), timeMs,
+                        timeMs - sinceMs > PRECISION_MS ? sinceMs : timeMs));
             }
         }
         return found;

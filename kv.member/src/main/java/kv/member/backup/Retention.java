@@ -1,56 +1,87 @@
 package kv.member.backup;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Origin;
 import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.Removal;
 import kv.member.log.Log;
 
-/// Deletes the pieces that no moment within the retention needs. Blocks.
+/// Deletes the pieces that no moment within the retention needs, of this history and of those from
+/// which it comes. It reads the snapshot that replaces them just before. Blocks.
 ///
-/// Snapshots go first, oldest first. So whenever it is interrupted, every snapshot that is left
-/// still has all entries after it.
-///
-/// @param writer this member
+/// @param writer this member, with the lineage of its history
 /// @param nowMs the time by its clock
-record Retention(Archive archive, Origin writer, long nowMs) {
+/// @param damaged the snapshots that could not be read; those that are found here are added
+record Retention(Archive archive, Origin writer, long nowMs, Set<Piece> damaged) {
 
     private static final Log LOG = Log.of(Retention.class);
-
     /// A running backup adds to the catalog every hour. Of a longer pause only this much counts as
     /// age, so neither a clock that jumps nor a cluster that was down for weeks deletes the past.
     private static final long MAX_PAUSE_MS = 2 * Piece.HOUR_MS;
+
+    /// A history from which this one comes.
+    private record Ancestor(History history, long retentionMs) {
+    }
 
     /// @param own the history that this member writes
     void apply(List<History> catalog, History own) throws IOException {
         if (own.snapshots().isEmpty()) {
             return;
         }
-        long cutoffMs = cutoffMs(catalog, writer.retentionMs());
-        Optional<Piece> base = own.snapshotAtTime(cutoffMs);
-        if (base.isPresent()) {
-            trim(own, base.get(), cutoffMs);
-        }
-        for (History other : catalog) {
-            if (!other.id().equals(own.id()) && endMs(other) < cutoffMs
-                    && expired(other, catalog)) {
-                delete(other.snapshots(), _ -> true);
-                deleteLogs(other, Long.MAX_VALUE, _ -> true);
-                LOG.info("deleted an expired history of the backup", "history", other.id());
+        List<Ancestor> ancestors = ancestors(new Ancestry(archive, catalog), own);
+        List<History> line =
+                Stream.concat(Stream.of(own), ancestors.stream().map(Ancestor::history)).toList();
+        trim(own, cutoffMs(line, writer.retentionMs()));
+        // The oldest goes first, because it is only found through the others.
+        for (Ancestor ancestor : ancestors.reversed()) {
+            long retentionMs = Math.max(writer.retentionMs(), ancestor.retentionMs());
+            if (endMs(ancestor.history()) >= cutoffMs(line, retentionMs)
+                    || !intact(own.snapshots().getLast())) {
+                return;
             }
+            new Removal(archive, archive::delete).all(ancestor.history());
+            LOG.info("deleted an expired history of the backup",
+                    "history", ancestor.history().id());
         }
     }
 
+    /// The line ends before a history that cannot be read, and before one that was still written
+    /// after its child began: that is of a cluster which ran beside this one.
+    private List<Ancestor> ancestors(Ancestry ancestry, History own) throws IOException {
+        List<Ancestor> found = new ArrayList<>();
+        Set<String> seen = new HashSet<>(Set.of(own.id()));
+        Lineage lineage = writer.notes().lineage();
+        while (seen.add(lineage.parent())) {
+            long beginMs = lineage.beginMs();
+            Optional<History> parent = ancestry.parent(lineage)
+                    .filter(history -> endMs(history) <= beginMs + MAX_PAUSE_MS);
+            Optional<Origin> origin =
+                    parent.isPresent() ? ancestry.writer(parent.get()) : Optional.empty();
+            if (origin.isPresent()) {
+                found.add(new Ancestor(parent.get(), origin.get().retentionMs()));
+                lineage = origin.get().notes().lineage();
+            }
+        }
+        return found;
+    }
+
     /// The time of the oldest moment that must be kept.
-    private long cutoffMs(List<History> catalog, long retentionMs) {
-        List<Long> times = catalog.stream().flatMap(History::pieces).map(Piece::timeMs)
+    private long cutoffMs(List<History> line, long retentionMs) {
+        List<Long> times = line.stream().flatMap(History::pieces).map(Piece::timeMs)
                 .filter(time -> time <= nowMs).sorted(Comparator.reverseOrder()).toList();
         long laterMs = nowMs;
         long leftMs = retentionMs;
@@ -65,53 +96,45 @@ record Retention(Archive archive, Origin writer, long nowMs) {
         return Long.MIN_VALUE;
     }
 
-    /// Keeps the snapshot on which the oldest kept moment builds, and all after it. The newest hour
-    /// stays in the catalog, because its folder may still get pieces.
-    private void trim(History own, Piece base, long cutoffMs) throws IOException {
-        long newestHour = own.logs().stream().mapToLong(Piece::hour).max().orElseThrow();
-        delete(own.snapshots(), snapshot -> snapshot.last() < base.last());
-        deleteLogs(own, base.last(), log -> log.hour() < newestHour
-                ? log.last() < base.last() || log.last() == base.last() && log.timeMs() < cutoffMs
-                : log.last() < base.last() && log.kind() == Piece.Kind.LOG);
+    /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it.
+    private void trim(History own, long cutoffMs) throws IOException {
+        for (Piece base : own.snapshots().reversed()) {
+            if (base.timeMs() <= cutoffMs && !damaged.contains(base)) {
+                removeBefore(own, base, cutoffMs);
+                if (!damaged.contains(base)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Most rounds have nothing to delete, so the snapshot is read at the first piece that it
+    /// replaces. It replaces no empty piece at its own index.
+    private void removeBefore(History own, Piece base, long cutoffMs) throws IOException {
+        AtomicBoolean read = new AtomicBoolean();
+        new Removal(archive, piece -> {
+            boolean replaced = piece.last() < base.last() || piece.first() <= piece.last();
+            if (replaced && !read.getAndSet(true) ? intact(base) : !damaged.contains(base)) {
+                archive.delete(piece);
+            }
+        }).before(own, base, cutoffMs);
+    }
+
+    private boolean intact(Piece snapshot) throws IOException {
+        try {
+            if (!damaged.contains(snapshot)) {
+                archive.readSnapshot(snapshot, OutputStream.nullOutputStream());
+            }
+        } catch (DamagedPiece damage) {
+            damaged.add(snapshot);
+            LOG.warn("a snapshot of the backup is damaged, so older ones are kept",
+                    "error", damage.getMessage(), "next-step", "run kvd backup verify");
+        }
+        return !damaged.contains(snapshot);
     }
 
     /// No piece of a history is later than this.
     private static long endMs(History history) {
         return (history.pieces().mapToLong(Piece::hour).max().orElseThrow() + 1) * Piece.HOUR_MS;
-    }
-
-    /// A history is kept if it is of another cluster, was written with a longer retention, or
-    /// cannot be read, as with another key.
-    private boolean expired(History other, List<History> catalog) {
-        try {
-            Origin origin = archive.header(other.pieces().toList().getLast()).origin();
-            return origin.clusterId() == writer.clusterId()
-                    && endMs(other) < cutoffMs(catalog, origin.retentionMs());
-        } catch (IOException unreadable) {
-            return false;
-        }
-    }
-
-    /// The first piece of an hour goes last, because the others are found by it.
-    ///
-    /// @param lastIndex hours that begin after this entry are not listed
-    private void deleteLogs(History history, long lastIndex, Predicate<Piece> unneeded)
-            throws IOException {
-        for (List<Piece> firsts : history.logs().stream().collect(
-                Collectors.groupingBy(Piece::hour, TreeMap::new, Collectors.toList())).values()) {
-            if (firsts.stream().anyMatch(first -> first.last() <= lastIndex)
-                    && delete(archive.restOfHour(firsts.getFirst()), unneeded)) {
-                delete(firsts, unneeded);
-            }
-        }
-    }
-
-    /// @return whether none is left
-    private boolean delete(List<Piece> pieces, Predicate<Piece> unneeded) throws IOException {
-        List<Piece> deleted = pieces.stream().filter(unneeded).toList();
-        for (Piece piece : deleted) {
-            archive.delete(piece);
-        }
-        return deleted.size() == pieces.size();
     }
 }

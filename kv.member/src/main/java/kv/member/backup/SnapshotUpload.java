@@ -26,13 +26,15 @@ final class SnapshotUpload implements AutoCloseable {
     private final AtomicBoolean moved = new AtomicBoolean();
     private volatile boolean closed;
 
-    SnapshotUpload(Parts parts, StateSnapshot snapshot, BooleanSupplier canceled) {
+    /// @param earliestMs the time of the history's end, which may be from a faster clock
+    SnapshotUpload(Parts parts, StateSnapshot snapshot, Origin origin, long earliestMs,
+            BooleanSupplier canceled) {
         this.parts = parts;
         this.snapshot = snapshot;
         this.canceled = canceled;
-        moment = new Moment(
-                snapshot.position().appliedIndex(), snapshot.position().revision(), parts.nowMs());
-        origin = parts.source().origin();
+        this.origin = origin;
+        moment = new Moment(snapshot.position().appliedIndex(), snapshot.position().revision(),
+                Math.max(parts.nowMs(), earliestMs));
         parts.clock().after(STALL_MS, this::watch);
     }
 

@@ -48,7 +48,7 @@ final class Term {
 
     /// Whether all that is applied in this term can be restored.
     boolean complete() {
-        return shipping != null && shipping.complete() && upkeep.restorable();
+        return shipping != null && shipping.complete() && upkeep.chain().restorable();
     }
 
     /// Whether another leader has taken over, and nothing is left that can be stored now.
@@ -64,6 +64,13 @@ final class Term {
         }
     }
 
+    /// Without a history there is nothing to order: one that has no intact snapshot gets one.
+    void orderSnapshot() {
+        if (upkeep != null) {
+            upkeep.orderSnapshot();
+        }
+    }
+
     void turn(long nowNs) {
         boolean leads = parts.source().leadingTerm() == number;
         ReadView view = parts.source().view();
@@ -71,6 +78,7 @@ final class Term {
             moments.note(new Moment(view.appliedIndex(), view.revision(), parts.nowMs()));
         }
         if (shipping != null && shipping.over()) {
+            mayContinue &= !upkeep.foundForeignPieces();
             stop();
         }
         if (shipping == null) {
@@ -88,11 +96,15 @@ final class Term {
         if (leads) {
             upkeep.turn(nowNs);
         }
-        if (upkeep.restorable()) {
+        showAge(end);
+    }
+
+    private void showAge(HistoryEnd end) {
+        if (upkeep.chain().restorable()) {
             parts.metrics().restorable(
                     shipping.complete() ? parts.nowMs() : moments.currentUntilMs(end.moment()),
                     end.moment().revision());
-        } else {
+        } else if (upkeep.chain().known()) {
             parts.metrics().noSnapshot(exposedSinceMs);
         }
     }
@@ -106,8 +118,9 @@ final class Term {
                         unreported = chosen;
                         exposedSinceMs = chosen.exposedSinceMs();
                         moments.forgetUpTo(chosen.end().moment().index());
-                        shipping = new LogShipping(parts, chosen.end(), moments, retries);
-                        upkeep = new Upkeep(parts, shipping, chosen.restorable());
+                        var notes = new HistoryNotes(parts, chosen.earlier());
+                        shipping = new LogShipping(parts, chosen.end(), notes, moments, retries);
+                        upkeep = new Upkeep(parts, shipping, notes);
                     } else if (parts.source().leadingTerm() == number) {
                         retries.failed(failure);
                     }

@@ -4,16 +4,18 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.storage.StorageException;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
-/// Looks after one history in rounds: lists the catalog, stores a snapshot if one is due, and
-/// deletes what is too old. Each round starts from what the target has, so it also notices that
-/// objects have vanished. Confined to the writer's loop.
+/// Looks after one history in rounds: lists the catalog, checks the chain, stores a snapshot if one
+/// is due, and deletes what is too old. Each round starts from what the target has, so it also
+/// notices that objects have vanished. Confined to the writer's loop.
 final class Upkeep {
 
     private static final Log LOG = Log.of(Upkeep.class);
@@ -24,26 +26,43 @@ final class Upkeep {
     private final LogShipping shipping;
     private final Retries retries;
     private final long pauseMs;
-    private boolean restorable;
-    /// The end up to which a list has shown the pieces of this leader.
-    private HistoryEnd listed;
+    private final HistoryNotes notes;
+    private final ChainCheck chain;
+    private final Set<Piece> damagedSnapshots = ConcurrentHashMap.newKeySet();
+    private boolean foreign;
+    private boolean ordered;
     private boolean busy;
     private long nextNs;
     private volatile boolean stopped;
 
-    Upkeep(Parts parts, LogShipping shipping, boolean restorable) {
+    Upkeep(Parts parts, LogShipping shipping, HistoryNotes notes) {
         this.parts = parts;
         this.shipping = shipping;
-        this.restorable = restorable;
-        listed = shipping.end();
+        this.notes = notes;
         pauseMs = Math.min(MAX_PAUSE_MS, parts.settings().config().snapshotIntervalMs() / 2);
-        retries = new Retries(parts, "snapshots and retention", Math.min(pauseMs, MAX_RETRY_MS));
-        nextNs = parts.clock().nowNs();
+        long maxRetryMs = Math.min(pauseMs, MAX_RETRY_MS);
+        retries = new Retries(parts, "snapshots and retention", maxRetryMs);
+        chain = new ChainCheck(parts, notes, maxRetryMs, this::hurry);
+        hurry();
     }
 
-    /// Whether the history has a snapshot, and no loss after it is known.
-    boolean restorable() {
-        return restorable;
+    ChainCheck chain() {
+        return chain;
+    }
+
+    /// Whether a copy of this cluster writes to the history too.
+    boolean foundForeignPieces() {
+        return foreign;
+    }
+
+    void orderSnapshot() {
+        ordered = true;
+        hurry();
+    }
+
+    /// Makes the next round due.
+    private void hurry() {
+        nextNs = parts.clock().nowNs();
     }
 
     /// Cancels the snapshot that is being stored.
@@ -52,23 +71,25 @@ final class Upkeep {
     }
 
     void turn(long nowNs) {
+        chain.turn(nowNs, shipping.end().index());
         if (busy || nowNs - nextNs < 0 || !retries.allowed(nowNs)) {
             return;
         }
         busy = true;
+        nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(pauseMs);
         HistoryEnd end = shipping.end();
         parts.jobs().run(parts.archive()::catalog).thenCompose(catalog -> round(catalog, end))
                 .whenComplete((_, failure) -> {
                     busy = false;
                     if (failure == null) {
                         retries.succeeded();
-                        nextNs = parts.clock().nowNs() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
                     } else if (failure.getCause() instanceof StorageException damaged) {
                         parts.jobs().onLoop(() -> {
                             throw damaged; // stops the member, which a future would not
                         });
                     } else if (!stopped) {
                         retries.failed(failure);
+                        hurry();
                     }
                 });
     }
@@ -82,8 +103,22 @@ final class Upkeep {
             throw new IllegalStateException(
                     "history " + end.history() + " has vanished from the target");
         }
-        return checkEnd(own.get(), end).thenCompose(_ -> differs()).thenCompose(differs ->
+        return check(own.get(), end).thenCompose(_ -> differs()).thenCompose(differs ->
                 differs ? completedFuture(null) : snapshotAndDelete(catalog, own.get()));
+    }
+
+    private CompletableFuture<Void> check(History own, HistoryEnd end) {
+        long after = chain.unlistedAfter(own);
+        return parts.jobs().run(() -> parts.archive().since(own, after)).thenCompose(recent ->
+                new ForeignPieces(parts).areAmong(recent).thenCompose(found -> {
+                    foreign = found;
+                    if (found) {
+                        shipping.stop();
+                        throw new IllegalStateException(
+                                "a copy of this cluster writes to history " + own.id());
+                    }
+                    return chain.check(own, recent, end.index());
+                }));
     }
 
     /// A member with different data must not store it. Nor may it delete older snapshots: it may
@@ -100,38 +135,24 @@ final class Upkeep {
         });
     }
 
-    /// A target can lose what it has taken, as a mount point does while its volume is away. No
-    /// later moment could then be restored until the next snapshot.
-    private CompletableFuture<Void> checkEnd(History own, HistoryEnd end) {
-        if (own.snapshots().isEmpty()) {
-            restorable = false;
-            return completedFuture(null);
-        }
-        long after = Math.max(listed.index(), own.snapshots().getLast().last());
-        long hour = listed.hour();
-        return parts.jobs().run(() -> parts.archive().hasEntries(own, after, end.index(), hour))
-                .thenAccept(whole -> {
-                    if (whole) {
-                        listed = end;
-                    } else if (restorable) {
-                        parts.metrics().gap();
-                        LOG.warn("the backup has a gap: the target has lost pieces, so a snapshot"
-                                + " is stored", "history", own.id(), "after-index", after,
-                                "next-step", "check the target of --backup-url");
-                    }
-                    restorable = whole;
-                });
-    }
-
     private CompletableFuture<Void> snapshotAndDelete(List<History> catalog, History own) {
-        var retention = new Retention(parts.archive(), parts.source().origin(), parts.nowMs());
-        CompletableFuture<Void> stored = !stopped && (!restorable || due(own.snapshots().getLast()))
-                ? storeSnapshot() : completedFuture(null);
+        var retention =
+                new Retention(parts.archive(), notes.origin(), parts.nowMs(), damagedSnapshots);
+        boolean wanted = ordered || !chain.restorable() || due(own.snapshots().getLast());
+        CompletableFuture<Void> stored =
+                wanted && !stopped ? storeSnapshot() : completedFuture(null);
         // A full target needs the deletions all the more.
         return stored.handle((_, _) -> null).thenCompose(_ -> parts.jobs().run(() -> {
             retention.apply(catalog, own);
             return null;
-        })).thenCompose(_ -> stored);
+        })).thenCompose(_ -> {
+            notes.checked().filter(damagedSnapshots::contains).filter(_ -> chain.restorable())
+                    .ifPresent(snapshot -> {
+                        chain.fail(snapshot, "its newest snapshot is damaged");
+                        hurry();
+                    });
+            return stored;
+        });
     }
 
     private boolean due(Piece newest) {
@@ -143,15 +164,17 @@ final class Upkeep {
     private CompletableFuture<Void> storeSnapshot() {
         String history = shipping.end().history();
         return parts.jobs().await(parts.source().snapshot()).thenCompose(snapshot -> {
-            SnapshotUpload upload = new SnapshotUpload(parts, snapshot, () -> stopped);
+            SnapshotUpload upload = new SnapshotUpload(parts, snapshot, notes.origin(),
+                    shipping.end().moment().timeMs(), () -> stopped);
             return shipping.reach(upload.index())
                     .thenCompose(_ -> parts.log().fingerprintAt(upload.index()))
                     .thenCompose(print -> parts.jobs().run(() -> upload.store(history, print)))
                     .whenComplete((_, _) -> upload.close());
-        }).thenAccept(piece -> {
-            restorable = true;
+        }).thenCompose(piece -> chain.stored(piece).thenRun(() -> {
+            ordered = false;
+            damagedSnapshots.remove(piece);
             LOG.info("stored a snapshot in the backup", "history", history,
                     "snapshot-index", piece.last(), "revision", piece.revision());
-        });
+        }));
     }
 }

@@ -2,12 +2,13 @@
 ///
 /// Read [BackupWriter][kv.member.backup.BackupWriter] first. In each term, `HistoryChoice` finds
 /// the history to continue or begins one. Then `LogShipping` stores the entries, and beside it
-/// `Upkeep` stores snapshots and applies the `Retention`. Their state is confined to the writer's
-/// loop; `Jobs` runs the calls of the target on other threads.
+/// `Upkeep` stores snapshots and applies the `Retention`. `ChainCheck` decides whether the end can
+/// be restored. Their state is confined to the writer's loop; `Jobs` runs the calls of the target
+/// on other threads.
 ///
 /// Nothing here needs a lock at the target. Only committed entries are written, so a deposed leader
-/// adds what its successor adds too. A piece is only deleted if a stored snapshot replaces it, and
-/// that stays true however late the deletion happens.
+/// adds what its successor adds too. A piece is only deleted if a snapshot that was just read
+/// replaces it, and that stays true however late the deletion happens.
 ///
 /// Not here: the format (kv.member.backup.archive), and the targets, which are plugins.
 package kv.member.backup;

@@ -4,14 +4,21 @@ import static kv.member.backup.archive.Piece.HOUR_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.Lineage;
+import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Origin;
 import kv.member.backup.archive.Piece;
 import kv.member.backup.archive.Samples;
 import kv.tck.backup.MemoryTarget;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest {
 
@@ -34,8 +41,25 @@ class RetentionTest {
 
     private List<History> retain(int nowHour) throws IOException {
         List<History> catalog = archive.catalog();
-        new Retention(archive, WRITER, nowHour * HOUR_MS).apply(catalog, catalog.getLast());
+        Origin writer = new Ancestry(archive, catalog).writer(catalog.getLast()).orElseThrow();
+        new Retention(archive, writer, nowHour * HOUR_MS, new HashSet<>())
+                .apply(catalog, catalog.getLast());
         return archive.histories();
+    }
+
+    private List<String> kept(int nowHour) throws IOException {
+        return retain(nowHour).stream().map(History::id).toList();
+    }
+
+    /// The writer of a history that begins at an hour, after another.
+    private static Origin after(String parent, int hour, Origin writer) {
+        return writer.with(writer.retentionMs(), new Notes(
+                new Lineage(Lineage.Kind.RESTORED, parent, 1, hour * HOUR_MS), Optional.empty(), 0,
+                0));
+    }
+
+    private void damage(String part) {
+        target.objects().replaceAll((name, old) -> name.contains(part) ? new byte[99] : old);
     }
 
     private static List<Long> snapshotHours(History history) {
@@ -61,28 +85,56 @@ class RetentionTest {
     }
 
     @Test
-    void deletesOnlyExpiredHistoriesOfItsCluster() throws IOException {
-        write("a-expired", WRITER, 0, 6);
-        write("b-recent", WRITER, 5, 16);
-        write("c-kept-longer", Samples.origin(20 * HOUR_MS), 0, 6);
-        write("d-other-cluster", new Origin(9, 9, "test", 1, WRITER.inputs()), 0, 6);
-        write("e-other-key", WRITER, 0, 6);
-        target.objects().replaceAll((name, old) -> name.contains("/e-") ? new byte[99] : old);
-        write("own", WRITER, 15, 24);
+    void deletesOnlyExpiredHistoriesOfItsLine() throws IOException {
+        write("a-expired", new Origin(9, 9, "other token", 1, WRITER.inputs()), 0, 6);
+        write("b-recent", after("a-expired", 5, WRITER), 5, 16);
+        write("c-same-id", WRITER, 0, 6);
+        write("own", after("b-recent", 15, WRITER), 15, 24);
+        assertEquals(List.of("b-recent", "c-same-id", "own"), kept(24));
+    }
 
-        assertEquals(List.of("b-recent", "c-kept-longer", "d-other-cluster", "e-other-key", "own"),
-                retain(24).stream().map(History::id).toList());
+    @ParameterizedTest
+    @CsvSource({"10, 6, none, 1", "20, 6, none, 2", "10, 6, /a/, 2", "10, 3, none, 2",
+        "10, 6, .db., 2"})
+    void keepsAParentThatIsKeptLongerOrUnreadOrRanBesideIt(
+            int retentionHours, int beginHour, String damaged, int left) throws IOException {
+        write("a", Samples.origin(retentionHours * HOUR_MS), 0, 6);
+        write("own", after("a", beginHour, WRITER), beginHour, 24);
+        damage(damaged);
+        assertEquals(left, kept(24).size());
     }
 
     @Test
     void deletesNothingBeforeItsOwnHistoryCanBeRestored() throws IOException {
         write("a-expired", WRITER, 0, 6);
-        write("b-recent", WRITER, 5, 21);
-        write("own", WRITER, 21, 24);
+        write("b-recent", after("a-expired", 5, WRITER), 5, 21);
+        write("own", after("b-recent", 21, WRITER), 21, 24);
         int before = target.objects().size();
-
         retain(24);
-
         assertEquals(before, target.objects().size());
+    }
+
+    @Test
+    void aDamagedSnapshotReplacesNoOlderOne() throws IOException {
+        write("own", WRITER, 0, 24);
+        damage(archive.catalog().getFirst().snapshots().get(2).name());
+        assertEquals(List.of(5L, 10L, 15L, 20L), snapshotHours(retain(24).getFirst()));
+    }
+
+    @Test
+    void aDamagedSnapshotReplacesNoLogAlthoughAListShowsNoOlderOne() throws IOException {
+        write("own", WRITER, 0, 24);
+        List<Piece> snapshots = archive.catalog().getFirst().snapshots();
+        archive.delete(snapshots.get(0));
+        archive.delete(snapshots.get(1));
+        damage(snapshots.get(2).name());
+        assertEquals(1, retain(24).getFirst().logs().getFirst().first());
+    }
+
+    @Test
+    void anotherClusterDoesNotAgeAHistory() throws IOException {
+        write("neighbour", WRITER, 8, 30);
+        write("own", WRITER, 0, 8);
+        assertEquals(List.of(0L, 5L), snapshotHours(retain(30).getLast()));
     }
 }

@@ -24,6 +24,7 @@ import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
+import kv.client.safety.Backup;
 import kv.client.safety.Safety;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
@@ -162,8 +163,8 @@ final class MaintenanceCommands {
         }
     }
 
-    /// The command `snapshot save`. Commands that read snapshot files belong to the server program
-    /// `kvd`; with etcd they are in etcdutl.
+    /// The commands `snapshot save` and `order`. Those that read snapshot files belong to the
+    /// server program `kvd`; with etcd they are in etcdutl.
     @Command(name = "snapshot", description = "Saves the data of a member to a file. To inspect or"
             + " restore the file, use kvd snapshot.", synopsisSubcommandLabel = "COMMAND")
     record Snapshot(Kvsh kvsh) {
@@ -178,6 +179,17 @@ final class MaintenanceCommands {
         int status(@Parameters(arity = "0..*") List<String> arguments) {
             throw new CommandFailure(ExitCode.ERROR,
                     "kvsh does not read snapshot files: use kvd snapshot status");
+        }
+
+        @Command(name = "order", description = "Tells the leader to store a snapshot in the"
+                + " continuous backup now. It needs the role root.")
+        int order() {
+            if (!kvsh.connection().atMembers(Backup::orderSnapshot)) {
+                throw new CommandFailure(ExitCode.ERROR,
+                        "no member writes a continuous backup: see status, or use snapshot save");
+            }
+            kvsh.out().println("Ordered. status shows when the snapshot is stored.");
+            return 0;
         }
 
         @Command(name = "save", description = "Saves the data of one endpoint to a file.")

@@ -23,6 +23,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/keys.index.tmp    the next such file, until it replaces that one
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
+///   <data-dir>/member/restored.txt      the history and index from which it was restored
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
 ///   <data-dir>/member/snap/db           keeps etcd from starting, see EtcdGuard
@@ -184,6 +185,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file with the limits that an operator has set for clients.
     public static Path clientLimits(Path directory) {
         return directory.resolve("member").resolve("limits.json");
+    }
+
+    /// The file that names the moment of a continuous backup from which a member was restored.
+    public static Path restoreMark(Path directory) {
+        return directory.resolve("member").resolve("restored.txt");
     }
 
     /// The directory `member`, which contains the log, the engine and the received snapshots.

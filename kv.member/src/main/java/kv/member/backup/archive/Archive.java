@@ -6,11 +6,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
@@ -57,22 +60,32 @@ public final class Archive {
         return list(first.hourFolder());
     }
 
-    /// Whether a history of the catalog has the entries after one index, up to another.
+    /// Lists the hours of a history of the catalog that have the entries after an index. One more
+    /// is listed, because a deposed leader may have begun an hour with older entries.
     ///
-    /// @param firstHour the folders of earlier hours are not listed
-    public boolean hasEntries(History history, long after, long last, long firstHour)
-            throws IOException {
-        if (after >= last) {
-            return true;
-        }
-        List<Piece> logs = new ArrayList<>(history.logs());
+    /// @return the history with the pieces of these hours only
+    public History since(History history, long index) throws IOException {
+        long firstHour = history.logs().stream().filter(first -> first.first() - 1 <= index)
+                .mapToLong(Piece::hour).max().orElse(0) - 1;
+        Set<Piece> pieces = new HashSet<>(history.snapshots());
         for (Piece first : history.logs()) {
             if (first.hour() >= firstHour) {
-                logs.addAll(restOfHour(first));
+                pieces.add(first);
+                pieces.addAll(restOfHour(first));
             }
         }
-        return History.of(history.id(), logs).reachableFrom(new Moment(after, 0, 0)).index()
-                >= last;
+        return History.of(history.id(), List.copyOf(pieces));
+    }
+
+    /// Whether the retention has deleted the moments from an index on since a history was listed.
+    public boolean hasExpired(History listed, long index) throws IOException {
+        List<History> catalog = catalog();
+        List<Piece> left = catalog.stream().filter(history -> history.id().equals(listed.id()))
+                .flatMap(history -> history.snapshots().stream()).toList();
+        return left.isEmpty()
+                ? catalog.stream().anyMatch(history -> history.id().compareTo(listed.id()) > 0)
+                : index <= left.getFirst().last()
+                        && !left.getFirst().equals(listed.snapshots().getFirst());
     }
 
     private List<Piece> list(String prefix) throws IOException {
@@ -136,9 +149,54 @@ public final class Archive {
         return snapshot;
     }
 
-    /// Reads the entries after a snapshot of a history.
+    /// Finds the moment after that of a time, if writes between the two may have been before the
+    /// time. A new leader does not know when the entries of its predecessor were applied.
+    public Optional<Moment> untimedAfter(History history, Moment found, long timeMs)
+            throws IOException {
+        for (Piece log : history.logs()) {
+            if (log.timeMs() > timeMs && log.last() > found.index()) {
+                return header(log).moments().stream().filter(next -> next.index() > found.index())
+                        .findFirst().filter(next ->
+                                next.sinceMs() < timeMs && next.revision() > found.revision());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Checks that the last piece that was written before an entry is of the same log as those that
+    /// overlap it. A chain does not see a copy that has stayed behind its snapshot.
+    public void requireOneLog(History history, long index) throws IOException {
+        Optional<Piece> latest = history.logs().stream().filter(log -> log.last() < index)
+                .max(Comparator.comparingLong(Piece::timeMs));
+        for (Piece other : history.logs()) {
+            if (latest.filter(log -> !log.equals(other) && log.timeMs() > other.timeMs()
+                    && other.first() <= log.last() && log.last() <= other.last()).isPresent()) {
+                Optional<LogPiece> read = readIfIntact(other);
+                if (read.isPresent()) {
+                    EntryChain.compare(read.get(), latest.get());
+                }
+            }
+        }
+    }
+
+    private Optional<LogPiece> readIfIntact(Piece piece) throws IOException {
+        try {
+            return Optional.of(readLog(piece));
+        } catch (DamagedPiece _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Reads the entries after a snapshot of a history, one piece at a time.
     public EntryChain entriesAfter(History history, Piece snapshot) {
-        return new EntryChain(this, history, snapshot);
+        return entriesAfter(history, snapshot, Optional.empty());
+    }
+
+    /// Reads the entries after a snapshot of a history.
+    ///
+    /// @param threads read later pieces in advance
+    public EntryChain entriesAfter(History history, Piece snapshot, Optional<Executor> threads) {
+        return new EntryChain(new ReadAhead(this, threads), history, snapshot);
     }
 
     /// Reads and checks a piece of the log.
@@ -176,7 +234,7 @@ public final class Archive {
         } catch (NoSuchFileException e) {
             throw new DamagedPiece(piece, "is missing");
         } catch (UnreadableObject e) {
-            throw new DamagedPiece(e.getMessage());
+            throw new DamagedPiece(e);
         }
     }
 

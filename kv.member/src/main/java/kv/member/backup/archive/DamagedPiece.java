@@ -1,6 +1,7 @@
 package kv.member.backup.archive;
 
 import java.io.IOException;
+import kv.api.spi.backup.UnreadableObject;
 
 /// A piece is missing, cannot be read or does not fit the others. Trying again does not help.
 public final class DamagedPiece extends IOException {
@@ -13,6 +14,15 @@ public final class DamagedPiece extends IOException {
 
     DamagedPiece(Piece piece, String problem) {
         super(piece.name() + " " + problem);
+    }
+
+    DamagedPiece(UnreadableObject cause) {
+        super(cause.getMessage(), cause);
+    }
+
+    /// Whether the piece could not be decrypted, or is not encrypted although it must be.
+    public boolean failedToDecrypt() {
+        return getCause() instanceof UnreadableObject;
     }
 
     static DamagedPiece missing(History history, long first, long last) {

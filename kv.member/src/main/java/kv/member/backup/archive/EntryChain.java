@@ -11,7 +11,7 @@ import java.util.Optional;
 /// before, and that all pieces which overlap are of the same log. One thread at a time.
 public final class EntryChain {
 
-    private final Archive archive;
+    private final ReadAhead reader;
     private final History history;
     private final ArrayDeque<Piece> later;
     /// The pieces that begin at or before the next entry, and are not yet compared.
@@ -19,8 +19,8 @@ public final class EntryChain {
     private Piece latest;
     private Moment reached;
 
-    EntryChain(Archive archive, History history, Piece snapshot) {
-        this.archive = archive;
+    EntryChain(ReadAhead reader, History history, Piece snapshot) {
+        this.reader = reader;
         this.history = history;
         later = new ArrayDeque<>(history.logs().stream()
                 .filter(log -> log.last() > snapshot.last()).toList());
@@ -44,7 +44,8 @@ public final class EntryChain {
         List<Piece> candidates = begun.stream().filter(log -> log.last() > reached.index())
                 .sorted(Comparator.comparingLong(Piece::last).reversed()).toList();
         if (candidates.isEmpty()) {
-            requireEnd();
+            requireReached(later.isEmpty() ? history.snapshots().getLast().last()
+                    : later.peek().first() - 1);
             return Optional.empty();
         }
         LogPiece read = readAny(candidates);
@@ -62,11 +63,10 @@ public final class EntryChain {
         return Optional.of(fresh);
     }
 
-    private void requireEnd() throws DamagedPiece {
-        long known = later.isEmpty() ? history.snapshots().getLast().last()
-                : later.peek().first() - 1;
-        if (known > reached.index()) {
-            throw DamagedPiece.missing(history, reached.index() + 1, known);
+    /// Checks that the entries up to one that is known to be stored have been read.
+    public void requireReached(long index) throws DamagedPiece {
+        if (index > reached.index()) {
+            throw DamagedPiece.missing(history, reached.index() + 1, index);
         }
     }
 
@@ -74,7 +74,7 @@ public final class EntryChain {
         IOException first = null;
         for (Piece candidate : candidates) {
             try {
-                return archive.readLog(candidate);
+                return reader.read(candidate, later);
             } catch (IOException failed) {
                 first = first == null ? failed : first;
             }
@@ -82,7 +82,7 @@ public final class EntryChain {
         throw first;
     }
 
-    private static void compare(LogPiece read, Piece other) throws DamagedPiece {
+    static void compare(LogPiece read, Piece other) throws DamagedPiece {
         if (Fingerprint.differ(read.fingerprintAt(other.last()), other.fingerprint())) {
             throw new DamagedPiece(read.piece(), "and " + other.name() + " differ at index "
                     + other.last() + ": copies of one cluster have written to this history");

@@ -45,7 +45,7 @@ public final class Fingerprint {
     }
 
     /// Whether two fingerprints of one index show that they are of different logs.
-    static boolean differ(long one, long other) {
+    public static boolean differ(long one, long other) {
         return one != other && one != UNKNOWN && other != UNKNOWN;
     }
 

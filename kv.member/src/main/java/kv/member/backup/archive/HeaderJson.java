@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A [Header] as JSON. Readers ignore fields that they do not know; any other change of the format
 /// needs a new version.
@@ -14,6 +15,8 @@ final class HeaderJson {
 
     static final int FORMAT = 1;
 
+    /// The position of the optional number of a moment.
+    private static final int SINCE = 3;
     private static final HexFormat HEX = HexFormat.of();
 
     private HeaderJson() {
@@ -33,14 +36,36 @@ final class HeaderJson {
         json.addProperty("assumedRules", origin.inputs().assumedRules());
         json.addProperty("previous", HEX.toHexDigits(header.previous()));
         json.addProperty("sizeBytes", header.sizeBytes());
-        JsonArray moments = new JsonArray();
-        for (Moment moment : header.moments()) {
+        json.add("moments", encode(header.moments()));
+        if (!origin.notes().equals(Notes.NONE)) {
+            json.add("history", encode(origin.notes()));
+        }
+        return json.toString();
+    }
+
+    private static JsonArray encode(List<Moment> moments) {
+        JsonArray all = new JsonArray();
+        for (Moment moment : moments) {
             JsonArray numbers = new JsonArray();
             List.of(moment.index(), moment.revision(), moment.timeMs()).forEach(numbers::add);
-            moments.add(numbers);
+            if (moment.sinceMs() != moment.timeMs()) {
+                numbers.add(moment.sinceMs());
+            }
+            all.add(numbers);
         }
-        json.add("moments", moments);
-        return json.toString();
+        return all;
+    }
+
+    private static JsonObject encode(Notes notes) {
+        JsonObject json = new JsonObject();
+        json.addProperty("begun", notes.lineage().kind().name());
+        json.addProperty("parent", notes.lineage().parent());
+        json.addProperty("parentIndex", notes.lineage().index());
+        json.addProperty("beginMs", notes.lineage().beginMs());
+        json.addProperty("checked", notes.checked().map(Piece::name).orElse(""));
+        json.addProperty("checkedMs", notes.checkedMs());
+        json.addProperty("shorterSinceMs", notes.shorterSinceMs());
+        return json;
     }
 
     static Header decode(Piece piece, String text) throws DamagedPiece {
@@ -70,7 +95,18 @@ final class HeaderJson {
                 json.get("release").getAsString(), json.get("retentionMs").getAsLong(),
                 new ApplyInputs(json.get("minLeaseTtlSeconds").getAsLong(),
                         json.get("maxLearners").getAsInt(),
-                        json.get("assumedRules").getAsString()));
+                        json.get("assumedRules").getAsString()),
+                json.has("history") ? notes(json.getAsJsonObject("history")) : Notes.NONE);
+    }
+
+    private static Notes notes(JsonObject json) {
+        Lineage lineage = Stream.of(Lineage.Kind.values())
+                .filter(kind -> kind.name().equals(json.get("begun").getAsString())).findAny()
+                .map(kind -> new Lineage(kind, json.get("parent").getAsString(),
+                        json.get("parentIndex").getAsLong(), json.get("beginMs").getAsLong()))
+                .orElse(Lineage.UNKNOWN);
+        return new Notes(lineage, Piece.parse(json.get("checked").getAsString()),
+                json.get("checkedMs").getAsLong(), json.get("shorterSinceMs").getAsLong());
     }
 
     private static List<Moment> moments(JsonObject json) {
@@ -78,7 +114,8 @@ final class HeaderJson {
         for (JsonElement element : json.getAsJsonArray("moments")) {
             JsonArray numbers = element.getAsJsonArray();
             moments.add(new Moment(numbers.get(0).getAsLong(), numbers.get(1).getAsLong(),
-                    numbers.get(2).getAsLong()));
+                    numbers.get(2).getAsLong(),
+                    numbers.get(Math.min(SINCE, numbers.size() - 1)).getAsLong()));
         }
         return moments;
     }

@@ -65,7 +65,12 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs) {
         return spans;
     }
 
-    Moment reachableFrom(Moment start) {
+    /// Whether the names of the pieces have all entries after one index, up to another.
+    public boolean hasEntries(long after, long last) {
+        return reachableFrom(new Moment(after, 0, 0)).index() >= last;
+    }
+
+    private Moment reachableFrom(Moment start) {
         Moment end = start;
         for (Piece log : logs) {
             if (log.first() - 1 <= end.index() && log.last() >= end.index()) {

@@ -7,7 +7,14 @@ import java.time.Instant;
 /// @param index the last applied entry
 /// @param revision the revision after that entry
 /// @param timeMs by the writer's clock, in milliseconds since 1970
-public record Moment(long index, long revision, long timeMs) {
+/// @param sinceMs the entries after the previous moment were applied between this time and
+///     `timeMs`; equal to that if the difference is small
+public record Moment(long index, long revision, long timeMs, long sinceMs) {
+
+    /// A moment whose entries were applied just before its time.
+    public Moment(long index, long revision, long timeMs) {
+        this(index, revision, timeMs, timeMs);
+    }
 
     @Override
     public String toString() {

@@ -4,6 +4,17 @@ package kv.member.backup.archive;
 ///
 /// @param release the version of kvd
 /// @param retentionMs how long it keeps moments; no other writer removes its history sooner
-public record Origin(
-        long clusterId, long memberId, String release, long retentionMs, ApplyInputs inputs) {
+public record Origin(long clusterId, long memberId, String release, long retentionMs,
+        ApplyInputs inputs, Notes notes) {
+
+    /// A writer that knows nothing about the history.
+    public Origin(
+            long clusterId, long memberId, String release, long retentionMs, ApplyInputs inputs) {
+        this(clusterId, memberId, release, retentionMs, inputs, Notes.NONE);
+    }
+
+    /// The same writer with the retention and the notes of a history.
+    public Origin with(long keptMs, Notes known) {
+        return new Origin(clusterId, memberId, release, keptMs, inputs, known);
+    }
 }

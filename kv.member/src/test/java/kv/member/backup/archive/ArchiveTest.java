@@ -2,6 +2,7 @@ package kv.member.backup.archive;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,6 +40,32 @@ class ArchiveTest {
     private static void assertDamage(String text, Executable read) {
         String message = assertThrows(DamagedPiece.class, read).getMessage();
         assertTrue(message.contains(text), message);
+    }
+
+    @Test
+    void readsSixteenPiecesInAdvance() throws IOException {
+        Piece snapshot = samples.snapshot(1);
+        for (int index = 2; index <= 30; index++) {
+            samples.log(index, index);
+        }
+        EntryChain chain = archive.entriesAfter(history(), snapshot, Optional.of(Runnable::run));
+        chain.next();
+        target.objects().clear();
+        for (int index = 3; index <= 18; index++) {
+            assertEquals(samples.entries(index, index), chain.next().orElseThrow().entries());
+        }
+        assertDamage("is missing", chain::next);
+    }
+
+    @Test
+    void tellsWhatHasExpiredSinceAListFromWhatIsLost() throws IOException {
+        Piece oldest = samples.snapshot(3);
+        samples.snapshot(9);
+        History listed = history();
+        assertFalse(archive.hasExpired(listed, 5));
+        archive.delete(oldest);
+        assertTrue(archive.hasExpired(listed, 5));
+        assertFalse(archive.hasExpired(listed, 10));
     }
 
     @Test

@@ -26,6 +26,7 @@ class BackupPageIT {
 
     private static final String KEYS = "Bring deleted keys back";
     private static final String CLUSTER = "Restore a cluster";
+    private static final String SNAPSHOT_TIME = "kvd_backup_snapshot_timestamp_seconds";
 
     @TempDir
     Path temp;
@@ -60,6 +61,11 @@ class BackupPageIT {
             bringKeysBack();
             page.run("Snapshots");
             page.run("Snapshots");
+
+            double before = member.metric(SNAPSHOT_TIME);
+            page.run("Damage");
+            Await.until("the ordered snapshot is stored",
+                    () -> member.metric(SNAPSHOT_TIME) > before);
 
             awaitBackup(member);
             server.kill();

@@ -20,6 +20,7 @@ import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
+import kv.api.spi.backup.UnreadableObject;
 import kv.member.RunningMember;
 import kv.member.backup.BackupWriter;
 import kv.member.cluster.peer.Network;
@@ -44,6 +45,8 @@ final class BackedUpMember implements BackupTarget, Network {
     /// The names that cannot be written.
     Predicate<String> refused = _ -> false;
     boolean absent;
+    /// Whether the objects need a key.
+    boolean encrypted;
     /// Runs while a snapshot is being stored.
     Runnable duringSnapshot = () -> { };
     /// What other members say about their compactions.
@@ -168,6 +171,9 @@ final class BackedUpMember implements BackupTarget, Network {
 
     @Override
     public InputStream read(String name) throws IOException {
+        if (encrypted && stored.objects().get(name).length > 0) {
+            throw new UnreadableObject(name + " is encrypted");
+        }
         return reach().read(name);
     }
 

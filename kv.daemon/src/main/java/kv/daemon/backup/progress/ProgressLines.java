@@ -1,4 +1,4 @@
-package kv.daemon.backup;
+package kv.daemon.backup.progress;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -23,13 +23,13 @@ public final class ProgressLines {
     }
 
     /// Counts more bytes, and prints a line if it is due.
-    void add(long bytes) {
+    public void add(long bytes) {
         addedBytes += bytes;
         reached(addedBytes);
     }
 
     /// Returns a stream that counts the blocks that pass through it.
-    OutputStream counting(OutputStream target) {
+    public OutputStream counting(OutputStream target) {
         return new FilterOutputStream(target) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {

@@ -1,0 +1,88 @@
+package kv.daemon.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import kv.api.spi.backup.BackupTarget;
+import kv.daemon.backup.progress.ProgressLines;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.Removal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The command `backup prune`. It stores nothing, so it works on a full target.
+@Command(name = "prune", description = "Deletes a history, or its moments before a time. Without"
+        + " --yes, only shows what would be deleted.")
+final class BackupPrune implements Callable<Integer> {
+
+    private static final int PROGRESS_STEP = 1000;
+
+    private final Providers providers;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    @Mixin
+    private final TargetOptions source = new TargetOptions();
+
+    @Option(names = "--before", paramLabel = "TIME", description = "keep what a restore to this"
+            + " time or a later one needs (default: delete the whole history)")
+    private Optional<String> before = Optional.empty();
+
+    @Option(names = "--yes", description = "delete")
+    private boolean confirmed;
+
+    BackupPrune(Providers providers, PrintStream out, PrintStream err) {
+        this.providers = providers;
+        this.out = out;
+        this.err = err;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (!source.namesHistory()) {
+            throw SnapshotFailure.arguments("give --history; kvd backup list shows the ids");
+        }
+        Optional<Long> keptFromMs = before.map(text -> GoalOptions.millis("--before", text));
+        try (BackupTarget target = source.open(providers, err)) {
+            Archive archive = new Archive(target);
+            List<Piece> pieces = plan(archive, keptFromMs);
+            for (int i = 0; confirmed && i < pieces.size(); i++) {
+                archive.delete(pieces.get(i));
+                if ((i + 1) % PROGRESS_STEP == 0) {
+                    err.println("deleted " + (i + 1) + " of " + pieces.size() + " pieces");
+                }
+            }
+        }
+        out.println(confirmed ? "deleted" : "nothing is deleted yet. Next: add --yes.");
+        return 0;
+    }
+
+    private List<Piece> plan(Archive archive, Optional<Long> keptFromMs) throws IOException {
+        History history = source.select(archive.catalog()).getFirst();
+        List<Piece> pieces = new ArrayList<>();
+        var removal = new Removal(archive, pieces::add);
+        if (keptFromMs.isEmpty()) {
+            out.println("history " + history.id() + " keeps nothing");
+            removal.all(history);
+        } else {
+            Piece base = history.snapshotAtTime(keptFromMs.get()).orElseThrow(() ->
+                    SnapshotFailure.because("history " + history.id() + " has no snapshot before"
+                            + " that time. Next: see kvd backup list."));
+            archive.readSnapshot(base,
+                    new ProgressLines(err, "checked").counting(OutputStream.nullOutputStream()));
+            out.println("history " + history.id() + " keeps the moments from " + base.end());
+            removal.before(history, base, keptFromMs.get());
+        }
+        long snapshots = pieces.stream().filter(one -> one.kind() == Piece.Kind.SNAPSHOT).count();
+        out.println("  to delete: snapshots: " + snapshots + ", pieces of the log: "
+                + (pieces.size() - snapshots));
+        return pieces;
+    }
+}

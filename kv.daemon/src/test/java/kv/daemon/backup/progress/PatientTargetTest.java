@@ -1,0 +1,104 @@
+package kv.daemon.backup.progress;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+import kv.member.loop.Clock;
+import org.junit.jupiter.api.Test;
+
+class PatientTargetTest implements Clock, BackupTarget {
+
+    private static final byte[] CONTENT = {1, 2, 3, 4, 5};
+
+    private final PatientTarget patient =
+            new PatientTarget(this, this, new PrintStream(OutputStream.nullOutputStream()));
+    private long nowMs;
+    private long absentUntilMs;
+
+    @Test
+    void resumesAnObjectAfterAnOutage() throws IOException {
+        try (InputStream in = patient.read("a")) {
+            assertArrayEquals(new byte[] {1, 2}, in.readNBytes(2));
+            absentUntilMs = 60_000;
+            assertArrayEquals(new byte[] {3, 4, 5}, in.readAllBytes());
+        }
+    }
+
+    @Test
+    void repeatsNeitherTheFirstCallNorAMissingObjectNorForEver() throws IOException {
+        absentUntilMs = 1;
+        assertThrows(IOException.class, () -> patient.list(""));
+        absentUntilMs = 0;
+        patient.list("");
+        assertThrows(NoSuchFileException.class, () -> patient.read("b"));
+        assertEquals(0, nowMs);
+        absentUntilMs = Long.MAX_VALUE;
+        assertThrows(IOException.class, () -> patient.list(""));
+        assertEquals(10, TimeUnit.MILLISECONDS.toMinutes(nowMs));
+    }
+
+    private void reach() throws IOException {
+        if (nowMs < absentUntilMs) {
+            throw new IOException("status 503");
+        }
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        reach();
+        if (!name.equals("a")) {
+            throw new NoSuchFileException(name);
+        }
+        return new FilterInputStream(new ByteArrayInputStream(CONTENT)) {
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = in.read(into, offset, length);
+                reach();
+                return count;
+            }
+        };
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
+        reach();
+        return List.of();
+    }
+
+    @Override
+    public void write(String name, Content content) {
+        throw new AssertionError("readers do not write");
+    }
+
+    @Override
+    public void delete(String name) {
+        throw new AssertionError("readers do not delete");
+    }
+
+    @Override
+    public long nowNs() {
+        return TimeUnit.MILLISECONDS.toNanos(nowMs);
+    }
+
+    @Override
+    public long unixMs() {
+        return nowMs;
+    }
+
+    @Override
+    public void delay(long delayMs) {
+        nowMs += delayMs;
+    }
+}

@@ -1,0 +1,82 @@
+package kv.member.backup;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.DamagedPiece;
+import kv.member.backup.archive.Header;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Piece;
+
+/// A history that a leader may continue, as the target has it.
+///
+/// @param last its newest piece of the log
+/// @param header that of this piece, if it can be read
+/// @param problem why this piece or the newest snapshot cannot be read, as with another key
+record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header> header,
+        Optional<DamagedPiece> problem) {
+
+    /// So many of the newest histories are tried, and so many of the nearest below the own index.
+    private static final int MAX_COUNT = 3;
+
+    /// Finds the candidates, the best first. Blocks.
+    static List<Candidate> find(Archive archive, long ownIndex) throws IOException {
+        List<History> all = archive.catalog().stream()
+                .filter(history -> !history.logs().isEmpty()).toList();
+        List<History> nearest = all.stream()
+                .filter(history -> history.logs().getLast().last() <= ownIndex)
+                .sorted(Comparator.comparingLong(history -> -history.logs().getLast().last()))
+                .limit(MAX_COUNT).toList();
+        List<Candidate> candidates = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            if (i >= all.size() - MAX_COUNT || nearest.contains(all.get(i))) {
+                candidates.add(read(archive, all.get(i)));
+            }
+        }
+        candidates.sort(Comparator.comparing(Candidate::hasSnapshot)
+                .thenComparingLong(candidate -> candidate.last().last()).reversed());
+        return candidates;
+    }
+
+    private static Candidate read(Archive archive, History history) throws IOException {
+        Piece last = lastPiece(archive, history);
+        List<DamagedPiece> problems = new ArrayList<>();
+        Optional<Header> header = header(archive, last, problems);
+        if (!history.snapshots().isEmpty()) {
+            header(archive, history.snapshots().getLast(), problems);
+        }
+        if (header.isEmpty()) { // a cut piece does not show that the history is encrypted
+            header(archive, history.logs().getFirst(), problems);
+        }
+        return new Candidate(last, !history.snapshots().isEmpty(),
+                history.logs().getFirst().timeMs(), header,
+                problems.stream().max(Comparator.comparing(DamagedPiece::failedToDecrypt)));
+    }
+
+    private static Optional<Header> header(
+            Archive archive, Piece piece, List<DamagedPiece> problems) throws IOException {
+        try {
+            return Optional.of(archive.header(piece));
+        } catch (DamagedPiece problem) {
+            problems.add(problem);
+            return Optional.empty();
+        }
+    }
+
+    /// Looks into two hours: a deposed leader may have begun the newest one with older entries.
+    private static Piece lastPiece(Archive archive, History history) throws IOException {
+        List<Piece> pieces = new ArrayList<>(history.logs());
+        List<Long> hours = pieces.stream().map(Piece::hour).distinct()
+                .sorted(Comparator.reverseOrder()).limit(2).toList();
+        for (long hour : hours) {
+            pieces.addAll(archive.restOfHour(history.logs().stream()
+                    .filter(first -> first.hour() == hour).findFirst().orElseThrow()));
+        }
+        return pieces.stream()
+                .max(Comparator.comparingLong(Piece::last).thenComparingLong(Piece::timeMs))
+                .orElseThrow();
+    }
+}

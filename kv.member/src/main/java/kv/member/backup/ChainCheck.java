@@ -1,0 +1,166 @@
+package kv.member.backup;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import kv.member.backup.archive.DamagedPiece;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Notes;
+import kv.member.backup.archive.Piece;
+import kv.member.log.Log;
+
+/// Establishes that the end of a history can be restored: its newest snapshot has been read, and
+/// lists have shown all pieces after it. A slow pass reads both again. Confined to the writer's
+/// loop.
+final class ChainCheck {
+
+    private static final Log LOG = Log.of(ChainCheck.class);
+
+    private final Parts parts;
+    private final HistoryNotes notes;
+    private final Retries retries;
+    private final Runnable onDamage;
+    private boolean restorable;
+    private boolean known;
+    /// The index up to which lists have shown the pieces.
+    private long listedIndex;
+    /// Null between two passes.
+    private Pass pass;
+    private boolean reading;
+    private long nextReadNs;
+
+    /// @param onDamage runs when the pass has found damage
+    ChainCheck(Parts parts, HistoryNotes notes, long maxRetryMs, Runnable onDamage) {
+        this.parts = parts;
+        this.notes = notes;
+        this.onDamage = onDamage;
+        retries = new Retries(parts, "reading back", maxRetryMs);
+        nextReadNs = parts.clock().nowNs();
+    }
+
+    /// Whether a check has ended, so that [#restorable] says something.
+    boolean known() {
+        return known;
+    }
+
+    boolean restorable() {
+        return restorable;
+    }
+
+    /// The first entry after this index has not been seen in a list.
+    long unlistedAfter(History history) {
+        return history.snapshots().isEmpty() ? listedIndex
+                : Math.max(listedIndex, history.snapshots().getLast().last());
+    }
+
+    /// A target can lose what it has taken, as a mount point does while its volume is away.
+    ///
+    /// @param history from the catalog
+    /// @param recent the same with all pieces after [#unlistedAfter]
+    /// @param endIndex what was stored before both were listed
+    CompletableFuture<Void> check(History history, History recent, long endIndex) {
+        if (history.snapshots().isEmpty() || notes.isBroken(history.snapshots().getLast())) {
+            known = true;
+            restorable = false;
+            return completedFuture(null);
+        }
+        Piece newest = history.snapshots().getLast();
+        boolean read = notes.checked().filter(newest::equals).isPresent();
+        boolean whole = recent.hasEntries(unlistedAfter(history), endIndex)
+                && notes.checked().filter(lost -> lost.last() > newest.last()).isEmpty();
+        return parts.jobs().run(() -> !whole ? Optional.of("the target has lost pieces")
+                : read ? Optional.<String>empty() : problem(newest)).thenAccept(problem -> {
+                    known = true;
+                    if (problem.isPresent()) {
+                        fail(newest, problem.get());
+                    } else if (!notes.isBroken(newest)) { // the pass may have ended meanwhile
+                        listedIndex = endIndex;
+                        accept(newest, read ? notes.checkedMs() : 0);
+                    }
+                });
+    }
+
+    private Optional<String> problem(Piece snapshot) throws IOException {
+        try {
+            parts.archive().readSnapshot(snapshot, OutputStream.nullOutputStream());
+            return Optional.empty();
+        } catch (DamagedPiece damage) {
+            return Optional.of(damage.getMessage());
+        }
+    }
+
+    /// Reads a snapshot back that this member has just stored. A damaged one is deleted, because
+    /// each further attempt would leave another.
+    CompletableFuture<Void> stored(Piece snapshot) {
+        return parts.jobs().run(() -> {
+            Optional<String> problem = problem(snapshot);
+            if (problem.isPresent()) {
+                parts.archive().delete(snapshot);
+                throw new IOException("the target has not kept a snapshot: " + problem.get());
+            }
+            return snapshot;
+        }).thenAccept(_ -> accept(snapshot, parts.nowMs()));
+    }
+
+    private void accept(Piece snapshot, long checkedMs) {
+        notes.setChecked(snapshot, checkedMs);
+        parts.metrics().checked(snapshot.timeMs(), checkedMs);
+        restorable = true;
+    }
+
+    /// Notes that the end cannot be restored from a snapshot.
+    void fail(Piece snapshot, String problem) {
+        parts.metrics().gap();
+        LOG.warn("the backup has a gap, so a snapshot is stored", "history", snapshot.history(),
+                "error", problem, "next-step", "check the target of --backup-url");
+        notes.setChecked(snapshot, Notes.BROKEN);
+        restorable = false;
+    }
+
+    /// Goes on with the pass, by one piece at a time.
+    ///
+    /// @param endIndex the last stored entry
+    void turn(long nowNs, long endIndex) {
+        if (!restorable || reading || nowNs - nextReadNs < 0 || !retries.allowed(nowNs)) {
+            return;
+        }
+        Piece snapshot = notes.checked().orElseThrow();
+        if (pass == null || !pass.snapshot().equals(snapshot)) {
+            boolean due = Math.abs(parts.nowMs() - notes.checkedMs())
+                    >= parts.settings().config().snapshotIntervalMs() / 2;
+            pass = due ? new Pass(parts.archive(), snapshot, endIndex) : null;
+            retries.succeeded();
+        }
+        if (pass != null) {
+            reading = true;
+            nextReadNs = nowNs + TimeUnit.MILLISECONDS.toNanos(Moments.STEP_MS);
+            parts.jobs().run(pass::step).whenComplete(this::stepped);
+        }
+    }
+
+    private void stepped(Boolean more, Throwable failure) {
+        reading = false;
+        Piece snapshot = pass.snapshot();
+        if (!restorable || notes.checked().filter(snapshot::equals).isEmpty()) {
+            pass = null; // the retention may have deleted what it reads
+            retries.succeeded();
+        } else if (failure == null) {
+            retries.succeeded();
+            if (!more) {
+                pass = null;
+                accept(snapshot, parts.nowMs());
+            }
+        } else if (failure.getCause().getCause() instanceof DamagedPiece damage) {
+            pass = null;
+            retries.succeeded();
+            fail(snapshot, damage.getMessage());
+            onDamage.run();
+        } else {
+            retries.failed(failure);
+        }
+    }
+}

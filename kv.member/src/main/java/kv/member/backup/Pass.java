@@ -1,0 +1,56 @@
+package kv.member.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.EntryChain;
+import kv.member.backup.archive.History;
+import kv.member.backup.archive.Piece;
+
+/// One reading of a snapshot and the log after it. Blocks; one thread at a time.
+final class Pass {
+
+    private final Archive archive;
+    private final Piece snapshot;
+    private final long endIndex;
+    /// Null until the snapshot is read.
+    private EntryChain chain;
+
+    /// @param endIndex the last stored entry. Later pieces are left out, because a list may not
+    ///     have all of them
+    Pass(Archive archive, Piece snapshot, long endIndex) {
+        this.archive = archive;
+        this.snapshot = snapshot;
+        this.endIndex = endIndex;
+    }
+
+    Piece snapshot() {
+        return snapshot;
+    }
+
+    /// Reads the next piece. After a failure of the target it can be called again.
+    ///
+    /// @return false at the end
+    boolean step() throws IOException {
+        if (chain == null) {
+            archive.readSnapshot(snapshot, OutputStream.nullOutputStream());
+            chain = archive.entriesAfter(
+                    new History(snapshot.history(), List.of(snapshot), logs()), snapshot);
+        } else if (chain.next().isEmpty()) {
+            chain.requireReached(endIndex);
+            return false;
+        }
+        return true;
+    }
+
+    private List<Piece> logs() throws IOException {
+        for (History history : archive.catalog()) {
+            if (history.id().equals(snapshot.history())) {
+                return archive.since(history, snapshot.last()).logs().stream()
+                        .filter(log -> log.first() <= endIndex).toList();
+            }
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,45 @@
+package kv.member.backup.archive;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+
+/// The file in which a restore tells the new member where its data comes from.
+///
+/// @param index the last restored entry of the history
+public record RestoreMark(String history, long index) {
+
+    private static final int MAX_BYTES = 256;
+    private static final Pattern CONTENT = Pattern.compile("([\\w-]+) (\\d{1,18})\n");
+
+    /// Reads the file of a data directory. Without a whole one, the lineage is just not known.
+    public static Optional<RestoreMark> read(FileAccess files, Path dataDirectory) {
+        try (StoreFile file = files.open(DataDirectory.restoreMark(dataDirectory), OpenMode.READ)) {
+            ByteBuffer content = ByteBuffer.allocate(MAX_BYTES);
+            file.read(content, 0);
+            return Optional.of(CONTENT.matcher(StandardCharsets.UTF_8.decode(content.flip())))
+                    .filter(Matcher::matches)
+                    .map(words -> new RestoreMark(words.group(1), Long.parseLong(words.group(2))));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Creates the file in a restored data directory.
+    public void write(FileAccess files, Path dataDirectory) throws IOException {
+        Path path = DataDirectory.restoreMark(dataDirectory);
+        try (StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
+            file.write(StandardCharsets.UTF_8.encode(history + " " + index + "\n"), 0);
+            file.syncAll();
+        }
+        files.syncDirectory(path.getParent());
+    }
+}
