@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import kv.harness.Image;
 import kv.harness.Member;
 import kv.harness.Program;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Installs a third-party plugin into a copy of the image. This also tests that an image works at
 /// another path.
 @Timeout(180)
+@Tag("long")
 class DroppedPluginIT {
 
     @Test

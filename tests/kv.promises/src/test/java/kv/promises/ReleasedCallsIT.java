@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.regex.Pattern;
 import kv.harness.Await;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class ReleasedCallsIT {
         }
     }
 
+    @Tag("long")
     @Test
     void ordinaryWritesAreNotAuditedByDefault() throws Exception {
         try (Member server = Member.kvd(folder.resolve("data")).start(

@@ -19,6 +19,7 @@ import kv.harness.Command;
 import kv.harness.Image;
 import kv.harness.Member;
 import kv.harness.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class ReleasedSurfaceIT {
         compare("chart-values", Surface.fields("Values", new Gson().toJsonTree(values)));
     }
 
+    @Tag("long")
     @Test
     void commandsHaveTheirOptions() throws IOException {
         SortedSet<String> shell = commands("kvsh-options");

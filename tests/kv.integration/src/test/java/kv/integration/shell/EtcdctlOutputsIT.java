@@ -13,12 +13,14 @@ import java.util.Map;
 import kv.harness.HostedMember;
 import kv.harness.Outcome;
 import kv.integration.shell.RecordedCommand.Mask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares outputs, errors and exit codes of kvsh with those that etcdctl 3.7.1 had with etcd
 /// 3.7.1. `differences.tsv` lists the commands that differ on purpose.
+@Tag("long")
 class EtcdctlOutputsIT {
 
     private static final Path RECORDED =

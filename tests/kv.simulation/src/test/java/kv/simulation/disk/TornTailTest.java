@@ -19,6 +19,7 @@ import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
 import kv.store.wal.WalState;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Opens a log of five batches after all kinds of damage: the last batch is truncated at each byte,
@@ -141,6 +142,7 @@ class TornTailTest {
     }
 
     /// Flipped bits must be detected, except those in padding, which is never read.
+    @Tag("long")
     @Test
     void rejectsFlippedBits() {
         int harmless = 0;

@@ -17,9 +17,11 @@ import kv.api.spi.storage.Table;
 import kv.plugin.storage.mapdb.pages.PageFiles;
 import kv.tck.RecordedBatch;
 import kv.tck.StorageEngineContract;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class MapdbEngineTest extends StorageEngineContract {
 
     private static final long BUFFER_BYTES = 1 << 20;
