@@ -224,6 +224,33 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="bad"}', values: 600x120}
+      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="good"}', values: 600x120}
+      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="idle"}', values: 600x120}
+      - {series: 'kvd_backup_checked_timestamp_seconds{job="kvd", zone="bad"}', values: 1x120}
+      - {series: 'kvd_backup_checked_timestamp_seconds{job="kvd", zone="good"}', values: 0+60x120}
+      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="bad"}', values: 1x120}
+      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="good"}', values: 0+60x120}
+      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="idle"}', values: 1x120}
+      - {series: 'kvd_backup_revision{job="kvd", zone="bad"}', values: 1+1x120}
+      - {series: 'kvd_backup_revision{job="kvd", zone="good"}', values: 1+1x120}
+      - {series: 'kvd_backup_revision{job="kvd", zone="idle"}', values: 1x120}
+    alert_rule_test:
+      - alertname: KvdBackupNotChecked
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {job: kvd, zone: bad, severity: warning}
+            exp_annotations:
+              summary: The backup was not read back for two snapshot intervals. Run kvd backup verify.
+      - alertname: KvdBackupSnapshotOld
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {job: kvd, zone: bad, severity: warning}
+            exp_annotations:
+              summary: The newest snapshot of the backup is older than two intervals. kvsh status tells why.
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_members_with_different_data{job="kvd", instance="bad"}', values: 1x60}
       - {series: 'kvd_members_with_different_data{job="kvd", instance="good"}', values: 0x60}
     alert_rule_test:

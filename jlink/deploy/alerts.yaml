@@ -115,6 +115,29 @@ groups:
         annotations:
           summary: A step of the backup keeps failing. kvsh status and the leader's log tell why.
 
+      - alert: KvdBackupNotChecked
+        # The leader reads the backup twice in each interval.
+        expr: >-
+          time() - max without (instance, pod) (
+          max_over_time(kvd_backup_checked_timestamp_seconds{job="kvd"}[5m]))
+          > 2 * max without (instance, pod) (kvd_backup_snapshot_interval_seconds)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The backup was not read back for two snapshot intervals. Run kvd backup verify.
+
+      - alert: KvdBackupSnapshotOld
+        # An idle cluster needs no new snapshot.
+        expr: >-
+          time() - max without (instance, pod) (
+          max_over_time(kvd_backup_snapshot_timestamp_seconds{job="kvd"}[5m]))
+          > 2 * max without (instance, pod) (kvd_backup_snapshot_interval_seconds)
+          and max without (instance, pod) (changes(kvd_backup_revision[30m])) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The newest snapshot of the backup is older than two intervals. kvsh status tells why.
+
       - alert: KvdBackupGap
         # A member may find a gap before its first scrape.
         expr: >-

@@ -198,8 +198,8 @@ public final class Member {
     /// @param blocking runs the calls of the target
     /// @param thread wakes the thread of the loop
     public BackupWriter backUpTo(BackupTarget target, Executor blocking, Wakeup thread) {
-        var settings = BackupWriter.Settings.of(
-                config, world.memory(), world.limits().segmentBytes(), world.files());
+        var settings = BackupWriter.Settings.of(config, world.memory(),
+                world.limits().segmentBytes(), world.files(), world.clock().unixMs());
         var source = new MemberSource(state.store(), loops.wal(), loops.apply(), context.reads(),
                 integrity, loops::leadingTerm, () -> origin(settings.config()));
         var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));

@@ -65,11 +65,17 @@ final class BackupPrune implements Callable<Integer> {
     }
 
     private List<Piece> plan(Archive archive, Optional<Long> keptFromMs) throws IOException {
-        History history = source.select(archive.catalog()).getFirst();
+        List<History> catalog = archive.catalog();
+        History history = source.select(catalog).getFirst();
         List<Piece> pieces = new ArrayList<>();
         var removal = new Removal(archive, pieces::add);
         if (keptFromMs.isEmpty()) {
             out.println("history " + history.id() + " keeps nothing");
+            if (catalog.stream().noneMatch(one -> !one.snapshots().isEmpty()
+                    && one.id().compareTo(history.id()) > 0)) {
+                err.println("warning: no later history can be restored; if a cluster writes to"
+                        + " this one, it has no backup until it has stored a new snapshot");
+            }
             removal.all(history);
         } else {
             Piece base = history.snapshotAtTime(keptFromMs.get()).orElseThrow(() ->

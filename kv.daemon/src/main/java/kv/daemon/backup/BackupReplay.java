@@ -16,6 +16,7 @@ import kv.member.backup.archive.ApplyInputs;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.EntryChain;
+import kv.member.backup.archive.Expiry;
 import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
@@ -109,6 +110,7 @@ final class BackupReplay {
                 err.println("warning: " + damaged.getMessage());
             }
         }
+        requireNotExpired(point.snapshots().getFirst().last());
         throw SnapshotFailure.because("history " + point.history().id() + " has no readable"
                 + " snapshot before this moment. Next: see kvd backup verify for the moments that"
                 + " can be reached.");
@@ -133,12 +135,25 @@ final class BackupReplay {
                         "the log ends early", point.history(), chain.reached())), replay);
             }
         } catch (DamagedPiece damaged) {
+            requireNotExpired(chain.reached().index() + 1);
             throw RestorePoint.unreachable(damaged.getMessage(), point.history(), chain.reached());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         replay.finish();
         return new Reached(replay.index(), replay.revision());
+    }
+
+    private void requireNotExpired(long index) {
+        try {
+            if (new Expiry(archive).hasTaken(point.history(), index)) {
+                throw SnapshotFailure.because("what this restore needs has expired meanwhile, and"
+                        + " the retention has deleted it. Next: see kvd backup list for what is"
+                        + " left.");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void apply(LogPiece piece, Replay replay) {

@@ -12,6 +12,7 @@ import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.EntryChain;
+import kv.member.backup.archive.Expiry;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
@@ -74,10 +75,8 @@ final class BackupVerify implements Callable<Integer> {
     /// No snapshot is lost if a leader has failed during the first one, or if the history is
     /// being deleted because it has expired.
     private static boolean hasLostSnapshot(Ancestry ancestry, History history) throws IOException {
-        long newestMs = ancestry.histories().stream().mapToLong(one -> Goal.last(one).timeMs())
-                .max().orElseThrow();
-        return ancestry.writer(history).filter(origin -> origin.notes().checked().isPresent()
-                && newestMs - Goal.last(history).timeMs() < origin.retentionMs()).isPresent();
+        return ancestry.hadSnapshot(history)
+                && !new Expiry(ancestry.archive()).isDue(history, ancestry.histories());
     }
 
     /// Follows the log from each intact snapshot that the log before it does not reach.
@@ -100,7 +99,7 @@ final class BackupVerify implements Callable<Integer> {
             archive.readSnapshot(snapshot, progress.counting(OutputStream.nullOutputStream()));
             return true;
         } catch (DamagedPiece damage) {
-            report(damage, archive.hasExpired(history, snapshot.last()));
+            report(damage, new Expiry(archive).hasTaken(history, snapshot.last()));
             return false;
         }
     }
@@ -120,7 +119,8 @@ final class BackupVerify implements Callable<Integer> {
         out.println("  ok from " + snapshot.end());
         out.println("     to   " + chain.reached());
         if (damage.isPresent()) {
-            report(damage.get(), archive.hasExpired(history, chain.reached().index() + 1));
+            long next = chain.reached().index() + 1;
+            report(damage.get(), new Expiry(archive).hasTaken(history, next));
         }
         return chain.reached();
     }

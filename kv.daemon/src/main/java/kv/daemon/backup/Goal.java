@@ -53,6 +53,7 @@ record Goal(Scale scale, long value) {
         requireNoGap(history);
         if (scale == Scale.TIME) {
             requireNoRival(new Ancestry(archive, histories), history);
+            requireNotInGap(new Ancestry(archive, histories), history);
         }
         if (equals(END)) {
             warnOfHigherRevisions(history, histories, err);
@@ -89,6 +90,20 @@ record Goal(Scale scale, long value) {
         if (candidates.size() > 1) {
             throw SnapshotFailure.because("the newest history does not continue the earlier ones:"
                     + String.join("", candidates) + "\nNext: choose with --history.");
+        }
+    }
+
+    /// The writes between the end of a history and the first snapshot after a gap have no times.
+    private void requireNotInGap(Ancestry ancestry, History chosen) throws IOException {
+        Moment end = last(chosen);
+        for (History next : ancestry.histories()) {
+            if (end.timeMs() < value && value < first(next).timeMs() && !next.snapshots().isEmpty()
+                    && first(next).revision() > end.revision()
+                    && ancestry.of(next).continues(chosen)) {
+                throw SnapshotFailure.because("the backup has a gap between " + end + " and "
+                        + first(next) + ". Next: choose " + RestorePoint.flags(chosen, end.index())
+                        + ", or " + RestorePoint.flags(next, first(next).index()) + ".");
+            }
         }
     }
 

@@ -34,6 +34,8 @@ import kv.store.schema.LeaseRow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs `kvd backup` on a history with snapshots at the indexes 5 and 25, and the log up to 40.
 class BackupProgramTest {
@@ -291,6 +293,16 @@ class BackupProgramTest {
         assertEquals(List.of("backup"), names(temp));
     }
 
+    @ParameterizedTest
+    @CsvSource({"GAP, 1, --history b --to-index 50.", "RESTORED, 0, the backup has nothing between"})
+    void aTimeInAGapIsRefusedButOneBeforeARestoreIsNot(Lineage.Kind kind, int code, String text)
+            throws IOException {
+        var notes = new Notes(new Lineage(kind, "a", 40, BEGIN_MS), Optional.empty(), 0, 0);
+        new WrittenHistory(history.directory(), "b", BEGIN_MS, notes).snapshot(50);
+        assertHas(restoreFile(code, "--to-time=2026-01-31T09:00:45Z"), text,
+                "--history a --to-index 40");
+    }
+
     @Test
     void refusesAReplayThatReachesAnotherRevision() throws IOException {
         history.log(41, List.of(history.moment(40), new Moment(45, 47, BEGIN_MS + 45_000)));
@@ -325,6 +337,7 @@ class BackupProgramTest {
         damage(newSnapshot);
         run(0, "prune", "--history=a", before, "--yes");
         assertHas(run(0, "verify"), "ok from " + history.moment(25), "to   " + history.moment(40));
+        assertHas(run(0, "prune", "--history=a"), "no later history can be restored");
         run(0, "prune", "--history=a", "--yes");
         assertHas(run(1, "list"), "there is no backup");
     }

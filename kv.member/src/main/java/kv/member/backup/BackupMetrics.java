@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.config.BackupConfig;
 import kv.member.loop.Clock;
 
 /// The state of the backup for other threads. Written on the writer's loop.
@@ -13,6 +14,7 @@ public final class BackupMetrics {
 
     private final Clock clock;
     private final long maxLagMs;
+    private final long snapshotIntervalMs;
     private final Map<String, String> errors = new ConcurrentSkipListMap<>();
     private volatile boolean writing;
     private volatile boolean ageKnown;
@@ -27,9 +29,10 @@ public final class BackupMetrics {
     private record Check(long snapshotMs, long passMs) {
     }
 
-    BackupMetrics(Clock clock, long maxLagMs) {
+    BackupMetrics(Clock clock, BackupConfig config) {
         this.clock = clock;
-        this.maxLagMs = maxLagMs;
+        maxLagMs = config.maxLagMs();
+        snapshotIntervalMs = config.snapshotIntervalMs();
     }
 
     void bind(MetricRegistry registry, CountedTarget target) {
@@ -54,6 +57,9 @@ public final class BackupMetrics {
     }
 
     private void bindChecks(MetricRegistry registry) {
+        registry.gauge("kvd_backup_snapshot_interval_seconds",
+                "The value of --backup-snapshot-interval.", Map.of(),
+                () -> snapshotIntervalMs / MS_PER_SECOND);
         registry.gauge("kvd_backup_snapshot_timestamp_seconds",
                 "The time of the newest snapshot that was read back; 0 without one, or if this"
                         + " member does not write.", Map.of(),

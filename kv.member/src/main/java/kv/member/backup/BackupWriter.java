@@ -1,5 +1,6 @@
 package kv.member.backup;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,22 +41,24 @@ public final class BackupWriter implements Loop {
     ///
     /// @param pieceBytes the memory for the entries of one piece
     /// @param forced whether the member was started with `--force-new-cluster`
+    /// @param firstStartMs see [FirstStart]
     public record Settings(BackupConfig config, long pieceBytes, boolean forced,
-            Optional<RestoreMark> restoredFrom) {
+            Optional<RestoreMark> restoredFrom, long firstStartMs) {
 
         private static final long MAX_PIECE_BYTES = 8 << 20;
 
         /// The settings of a member that has a backup.
         ///
         /// @param segmentBytes the size of a segment of its log
-        public static Settings of(
-                ServerConfig config, MemberMemory memory, long segmentBytes, FileAccess files) {
+        public static Settings of(ServerConfig config, MemberMemory memory, long segmentBytes,
+                FileAccess files, long nowMs) {
             // A member that leads does not rebuild its index, so that share is free.
             long pieceBytes = Math.min(MAX_PIECE_BYTES,
                     Math.min(memory.bytes(Share.RECOVERY) / 2, segmentBytes / 4));
+            Path directory = config.member().dataDirectory();
             return new Settings(config.storage().backup().orElseThrow(), pieceBytes,
                     config.cluster().state() == ClusterState.FORCED,
-                    RestoreMark.read(files, config.member().dataDirectory()));
+                    RestoreMark.read(files, directory), FirstStart.timeMs(files, directory, nowMs));
         }
     }
 
@@ -75,7 +78,7 @@ public final class BackupWriter implements Loop {
         this.target = new CountedTarget(target);
         parts = new Parts(source, new OwnLog(source, jobs), new Archive(this.target), jobs,
                 world.clock(), settings,
-                new BackupMetrics(world.clock(), settings.config().maxLagMs()));
+                new BackupMetrics(world.clock(), settings.config()));
         parts.metrics().bind(world.metrics(), this.target);
         random = world.random();
         mayContinue = !settings.forced();

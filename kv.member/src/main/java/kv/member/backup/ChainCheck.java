@@ -3,7 +3,6 @@ package kv.member.backup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -85,12 +84,7 @@ final class ChainCheck {
     }
 
     private Optional<String> problem(Piece snapshot) throws IOException {
-        try {
-            parts.archive().readSnapshot(snapshot, OutputStream.nullOutputStream());
-            return Optional.empty();
-        } catch (DamagedPiece damage) {
-            return Optional.of(damage.getMessage());
-        }
+        return parts.archive().damageOf(snapshot).map(DamagedPiece::getMessage);
     }
 
     /// Reads a snapshot back that this member has just stored. A damaged one is deleted, because

@@ -119,20 +119,12 @@ final class HistoryChoice {
                 .map(_ -> "its time is ahead of this member's clock"));
     }
 
-    /// The cluster id alone is not enough, because clusters that are founded again or restored
-    /// may have the same. So only the newest history with the id counts, and each history of a
-    /// restored cluster has a parent.
+    /// Decides without the log. A cluster that is founded again or restored may have the same id,
+    /// but none of its members was there when the old one wrote.
     private boolean seemsOwn(Candidate candidate) {
-        Optional<Candidate> newest = candidates.stream().filter(one -> one.header()
-                        .filter(header -> header.origin().clusterId() != clusterId()).isEmpty())
-                .max(Comparator.comparingLong(one -> one.last().timeMs()));
-        if (candidate.header().isEmpty() || !newest.equals(Optional.of(candidate))
-                || candidate.last().revision() > now.revision()) {
-            return false;
-        }
-        Lineage lineage = candidate.header().get().origin().notes().lineage();
-        return parts.settings().restoredFrom().filter(mark -> lineage.parent().isEmpty()
-                || mark.history().equals(candidate.last().history())).isEmpty();
+        return candidate.header().filter(one -> one.origin().clusterId() == clusterId()).isPresent()
+                && candidate.last().revision() <= now.revision()
+                && candidate.last().timeMs() >= parts.settings().firstStartMs();
     }
 
     private long clusterId() {

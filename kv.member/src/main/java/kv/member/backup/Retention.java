@@ -1,14 +1,13 @@
 package kv.member.backup;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
@@ -25,8 +24,9 @@ import kv.member.log.Log;
 ///
 /// @param writer this member, with the lineage of its history
 /// @param nowMs the time by its clock
-/// @param damaged the snapshots that could not be read; those that are found here are added
-record Retention(Archive archive, Origin writer, long nowMs, Set<Piece> damaged) {
+/// @param read whether snapshots were intact. After a success only the damaged ones are left, so a
+///     target that refuses deletions is not read again at each attempt
+record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean> read) {
 
     private static final Log LOG = Log.of(Retention.class);
     /// A running backup adds to the catalog every hour. Of a longer pause only this much counts as
@@ -51,12 +51,13 @@ record Retention(Archive archive, Origin writer, long nowMs, Set<Piece> damaged)
             long retentionMs = Math.max(writer.retentionMs(), ancestor.retentionMs());
             if (endMs(ancestor.history()) >= cutoffMs(line, retentionMs)
                     || !intact(own.snapshots().getLast())) {
-                return;
+                break;
             }
             new Removal(archive, archive::delete).all(ancestor.history());
             LOG.info("deleted an expired history of the backup",
                     "history", ancestor.history().id());
         }
+        read.values().removeIf(intact -> intact);
     }
 
     /// The line ends before a history that cannot be read, and before one that was still written
@@ -96,41 +97,38 @@ record Retention(Archive archive, Origin writer, long nowMs, Set<Piece> damaged)
         return Long.MIN_VALUE;
     }
 
-    /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it.
+    /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it. Most
+    /// rounds delete nothing, so it is read at the first piece that it replaces.
     private void trim(History own, long cutoffMs) throws IOException {
         for (Piece base : own.snapshots().reversed()) {
-            if (base.timeMs() <= cutoffMs && !damaged.contains(base)) {
-                removeBefore(own, base, cutoffMs);
-                if (!damaged.contains(base)) {
+            if (base.timeMs() <= cutoffMs && !isDamaged(base)) {
+                new Removal(archive, piece -> {
+                    boolean replaced = piece.first() <= base.last();
+                    if (replaced ? intact(base) : !isDamaged(base)) {
+                        archive.delete(piece);
+                    }
+                }).before(own, base, cutoffMs);
+                if (!isDamaged(base)) {
                     return;
                 }
             }
         }
     }
 
-    /// Most rounds have nothing to delete, so the snapshot is read at the first piece that it
-    /// replaces. It replaces no empty piece at its own index.
-    private void removeBefore(History own, Piece base, long cutoffMs) throws IOException {
-        AtomicBoolean read = new AtomicBoolean();
-        new Removal(archive, piece -> {
-            boolean replaced = piece.last() < base.last() || piece.first() <= piece.last();
-            if (replaced && !read.getAndSet(true) ? intact(base) : !damaged.contains(base)) {
-                archive.delete(piece);
-            }
-        }).before(own, base, cutoffMs);
+    /// Whether a snapshot is known to be damaged.
+    boolean isDamaged(Piece snapshot) {
+        return !read.getOrDefault(snapshot, true);
     }
 
     private boolean intact(Piece snapshot) throws IOException {
-        try {
-            if (!damaged.contains(snapshot)) {
-                archive.readSnapshot(snapshot, OutputStream.nullOutputStream());
-            }
-        } catch (DamagedPiece damage) {
-            damaged.add(snapshot);
-            LOG.warn("a snapshot of the backup is damaged, so older ones are kept",
-                    "error", damage.getMessage(), "next-step", "run kvd backup verify");
+        if (!read.containsKey(snapshot)) {
+            Optional<DamagedPiece> damage = archive.damageOf(snapshot);
+            damage.ifPresent(found -> LOG.warn(
+                    "a snapshot of the backup is damaged, so older ones are kept",
+                    "error", found.getMessage(), "next-step", "run kvd backup verify"));
+            read.put(snapshot, damage.isEmpty());
         }
-        return !damaged.contains(snapshot);
+        return !isDamaged(snapshot);
     }
 
     /// No piece of a history is later than this.

@@ -3,8 +3,8 @@ package kv.member.backup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,7 @@ final class Upkeep {
     private final long pauseMs;
     private final HistoryNotes notes;
     private final ChainCheck chain;
-    private final Set<Piece> damagedSnapshots = ConcurrentHashMap.newKeySet();
+    private final Map<Piece, Boolean> readSnapshots = new ConcurrentHashMap<>();
     private boolean foreign;
     private boolean ordered;
     private boolean busy;
@@ -137,7 +137,7 @@ final class Upkeep {
 
     private CompletableFuture<Void> snapshotAndDelete(List<History> catalog, History own) {
         var retention =
-                new Retention(parts.archive(), notes.origin(), parts.nowMs(), damagedSnapshots);
+                new Retention(parts.archive(), notes.origin(), parts.nowMs(), readSnapshots);
         boolean wanted = ordered || !chain.restorable() || due(own.snapshots().getLast());
         CompletableFuture<Void> stored =
                 wanted && !stopped ? storeSnapshot() : completedFuture(null);
@@ -146,7 +146,7 @@ final class Upkeep {
             retention.apply(catalog, own);
             return null;
         })).thenCompose(_ -> {
-            notes.checked().filter(damagedSnapshots::contains).filter(_ -> chain.restorable())
+            notes.checked().filter(retention::isDamaged).filter(_ -> chain.restorable())
                     .ifPresent(snapshot -> {
                         chain.fail(snapshot, "its newest snapshot is damaged");
                         hurry();
@@ -172,7 +172,7 @@ final class Upkeep {
                     .whenComplete((_, _) -> upload.close());
         }).thenCompose(piece -> chain.stored(piece).thenRun(() -> {
             ordered = false;
-            damagedSnapshots.remove(piece);
+            readSnapshots.remove(piece);
             LOG.info("stored a snapshot in the backup", "history", history,
                     "snapshot-index", piece.last(), "revision", piece.revision());
         }));

@@ -4,8 +4,9 @@ import static kv.member.backup.archive.Piece.HOUR_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
@@ -26,6 +27,7 @@ class RetentionTest {
 
     private final MemoryTarget target = new MemoryTarget();
     private final Archive archive = new Archive(target);
+    private final Map<Piece, Boolean> read = new HashMap<>();
 
     /// Writes four entries an hour in two pieces, and a snapshot every five hours.
     private void write(String id, Origin origin, int fromHour, int toHour) throws IOException {
@@ -42,7 +44,7 @@ class RetentionTest {
     private List<History> retain(int nowHour) throws IOException {
         List<History> catalog = archive.catalog();
         Origin writer = new Ancestry(archive, catalog).writer(catalog.getLast()).orElseThrow();
-        new Retention(archive, writer, nowHour * HOUR_MS, new HashSet<>())
+        new Retention(archive, writer, nowHour * HOUR_MS, read)
                 .apply(catalog, catalog.getLast());
         return archive.histories();
     }
@@ -129,6 +131,16 @@ class RetentionTest {
         archive.delete(snapshots.get(1));
         damage(snapshots.get(2).name());
         assertEquals(1, retain(24).getFirst().logs().getFirst().first());
+    }
+
+    @Test
+    void anEarlierReadingDoesNotCountForALaterDeletion() throws IOException {
+        write("a", WRITER, 0, 6);
+        write("own", after("a", 6, WRITER), 6, 24);
+        assertEquals(List.of("own"), kept(24));
+        damage(archive.catalog().getFirst().snapshots().getLast().name());
+        write("own", after("a", 6, WRITER), 24, 31);
+        assertEquals(List.of(15L, 20L, 25L, 30L), snapshotHours(retain(31).getFirst()));
     }
 
     @Test

@@ -23,6 +23,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/keys.index.tmp    the next such file, until it replaces that one
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
+///   <data-dir>/member/backup.since      when it first ran with a continuous backup
 ///   <data-dir>/member/restored.txt      the history and index from which it was restored
 ///   <data-dir>/member/wal/              the log, kv.store.wal
 ///   <data-dir>/member/snap/             snapshots received and not yet installed
@@ -190,6 +191,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file that names the moment of a continuous backup from which a member was restored.
     public static Path restoreMark(Path directory) {
         return directory.resolve("member").resolve("restored.txt");
+    }
+
+    /// The file with the time at which a member first ran with a continuous backup.
+    public static Path firstBackupStart(Path directory) {
+        return directory.resolve("member").resolve("backup.since");
     }
 
     /// The directory `member`, which contains the log, the engine and the received snapshots.

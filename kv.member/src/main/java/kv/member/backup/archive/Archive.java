@@ -77,17 +77,6 @@ public final class Archive {
         return History.of(history.id(), List.copyOf(pieces));
     }
 
-    /// Whether the retention has deleted the moments from an index on since a history was listed.
-    public boolean hasExpired(History listed, long index) throws IOException {
-        List<History> catalog = catalog();
-        List<Piece> left = catalog.stream().filter(history -> history.id().equals(listed.id()))
-                .flatMap(history -> history.snapshots().stream()).toList();
-        return left.isEmpty()
-                ? catalog.stream().anyMatch(history -> history.id().compareTo(listed.id()) > 0)
-                : index <= left.getFirst().last()
-                        && !left.getFirst().equals(listed.snapshots().getFirst());
-    }
-
     private List<Piece> list(String prefix) throws IOException {
         List<Piece> pieces = new ArrayList<>();
         String after = "";
@@ -222,6 +211,16 @@ public final class Archive {
             SnapshotContent.read(piece, PieceCodec.header(piece, in).sizeBytes(), in, out);
             return null;
         });
+    }
+
+    /// Reads a snapshot, and says what is wrong with it.
+    public Optional<DamagedPiece> damageOf(Piece snapshot) throws IOException {
+        try {
+            readSnapshot(snapshot, OutputStream.nullOutputStream());
+            return Optional.empty();
+        } catch (DamagedPiece damage) {
+            return Optional.of(damage);
+        }
     }
 
     private interface Reading<T> {

@@ -26,6 +26,11 @@ public record Lineage(Kind kind, String parent, long index, long beginMs) {
         UNKNOWN
     }
 
+    /// Whether the cluster of a history went on with this one, without a restore.
+    public boolean continues(History history) {
+        return kind != Kind.RESTORED && parent.equals(history.id());
+    }
+
     @Override
     public String toString() {
         String source = parent.isEmpty() ? "" : " history " + parent + " at index " + index;

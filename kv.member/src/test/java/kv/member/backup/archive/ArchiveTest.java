@@ -17,6 +17,8 @@ import kv.store.wal.EncodedEntry;
 import kv.tck.backup.MemoryTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ArchiveTest {
 
@@ -62,10 +64,21 @@ class ArchiveTest {
         Piece oldest = samples.snapshot(3);
         samples.snapshot(9);
         History listed = history();
-        assertFalse(archive.hasExpired(listed, 5));
+        assertFalse(new Expiry(archive).hasTaken(listed, 5));
         archive.delete(oldest);
-        assertTrue(archive.hasExpired(listed, 5));
-        assertFalse(archive.hasExpired(listed, 10));
+        assertTrue(new Expiry(archive).hasTaken(listed, 5));
+        assertFalse(new Expiry(archive).hasTaken(listed, 10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, true", "100000, false"})
+    void allSnapshotsOfAHistoryExpireOnlyAfterTheRetention(long retentionMs, boolean expired)
+            throws IOException {
+        Piece only = samples.snapshot(3);
+        History listed = history();
+        new Samples(archive, "later", Samples.origin(retentionMs), "b", 1000).snapshot(50);
+        archive.delete(only);
+        assertEquals(expired, new Expiry(archive).hasTaken(listed, 3));
     }
 
     @Test

@@ -141,7 +141,8 @@ class BackupHealthTest {
         History first = newest();
         member.absent = true;
         member.put(100, 4000);
-        member.pass(Duration.ZERO);
+        member.pass(HOUR);
+        electAgain();
         member.absent = false;
         member.awaitBackup();
         assertEquals("begun after a gap in history " + first.id() + " at index "
@@ -174,6 +175,18 @@ class BackupHealthTest {
         member.absent = false;
         member.awaitBackup();
         assertEquals(founded, writer().notes().lineage().parent());
+    }
+
+    @Test
+    void aHistoryThatEndedBeforeTheFirstStartIsNoParent() throws Exception {
+        start();
+        member = new BackedUpMember(stored, HOUR.multipliedBy(2));
+        member.absent = true;
+        member.put(100, 4000);
+        member.pass(Duration.ZERO);
+        member.absent = false;
+        member.awaitBackup();
+        assertEquals("begun with existing data", writer().notes().lineage().toString());
     }
 
     @Test

@@ -1,0 +1,37 @@
+package kv.member.backup.archive;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// Tells what the retention has deleted from what is lost. Blocks.
+public record Expiry(Archive archive) {
+
+    /// Whether the moments from an index on have expired since a history was listed.
+    public boolean hasTaken(History listed, long index) throws IOException {
+        Optional<Piece> oldest = archive.catalog().stream()
+                .filter(history -> history.id().equals(listed.id()))
+                .flatMap(history -> history.snapshots().stream()).findFirst();
+        return oldest.isEmpty() ? isDue(listed, archive.histories())
+                : index <= oldest.get().last()
+                        && !oldest.get().equals(listed.snapshots().getFirst());
+    }
+
+    /// Whether the writer of a later history may delete this one, by the retentions of both.
+    public boolean isDue(History history, List<History> all) throws IOException {
+        Ancestry ancestry = new Ancestry(archive, all);
+        long ownMs = ancestry.writer(history).map(Origin::retentionMs).orElse(0L);
+        for (History later : all) {
+            if (later.id().compareTo(history.id()) > 0 && ancestry.writer(later).filter(writer ->
+                    newestMs(later) - newestMs(history) >= Math.max(ownMs, writer.retentionMs()))
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static long newestMs(History history) {
+        return history.pieces().mapToLong(Piece::timeMs).max().orElseThrow();
+    }
+}
