@@ -144,6 +144,7 @@ public final class Restore {
     }
 
     private List<String> load(LongConsumer progress) throws IOException {
+        EtcdGuard.refuseAsDatabase(files, plan.snapshot());
         refuseWrongHash();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
             file.check();

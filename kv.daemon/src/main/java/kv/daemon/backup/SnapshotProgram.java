@@ -14,6 +14,7 @@ import kv.store.bolt.SnapshotStatus;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -95,6 +96,7 @@ public final class SnapshotProgram implements Runnable {
         public Integer call() throws IOException {
             Path path = Path.of(
                     file(arguments, "snapshot status requires exactly one argument"));
+            EtcdGuard.refuseAsDatabase(DiskFiles.INSTANCE, path);
             try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, path)) {
                 SnapshotStatus status = SnapshotStatus.of(file);
                 requireRightHash(path);

@@ -17,6 +17,7 @@ import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.engine.KvHash;
 import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Command;
@@ -94,6 +95,7 @@ final class HashKvCommand implements Callable<Integer> {
     }
 
     private KvHash hash(Path database) throws IOException {
+        EtcdGuard.refuseAsDatabase(DiskFiles.INSTANCE, database);
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, database)) {
             return StateSnapshot.hashKv(new BoltRows(file), revision);
         }

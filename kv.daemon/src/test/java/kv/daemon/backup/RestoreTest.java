@@ -312,6 +312,14 @@ class RestoreTest {
     }
 
     @Test
+    void explainsTheGuardOfADirectory() throws IOException {
+        Files.createDirectories(EtcdGuard.path(temp).getParent());
+        EtcdGuard.write(DiskFiles.INSTANCE, temp);
+        var refusal = assertThrows(StoreRefusal.class, () -> restore(EtcdGuard.path(temp), 0));
+        assertTrue(refusal.nextStep().contains("kvd snapshot save"), refusal::getMessage);
+    }
+
+    @Test
     void anIncompleteRestoreIsNotStarted() throws IOException {
         Path directory = Files.createDirectory(temp.resolve("data"));
         Files.createDirectories(directory.resolve("restoring/member/rocksdb"));

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.method.MaintenanceMethods;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.HashKVRequest;
+import kv.api.pb.etcdserverpb.HashRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.CallContext;
@@ -53,7 +56,7 @@ public final class Availability implements Loop {
 
     private static boolean servedByLearner(TrackedCall call) {
         return switch (call.request()) {
-            case StatusRequest _ -> true;
+            case StatusRequest _, DefragmentRequest _, HashRequest _, HashKVRequest _ -> true;
             case RangeRequest range -> range.getSerializable();
             case null, default -> call.method().equals(MaintenanceMethods.SNAPSHOT.fullName());
         };

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
@@ -52,13 +54,15 @@ class AvailabilityTest {
     }
 
     @Test
-    void aLearnerServesItsStatusSerializableReadsAndSnapshots() {
+    void aLearnerServesOnlyWhatConcernsItsOwnData() {
         learner = true;
 
         assertDoesNotThrow(() -> admit(ANY, StatusRequest.getDefaultInstance()));
         assertDoesNotThrow(() -> admit(ANY,
                 RangeRequest.newBuilder().setSerializable(true).build()));
         assertDoesNotThrow(() -> open(ANY, SNAPSHOT));
+        assertDoesNotThrow(() -> admit(ANY, DefragmentRequest.getDefaultInstance()));
+        assertDoesNotThrow(() -> admit(ANY, HashKVRequest.getDefaultInstance()));
         refused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER,
                 () -> admit(ANY, RangeRequest.getDefaultInstance()));
         refused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER,

@@ -35,6 +35,11 @@ public record BasicMetrics(MetricRegistry all) implements MetricRegistry {
     }
 
     @Override
+    public void remove(String name, Map<String, String> labels) {
+        all.remove(name, labels);
+    }
+
+    @Override
     public Histogram histogram(
             String name, String help, Map<String, String> labels, double... buckets) {
         return (EXTENSIVE.contains(name) ? MetricRegistry.none() : all)

@@ -37,6 +37,17 @@ public final class EtcdGuard {
         }
     }
 
+    /// Explains a guard that is given as a database, as runbooks for etcd do.
+    ///
+    /// @throws StoreRefusal if the file is one
+    public static void refuseAsDatabase(FileAccess files, Path file) throws IOException {
+        if (is(files, file)) {
+            throw new StoreRefusal(file, "is the guard that keeps etcd from starting in a directory"
+                    + " of kvd, and has no data", "make a snapshot from the whole directory with"
+                    + " kvd snapshot save FILE --data-dir DIR.");
+        }
+    }
+
     /// Whether a data directory has another file than the guard in the place of etcd's database.
     public static boolean databaseIn(FileAccess files, Path dataDirectory) throws IOException {
         return files.exists(path(dataDirectory)) && !is(files, path(dataDirectory));

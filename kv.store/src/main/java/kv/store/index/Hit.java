@@ -10,7 +10,7 @@ import kv.store.schema.KeyValueCodec;
 /// @param sub position of the change among those of its revision
 /// @param version number of puts since the key was created, including this one; 0 for a tombstone
 /// @param create revision at which the key was created; 0 for a tombstone
-/// @param lease id of the lease to which the key is attached, 0 for none
+/// @param lease id of the lease in the row, 0 for none
 /// @param rowBytes size of the stored row, so that the size of a response is known before its rows
 ///     are read; 0 for a tombstone
 public record Hit(byte[] key, long main, long sub, long version, long create, long lease,
@@ -28,18 +28,16 @@ public record Hit(byte[] key, long main, long sub, long version, long create, lo
     }
 
     /// Encodes the version as a `KeyValue` message without its value.
-    ///
-    /// @param shownLease the lease that the message contains
-    public byte[] encodeWithoutValue(long shownLease) {
-        return KeyValueCodec.encode(key, stamp(shownLease), ByteString.EMPTY);
+    public byte[] encodeWithoutValue() {
+        return KeyValueCodec.encode(key, stamp(), ByteString.EMPTY);
     }
 
     /// Size of the message that [#encodeWithoutValue] returns.
-    public int sizeWithoutValue(long shownLease) {
-        return KeyValueCodec.sizeOf(key, stamp(shownLease), 0);
+    public int sizeWithoutValue() {
+        return KeyValueCodec.sizeOf(key, stamp(), 0);
     }
 
-    private KeyValueCodec.Stamp stamp(long shownLease) {
-        return new KeyValueCodec.Stamp(create, main, version, shownLease);
+    private KeyValueCodec.Stamp stamp() {
+        return new KeyValueCodec.Stamp(create, main, version, lease);
     }
 }

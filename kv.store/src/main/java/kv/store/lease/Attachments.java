@@ -1,7 +1,11 @@
 package kv.store.lease;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexLoader;
@@ -28,6 +32,9 @@ final class Attachments {
     private static final int DRAINED_AT_ONCE = 1024;
 
     private final KeyIndex index;
+    /// The keys whose leases did not exist at the restore, as in the data of older servers. They
+    /// count as keys without a lease.
+    private final Set<ByteBuffer> orphans = new HashSet<>();
     private long revision;
     private int removedBytes;
     private byte[] compacted = new byte[0];
@@ -39,12 +46,27 @@ final class Attachments {
     /// Collects the keys of a restored key index that have a lease.
     ///
     /// @param sortBytes memory for sorting them
-    Attachments(KeyIndex keys, long sortBytes) {
+    Attachments(KeyIndex keys, LongPredicate leaseExists, long sortBytes) {
         IndexLoader loader = new IndexLoader(sortBytes);
         VersionSorter sorter = loader.sorter();
-        keys.forEachLeased(key -> sorter.add(attached(key.lease(), key.key())));
+        keys.forEachLeased(key -> {
+            if (leaseExists.test(key.lease())) {
+                sorter.add(attached(key.lease(), key.key()));
+            } else {
+                orphans.add(ByteBuffer.wrap(key.key()));
+            }
+        });
         sorter.flush();
         index = loader.finish();
+    }
+
+    synchronized boolean isOrphan(byte[] key) {
+        return !orphans.isEmpty() && orphans.contains(ByteBuffer.wrap(key));
+    }
+
+    /// Notes that a key changes, and returns whether it was an orphan.
+    synchronized boolean removeOrphan(byte[] key) {
+        return !orphans.isEmpty() && orphans.remove(ByteBuffer.wrap(key));
     }
 
     synchronized void add(long lease, byte[] key) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.store.column.Slots;
+import kv.store.index.Hit;
 import kv.store.index.KeyIndex;
 import kv.store.memory.Footprint;
 import kv.store.schema.LeaseRow;
@@ -47,13 +48,13 @@ public final class Lessor {
 
     /// Continues with stored leases.
     ///
-    /// @param keys the stored keys; each of their leases is in the table
+    /// @param keys the stored keys
     /// @param sortBytes memory for sorting the keys by lease
     public Lessor(long minTtlSeconds, LeaseTable table, KeyIndex keys, long sortBytes) {
         this.minTtlSeconds = minTtlSeconds;
         this.table = table;
         serial = table.restoredSerial;
-        attachments = new Attachments(keys, sortBytes);
+        attachments = new Attachments(keys, table::contains, sortBytes);
     }
 
     /// Sets the listener for grants and revocations. Called before the first entry is applied.
@@ -198,11 +199,17 @@ public final class Lessor {
         return read(table, lease.slot()).row();
     }
 
+    /// The lease to which an existing key is attached, 0 for none.
+    public long leaseOf(Hit key) {
+        return attachments.isOrphan(key.key()) ? 0 : key.lease();
+    }
+
     /// Moves a key from one lease to another.
     ///
-    /// @param from the lease to which the key is attached, 0 for none
+    /// @param stored the lease in the key's row, 0 for none
     /// @param to an existing lease, 0 for none
-    public void move(byte[] key, long from, long to) {
+    public void move(byte[] key, long stored, long to) {
+        long from = stored == 0 || attachments.removeOrphan(key) ? 0 : stored;
         if (from == to) {
             return;
         }

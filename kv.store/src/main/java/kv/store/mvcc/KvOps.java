@@ -58,7 +58,7 @@ final class KvOps {
         }
         ByteString value =
                 request.getIgnoreValue() ? reads.read(found).value() : request.getValue();
-        long lease = request.getIgnoreLease() ? found.lease() : request.getLease();
+        long lease = request.getIgnoreLease() ? lessor.leaseOf(found) : request.getLease();
         changes.put(key, found, value, lease);
         return response.setHeader(headers.at(changes.revision())).build();
     }

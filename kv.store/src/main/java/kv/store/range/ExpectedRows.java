@@ -78,6 +78,6 @@ public record ExpectedRows(KeyReads reads) {
 
     private static long bytes(Hit hit, boolean keysOnly) {
         return hit == null ? 0
-                : ReadBudget.OBJECT_BYTES + (keysOnly ? hit.sizeWithoutValue(0) : hit.rowBytes());
+                : ReadBudget.OBJECT_BYTES + (keysOnly ? hit.sizeWithoutValue() : hit.rowBytes());
     }
 }

@@ -241,7 +241,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     }
 
     static int sizeInResponse(Hit hit, RangeRequest request) {
-        return request.getKeysOnly() ? hit.sizeWithoutValue(0) : hit.rowBytes();
+        return request.getKeysOnly() ? hit.sizeWithoutValue() : hit.rowBytes();
     }
 
     /// Selects the rows of a range request, to be read in parts.
@@ -280,7 +280,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
             return null;
         }
         List<Slice> kvs = request.getKeysOnly()
-                ? hits.stream().map(hit -> Slice.of(hit.encodeWithoutValue(0))).toList()
+                ? hits.stream().map(hit -> Slice.of(hit.encodeWithoutValue())).toList()
                 : fetchWithoutWaiting(hits);
         return kvs == null ? null : new RangeResult(kvs, count, count > size, revision);
     }
@@ -321,7 +321,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         if ((keysOnly ? key.length : hit.rowBytes()) > LOOP_BYTES) {
             return null;
         }
-        Slice kv = keysOnly ? Slice.of(hit.encodeWithoutValue(0))
+        Slice kv = keysOnly ? Slice.of(hit.encodeWithoutValue())
                 : rows.findWithoutWaiting(hit.main(), hit.sub());
         return kv == null ? null : new RangeResult(List.of(kv), 1, false, revision);
     }

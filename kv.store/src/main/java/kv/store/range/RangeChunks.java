@@ -138,7 +138,7 @@ public final class RangeChunks {
     private List<Slice> rows(KeyReads reads, List<Hit> hits, int size, ReadBudget budget) {
         if (RangeOrder.inKeyOrder(request)) {
             return hits.subList(0, size).stream().map(hit -> request.getKeysOnly()
-                    ? Slice.of(hit.encodeWithoutValue(0)) : reads.row(hit)).toList();
+                    ? Slice.of(hit.encodeWithoutValue()) : reads.row(hit)).toList();
         }
         SelectedRows rows = SelectedRows.of(request, reads, at, budget);
         hits.forEach(rows::add);

@@ -61,7 +61,7 @@ final class RowsInKeyOrder implements SelectedRows {
     }
 
     private int rowBytes(Hit hit) {
-        return keysOnly ? hit.sizeWithoutValue(0) : hit.rowBytes();
+        return keysOnly ? hit.sizeWithoutValue() : hit.rowBytes();
     }
 
     @Override
@@ -74,7 +74,7 @@ final class RowsInKeyOrder implements SelectedRows {
             if (!rows.isEmpty() && bytes > maxBytes) {
                 break;
             }
-            rows.add(keysOnly ? Slice.of(hit.encodeWithoutValue(0))
+            rows.add(keysOnly ? Slice.of(hit.encodeWithoutValue())
                     : reads.row(hit.main(), hit.sub(), sizeBytes));
             place++;
             left--;

@@ -126,15 +126,12 @@ final class SortedRows implements SelectedRows {
         return rows;
     }
 
-    /// Reads a row. Without its value, it has the fields that the index has, except that a response
-    /// sorted by value also contains the lease, as in etcd 3.7.
     private Slice read(KeyReads reads, Place place) {
         Slice row = reads.row(place.main(), place.sub());
         if (!request.getKeysOnly()) {
             return row;
         }
         KeyValueCodec.Fields fields = KeyValueCodec.read(row.array(), row.offset(), row.length());
-        return Slice.of(reads.find(fields.key(), at)
-                .encodeWithoutValue(byValue() ? fields.stamp().lease() : 0));
+        return Slice.of(reads.find(fields.key(), at).encodeWithoutValue());
     }
 }

@@ -59,7 +59,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
             leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
             return true;
         });
-        Keys keys = loadIndex.apply(new RestoredKeys(engine, leases::contains, finished, plan));
+        Keys keys = loadIndex.apply(new RestoredKeys(engine, finished, plan));
         Lessor lessor = new Lessor(
                 minLeaseTtlSeconds, leases, keys.index(), plan.bytes(Share.RECOVERY));
         // A compaction may have deleted the rows of the newest revisions.

@@ -2,7 +2,6 @@ package kv.store.restore;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.LongPredicate;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
@@ -34,7 +33,6 @@ final class RestoredKeys {
     private static final long NO_ROW = -1;
 
     private final StorageReads engine;
-    private final LongPredicate leaseExists;
     private final long compacted;
     private final IndexLoader loader;
     /// The first revision that no slice contains yet.
@@ -43,12 +41,10 @@ final class RestoredKeys {
     private long newest;
     private RowCount count = RowCount.NONE;
 
-    /// @param leaseExists called by several threads
     /// @param compacted revision of the newest finished compaction, whose tombstones are skipped
-    RestoredKeys(StorageReads engine, LongPredicate leaseExists, long compacted, MemoryPlan plan) {
+    RestoredKeys(StorageReads engine, long compacted, MemoryPlan plan) {
         this.compacted = compacted;
         this.engine = engine;
-        this.leaseExists = leaseExists;
         loader = new IndexLoader(plan.bytes(Share.RECOVERY));
     }
 
@@ -208,9 +204,8 @@ final class RestoredKeys {
             KeyValueCodec.Stamp stamp = kv.stamp();
             // The version is 0 in the row without a key that etcdutl writes to raise the revision.
             long version = Math.max(1, stamp.version());
-            // Data of older servers may refer to leases that do not exist.
-            long lease = stamp.lease() != 0 && leaseExists.test(stamp.lease()) ? stamp.lease() : 0;
-            return new Hit(kv.key(), main, sub, version, stamp.createRevision(), lease, rowBytes);
+            return new Hit(
+                    kv.key(), main, sub, version, stamp.createRevision(), stamp.lease(), rowBytes);
         }
     }
 }

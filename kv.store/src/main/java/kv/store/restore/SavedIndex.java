@@ -60,9 +60,7 @@ public record SavedIndex(
 
     private static SavedIndex read(DataInputStream in, IndexOrigin origin, StorageEngine engine,
             MemoryPlan plan) throws IOException {
-        // This member has written the later rows, so the lease of each existing key exists.
-        RestoredKeys later =
-                new RestoredKeys(UnfinishedRevision.hiddenIn(engine), _ -> true, -1, plan);
+        RestoredKeys later = new RestoredKeys(UnfinishedRevision.hiddenIn(engine), -1, plan);
         KeyIndex index = IndexFormat.read(in, IndexOrigin.compactRevision(engine));
         later.readAfter(origin.revision(), RestoredKeys.threads(plan)).addTo(index);
         return new SavedIndex(index, Math.max(origin.revision(), later.newest()),

@@ -22,6 +22,7 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnResponse;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,7 +123,28 @@ class GoldenScenarioTest {
         } else {
             GoldenCalls.parse(recorded, step.get("resp").toString());
         }
-        assertEqualMessages(comparable(recorded), comparable(answer.toBuilder()), where);
+        Message.Builder given = answer.toBuilder();
+        if (step.toString().contains("keys_only")) {
+            omitLeasesWithoutValues(recorded);
+            omitLeasesWithoutValues(given);
+        }
+        assertEqualMessages(comparable(recorded), comparable(given), where);
+    }
+
+    /// etcd 3.7.1 mostly omits the leases of a range with `keys_only`, and kvd does not.
+    private static void omitLeasesWithoutValues(Message.Builder response) {
+        switch (response) {
+            case RangeResponse.Builder range -> range.getKvsBuilderList().stream()
+                    .filter(pair -> pair.getValue().isEmpty()).forEach(pair -> pair.clearLease());
+            case TxnResponse.Builder txn -> txn.getResponsesBuilderList().forEach(op -> {
+                if (op.hasResponseRange()) {
+                    omitLeasesWithoutValues(op.getResponseRangeBuilder());
+                } else if (op.hasResponseTxn()) {
+                    omitLeasesWithoutValues(op.getResponseTxnBuilder());
+                }
+            });
+            default -> { }
+        }
     }
 
     static void assertEqualMessages(Message recorded, Message answer, String where) {

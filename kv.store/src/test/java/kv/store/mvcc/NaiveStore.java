@@ -15,7 +15,6 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
-import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 
@@ -140,14 +139,9 @@ final class NaiveStore {
             response.setMore(true);
             kept = kept.subList(0, (int) request.getLimit());
         }
-        kept.forEach(kv -> response.addKvs(request.getKeysOnly() ? keyOnly(kv, request) : kv));
+        kept.forEach(kv -> response.addKvs(
+                request.getKeysOnly() ? kv.toBuilder().clearValue().build() : kv));
         return response.build();
-    }
-
-    private static KeyValue keyOnly(KeyValue kv, RangeRequest request) {
-        KeyValue.Builder key = kv.toBuilder().clearValue();
-        return request.getSortTarget() == SortTarget.VALUE ? key.build()
-                : key.clearLease().build();
     }
 
     private static List<KeyValue> early(List<KeyValue> all, RangeRequest request) {

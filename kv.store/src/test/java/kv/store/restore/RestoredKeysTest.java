@@ -54,7 +54,7 @@ class RestoredKeysTest {
     @CsvSource({"1, 0", "7, 1000000000000", "100000, 0"})
     void equalThoseThatWereAddedOneByOne(int rowsPerRevision, long gap) {
         long newest = fill(rowsPerRevision, gap);
-        RestoredKeys keys = new RestoredKeys(table, id -> id == LEASE, -1, PLAN);
+        RestoredKeys keys = new RestoredKeys(table, -1, PLAN);
         IndexRoot restored = keys.read(THREADS).publish();
         assertEquals(newest, keys.newest());
         assertEquals(expected.publish().liveKeys(), restored.liveKeys());
@@ -75,13 +75,20 @@ class RestoredKeysTest {
         leases.restore(new LeaseRow(LEASE, 100, 0));
         Lessor lessor =
                 new Lessor(1, leases,
-                        new RestoredKeys(table, leases::contains, -1, PLAN).read(THREADS), 1 << 20);
+                        new RestoredKeys(table, -1, PLAN).read(THREADS), 1 << 20);
         byte[][] leased = IntStream.range(0, KEYS).mapToObj(row -> expected.find(key(row)))
                 .filter(hit -> hit != null && hit.lease() == LEASE)
                 .map(Hit::key).sorted(Arrays::compareUnsigned).toArray(byte[][]::new);
         assertTrue(leased.length > KEYS / 5);
         assertArrayEquals(leased, lessor.keys(LEASE).toArray());
         assertEquals(List.of(), lessor.keys(MISSING_LEASE));
+
+        Hit orphan = IntStream.range(0, KEYS).mapToObj(row -> expected.find(key(row)))
+                .filter(hit -> hit != null && hit.lease() == MISSING_LEASE).findAny().orElseThrow();
+        lessor.grant(MISSING_LEASE, 100);
+        assertEquals(0, lessor.leaseOf(orphan));
+        lessor.move(orphan.key(), MISSING_LEASE, MISSING_LEASE);
+        assertArrayEquals(new byte[][] {orphan.key()}, lessor.keys(MISSING_LEASE).toArray());
     }
 
     @ParameterizedTest
@@ -90,7 +97,7 @@ class RestoredKeysTest {
         fill(1, 0);
         table.rows.put(BigEndian.of(main), new byte[0]);
         assertThrows(InconsistentStore.class,
-                () -> new RestoredKeys(table, id -> true, -1, PLAN).read(THREADS));
+                () -> new RestoredKeys(table, -1, PLAN).read(THREADS));
         assertEquals(table.begun.get(), table.ended.get());
     }
 
@@ -99,9 +106,9 @@ class RestoredKeysTest {
     void includeATombstoneWhosePutIsCompacted() {
         table.rows.put(RevisionKey.of(3, 0, true),
                 KeyValueCodec.encode(key(0), KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY));
-        IndexRoot restored = new RestoredKeys(table, id -> true, -1, PLAN).read(THREADS).publish();
+        IndexRoot restored = new RestoredKeys(table, -1, PLAN).read(THREADS).publish();
         assertTrue(restored.newest(key(0), 3).tombstone());
-        assertNull(new RestoredKeys(table, id -> true, 3, PLAN).read(THREADS).publish()
+        assertNull(new RestoredKeys(table, 3, PLAN).read(THREADS).publish()
                 .newest(key(0), 3));
         assertEquals(0, restored.liveKeys());
     }
@@ -109,7 +116,7 @@ class RestoredKeysTest {
     @Test
     void canBeReadInOneScan() {
         fill(1, 1_000_000);
-        KeyIndex restored = new RestoredKeys(table, id -> true, -1, PLAN).readInOneScan();
+        KeyIndex restored = new RestoredKeys(table, -1, PLAN).readInOneScan();
         assertEquals(expected.current().liveKeys(), restored.current().liveKeys());
         assertEquals(1, table.begun.get());
     }
@@ -127,7 +134,7 @@ class RestoredKeysTest {
             byte[] value = KeyValueCodec.encode(key(row), stamp, ByteString.EMPTY);
             table.rows.put(RevisionKey.of(main, sub, tombstone), value);
             expected.add(new Hit(key(row), main, sub, stamp.version(), stamp.createRevision(),
-                    stamp.lease() == LEASE ? LEASE : 0, tombstone ? 0 : value.length));
+                    stamp.lease(), tombstone ? 0 : value.length));
         }
         return main;
     }

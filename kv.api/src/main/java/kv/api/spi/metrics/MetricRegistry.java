@@ -32,6 +32,11 @@ public interface MetricRegistry {
     /// @param buckets upper bounds in ascending order, without infinity
     Histogram histogram(String name, String help, Map<String, String> labels, double... buckets);
 
+    /// Removes a series whose value is read at each scrape, because its subject is gone. A registry
+    /// that does not implement this keeps the series.
+    default void remove(String name, Map<String, String> labels) {
+    }
+
     /// A value that only increases. Any thread.
     interface Counter {
 

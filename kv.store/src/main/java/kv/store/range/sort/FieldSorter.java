@@ -29,7 +29,7 @@ final class FieldSorter implements Sorter {
     @Override
     public int add(Hit hit) {
         var place = new Place(position, rank(hit), hit.main(), hit.sub(),
-                request.getKeysOnly() ? hit.sizeWithoutValue(0) : hit.rowBytes());
+                request.getKeysOnly() ? hit.sizeWithoutValue() : hit.rowBytes());
         position++;
         if (ordered(after, place) && ordered(place, last)) {
             places.add(place);

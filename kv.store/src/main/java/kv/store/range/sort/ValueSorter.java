@@ -64,7 +64,7 @@ final class ValueSorter implements Sorter {
         Slice row = rows.read(hit.main(), hit.sub());
         KeyValueCodec.Fields fields = fields(row);
         var place = new Place(position++, 0, hit.main(), hit.sub(),
-                keysOnly ? hit.sizeWithoutValue(fields.stamp().lease()) : row.length());
+                keysOnly ? hit.sizeWithoutValue() : row.length());
         var value = new Value(place, row, fields);
         if (after == null || order.compare(after, value) < 0) {
             hold(value, row.length() + OBJECT_BYTES);

@@ -141,6 +141,7 @@ public final class NettyPeerLinks implements PeerLinks {
         RemotePeer peer = peers.remove(id);
         if (peer != null) {
             peer.stop();
+            PeerCounts.removeActive(metrics, self.memberId(), id);
             LOG.log(System.Logger.Level.INFO, "removed remote peer " + Long.toHexString(id));
         }
     }

@@ -21,6 +21,7 @@ record PeerCounts(
         MetricRegistry.Counter disconnects,
         MetricRegistry.Histogram roundTripSeconds) {
 
+    private static final String ACTIVE = "etcd_network_active_peers";
     private static final double[] ROUND_TRIPS = new double[16];
 
     static {
@@ -51,9 +52,13 @@ record PeerCounts(
     /// Registers the gauge that shows whether the peer is reachable.
     static void bindActive(
             MetricRegistry metrics, long local, long id, BooleanSupplier active) {
-        metrics.gauge("etcd_network_active_peers",
-                "The current number of active peer connections.", pair(local, id),
+        metrics.gauge(ACTIVE, "The current number of active peer connections.", pair(local, id),
                 () -> active.getAsBoolean() ? 1 : 0);
+    }
+
+    /// Removes that gauge, because an alert on its value 0 would never end.
+    static void removeActive(MetricRegistry metrics, long local, long id) {
+        metrics.remove(ACTIVE, pair(local, id));
     }
 
     /// Registers the gauge that shows whether this member has links to the peer.

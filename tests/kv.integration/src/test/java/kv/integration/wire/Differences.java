@@ -25,6 +25,7 @@ public final class Differences {
 
     private static final Pattern PLACE = Pattern.compile(":? \\(line \\d+:\\d+\\):");
     private static final Pattern MALFORMED = Pattern.compile("invalid character");
+    private static final Pattern KEYS_ONLY = Pattern.compile("keys_only|keysOnly");
 
     private final String scenario;
     private final List<String> everywhere;
@@ -47,7 +48,8 @@ public final class Differences {
     public Optional<String> find(JsonObject step, JsonObject answer) {
         List<String> volatiles = new ArrayList<>(everywhere);
         volatiles.addAll(texts(step, "volatile"));
-        Step masks = new Step(volatiles, texts(step, "unordered"), saved);
+        Step masks = new Step(volatiles, texts(step, "unordered"), saved,
+                KEYS_ONLY.matcher(step.toString()).find());
         for (String part : OBSERVED) {
             Optional<String> found = masks.differ(
                     part, masks.comparable(part, step), masks.comparable(part, answer));
@@ -76,7 +78,10 @@ public final class Differences {
     }
 
     /// The rules for one step.
-    private record Step(List<String> volatiles, List<String> unordered, Saved saved) {
+    ///
+    /// @param keysOnly whether it asks for keys without values, whose leases etcd 3.7.1 omits
+    private record Step(
+            List<String> volatiles, List<String> unordered, Saved saved, boolean keysOnly) {
 
         JsonElement comparable(String part, JsonObject from) {
             return part.equals("answer")
@@ -103,6 +108,9 @@ public final class Differences {
         private Optional<String> differ(String path, JsonObject expected, JsonObject got) {
             Set<String> names = new TreeSet<>(expected.keySet());
             names.addAll(got.keySet());
+            if (keysOnly && expected.has("key") && !expected.has("value")) {
+                names.removeIf(name -> name.equals("lease") && !expected.has(name));
+            }
             return names.stream()
                     .map(name -> differ(path + "." + name, expected.get(name), got.get(name)))
                     .flatMap(Optional::stream).findFirst();

@@ -71,6 +71,13 @@ final class PrometheusRegistry implements MetricRegistry {
                 .add(labels, value);
     }
 
+    @Override
+    public synchronized void remove(String name, Map<String, String> labels) {
+        if (families.get(name) instanceof Family(_, _, SuppliedSeries series)) {
+            series.remove(labels);
+        }
+    }
+
     /// The original name of a counter; empty if it was not registered here.
     synchronized Optional<String> shownName(String libraryName) {
         return Optional.ofNullable(shownNames.get(libraryName));

@@ -27,6 +27,10 @@ final class SuppliedSeries extends Collector {
         values.put(new LinkedHashMap<>(labels), value);
     }
 
+    synchronized void remove(Map<String, String> labels) {
+        values.remove(labels);
+    }
+
     @Override
     public synchronized List<MetricFamilySamples> collect() {
         List<MetricFamilySamples.Sample> samples = new ArrayList<>();
