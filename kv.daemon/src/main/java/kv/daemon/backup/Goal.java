@@ -67,7 +67,8 @@ record Goal(Scale scale, long value) {
     }
 
     /// A cluster that starts empty after a disaster writes the newest history. So if a line began
-    /// without a parent beside earlier histories, only the operator knows which is meant.
+    /// without a parent beside earlier histories, only the operator knows which is meant. The same
+    /// holds if its beginning has expired or cannot be read.
     private void requireNoRival(Ancestry ancestry, History chosen) throws IOException {
         List<History> line = new ArrayList<>(List.of(chosen));
         Lineage lineage = ancestry.of(chosen);
@@ -76,7 +77,9 @@ record Goal(Scale scale, long value) {
             line.add(ancestry.parent(lineage).orElseThrow());
             lineage = ancestry.of(line.getLast());
         }
-        if (lineage.kind() == Lineage.Kind.UNKNOWN || !lineage.parent().isEmpty()) {
+        boolean unreadableRoot = line.size() > 1 && ancestry.writer(line.getLast()).isEmpty();
+        if (lineage.kind() == Lineage.Kind.RESTORED
+                || lineage.kind() == Lineage.Kind.UNKNOWN && !unreadableRoot) {
             return;
         }
         List<String> candidates = new ArrayList<>();

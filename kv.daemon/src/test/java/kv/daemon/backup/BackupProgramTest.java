@@ -272,6 +272,25 @@ class BackupProgramTest {
     }
 
     @Test
+    void asksAlsoWhenTheHistoryOfTheEmptyStartHasExpired() throws IOException {
+        later("c", 2, Lineage.Kind.GAP, "b");
+        assertHas(restoreFile(1), "a, of unknown origin", "c, begun after a gap in history b");
+    }
+
+    @Test
+    void asksAlsoWhenTheHistoryOfTheEmptyStartCannotBeRead() throws IOException {
+        WrittenHistory founded = later("b", 1, Lineage.Kind.FOUNDED, "");
+        try (Stream<Path> files = Files.list(founded.snapshot(2).getParent())) {
+            for (Path file : files.toList()) {
+                Files.write(file, new byte[3]);
+            }
+        }
+        Files.write(founded.log(9, 8), new byte[3]);
+        later("c", 2, Lineage.Kind.GAP, "b");
+        assertHas(restoreFile(1), "a, of unknown origin", "c, begun after a gap in history b");
+    }
+
+    @Test
     void verifyFindsTheLostSnapshotOfAnEarlierHistory() throws IOException {
         Files.delete(later("b", 1, Lineage.Kind.GAP, "a").snapshot(2));
         later("c", 2, Lineage.Kind.GAP, "b");
