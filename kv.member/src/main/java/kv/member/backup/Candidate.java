@@ -13,7 +13,7 @@ import kv.member.backup.archive.Piece;
 
 /// A history that a leader may continue, as the target has it.
 ///
-/// @param last its newest piece of the log
+/// @param last its newest piece of the log, or its newest snapshot if the catalog has lost the log
 /// @param header that of this piece, if it can be read
 /// @param problem why this piece or the newest snapshot cannot be read, as with another key
 record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header> header,
@@ -24,11 +24,10 @@ record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header>
 
     /// Finds the candidates, the best first. Blocks.
     static List<Candidate> find(Archive archive, long ownIndex) throws IOException {
-        List<History> all = archive.catalog().stream()
-                .filter(history -> !history.logs().isEmpty()).toList();
+        List<History> all = archive.catalog();
         List<History> nearest = all.stream()
-                .filter(history -> history.logs().getLast().last() <= ownIndex)
-                .sorted(Comparator.comparingLong(history -> -history.logs().getLast().last()))
+                .filter(history -> listed(history).getLast().last() <= ownIndex)
+                .sorted(Comparator.comparingLong(history -> -listed(history).getLast().last()))
                 .limit(MAX_COUNT).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -41,6 +40,11 @@ record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header>
         return candidates;
     }
 
+    /// A history whose log is lost still shows whether the backup is encrypted.
+    private static List<Piece> listed(History history) {
+        return history.logs().isEmpty() ? history.snapshots() : history.logs();
+    }
+
     private static Candidate read(Archive archive, History history) throws IOException {
         Piece last = lastPiece(archive, history);
         List<DamagedPiece> problems = new ArrayList<>();
@@ -49,10 +53,10 @@ record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header>
             header(archive, history.snapshots().getLast(), problems);
         }
         if (header.isEmpty()) { // a cut piece does not show that the history is encrypted
-            header(archive, history.logs().getFirst(), problems);
+            header(archive, listed(history).getFirst(), problems);
         }
         return new Candidate(last, !history.snapshots().isEmpty(),
-                history.logs().getFirst().timeMs(), header,
+                listed(history).getFirst().timeMs(), header,
                 problems.stream().max(Comparator.comparing(DamagedPiece::failedToDecrypt)));
     }
 
@@ -68,8 +72,8 @@ record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header>
 
     /// Looks into two hours: a deposed leader may have begun the newest one with older entries.
     private static Piece lastPiece(Archive archive, History history) throws IOException {
-        List<Piece> pieces = new ArrayList<>(history.logs());
-        List<Long> hours = pieces.stream().map(Piece::hour).distinct()
+        List<Piece> pieces = new ArrayList<>(listed(history));
+        List<Long> hours = history.logs().stream().map(Piece::hour).distinct()
                 .sorted(Comparator.reverseOrder()).limit(2).toList();
         for (long hour : hours) {
             pieces.addAll(archive.restOfHour(history.logs().stream()

@@ -113,6 +113,9 @@ final class HistoryChoice {
         if (!mayContinue) {
             return Optional.of("another copy of this cluster may write to it");
         }
+        if (last.kind() == Piece.Kind.SNAPSHOT) {
+            return Optional.of("the target has lost its log");
+        }
         return candidate.problem().map(DamagedPiece::getMessage).or(() -> candidate.header()
                 .map(header -> HistoryEnd.after(last, header.moments().getLast()))
                 .filter(end -> end.isAheadOf(parts.nowMs()))

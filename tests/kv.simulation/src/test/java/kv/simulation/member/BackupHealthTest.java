@@ -202,6 +202,19 @@ class BackupHealthTest {
     }
 
     @Test
+    void aSnapshotWithoutItsLogShowsThatAKeyIsNeeded() throws Exception {
+        start();
+        stored.objects().keySet().removeIf(name -> name.endsWith(".log.lz4"));
+        Set<String> before = Set.copyOf(stored.objects().keySet());
+        member.encrypted = true;
+        electAgain();
+        assertEquals(before, stored.objects().keySet());
+        member.encrypted = false;
+        electAgain();
+        assertMended();
+    }
+
+    @Test
     void anEmptyTargetIsAGapForAClusterThatIsNotNew() throws Exception {
         start();
         assertEquals(0, member.writer.metrics().gaps());
