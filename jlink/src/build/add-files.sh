@@ -10,10 +10,14 @@ platform=$(platform_of "$image/bin/java")
 libraries=$(native_libraries "$platform")
 echo "KVD_PLATFORM=\"$platform\"" >>"$image/release"
 
-mkdir -p "$image/conf" "$image/plugins"
+mkdir -p "$image/conf" "$image/libexec" "$image/plugins"
 for name in kvd kvsh; do
     cp "$base/src/image/bin/$name" "$image/bin/$name"
     chmod 755 "$image/bin/$name"
+done
+# The names of the container's processes.
+for name in etcd etcdctl etcdutl; do
+    ln -sf ../bin/java "$image/libexec/$name"
 done
 sed "s/@modules@/$modules,$of_server/" "$base/src/image/conf/kvd.jvm" >"$image/conf/kvd.jvm"
 sed "s/@modules@/$modules/" "$base/src/image/conf/kvsh.jvm" >"$image/conf/kvsh.jvm"

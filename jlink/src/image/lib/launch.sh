@@ -188,6 +188,10 @@ launch() {
             -XX:+Use*GC) options="-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC $options" ;;
         esac
     done
+    # A process has the name of the file that was run. libexec has links to Java for this.
+    java=$home/libexec/${KVD_PROCESS_NAME-}
+    [ -f "$java" ] || java=$home/bin/java
+    unset KVD_PROCESS_NAME
     collector= sizes= max_ram=
     [ "$name" = kvsh ] || read_limit "$@"
     # In the order in which Java reads the options: the last one counts.
@@ -195,6 +199,6 @@ launch() {
     [ "$name" = kvsh ] || size_server ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} \
         $(options_in "$home/conf/kvd.jvm") $options ${_JAVA_OPTIONS-}
     # shellcheck disable=SC2086
-    exec "$home/bin/java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
+    exec "$java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
         ${cache:+"$cache"} $options $max_ram -m "$main" "$@"
 }

@@ -80,6 +80,19 @@ class EtcdCommandsIT {
         assertEquals("kvd", run("etcd", ContainerSpec.of("etcd").environment()).output());
     }
 
+    /// Java reads the name of its own process as that of the main class, which it does not find.
+    @ParameterizedTest
+    @CsvSource({"etcd, etcd", "etcdctl, etcdctl", "etcdutl version, etcdutl", "kvd, java"})
+    void giveTheirNamesToTheProcess(String line, String name, @TempDir Path real)
+            throws IOException {
+        String said = Command.script("""
+                cp -P "$1"/etcd* "$2" && ln -s "$3/bin/kvd" "$3/bin/kvsh" "$2"
+                export KVD_JVM_OPTS=@/proc/self/comm KVSH_JVM_OPTS=@/proc/self/comm
+                ! "$2"/$4 2>&1
+                """).succeed(bin, real, Image.BUILT.home(), line);
+        assertTrue(said.contains("main class " + name + "\n"), said);
+    }
+
     @Test
     void areNotInTheImageThatIsPackaged() {
         for (String name : List.of("etcd", "etcdctl", "etcdutl")) {
