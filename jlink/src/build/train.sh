@@ -26,13 +26,13 @@ c1=-XX:TieredStopAtLevel=1
 notice=$image/lib/for-tests.txt
 case $training in
     full)
-        writes=150 shell_writes=200 shell_compiler=
+        writes=150
         compiler="-XX:Tier4InvocationThreshold=500 -XX:Tier4MinInvocationThreshold=60
             -XX:Tier4CompileThreshold=1500"
         rm -f "$notice"
         ;;
     trial | classes)
-        writes=10 shell_writes=50 shell_compiler=$c1 compiler=$c1
+        writes=10 compiler=$c1
         echo "This image is for tests and has no JIT profiles. Run ./mvnw -DskipTests package." \
             >"$notice"
         ;;
@@ -125,21 +125,16 @@ keep() {
 # The shells use them with https endpoints.
 export ETCDCTL_CACERT="$keys/ca.pem" ETCDCTL_CERT="$keys/own.pem" ETCDCTL_KEY="$keys/own.key"
 
+# The shell's cache has no profiles, so each command is needed only once.
 commands() {
-    echo "lease grant 900"
-    i=0
-    while [ "$i" -lt "$shell_writes" ]; do
-        echo "put key$i value$i"
-        echo "get key$i"
-        i=$((i + 1))
-    done
+    printf 'lease grant 900\nput key1 value1\nput key2 value2\nget key1\n'
     printf 'get key --prefix --limit 50\nget key1 -w json\nget key1 -w fields\n'
     printf 'txn\nvalue("key1") = "value1"\n\nput t 1\nget t\ndel key2\n\nget t\n\n'
     printf 'member list\nmember list -w table\nendpoint status -w table\nendpoint health\n'
     printf 'status\nlog key1\nget key1 --endpoints %s\n' "$client"
-    printf 'endpoint hashkv\nlease list\ncompaction 50\ndefrag\nhelp\nexit\n'
+    printf 'endpoint hashkv\nlease list\ncompaction 2\ndefrag\nhelp\nexit\n'
 }
-commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true $shell_compiler" \
+commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true" \
     HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$secure" >"$work/shell.out" 2>&1
 # The shells below already use it.
 keep kvsh

@@ -58,6 +58,8 @@ public final class Main {
     }
 
     private static int run(String[] arguments) {
+        Map<String, String> defaults = SharedFlags.fromEnvironment(System.getenv());
+        Clients clients = new Clients(String.join(" ", arguments) + defaults);
         boolean terminal = StandardInput.isTerminal();
         OutputStream results = new StandardOutput(
                 new FileOutputStream(FileDescriptor.out), System.err, System::exit);
@@ -70,8 +72,7 @@ public final class Main {
         Kvsh.Streams streams = new Kvsh.Streams(Kvsh.Source.COMMAND_LINE,
                 new StandardInput(input, output.out()), output.out(), output.err(),
                 terminal ? text -> System.err.print(Shell.inPlace(text)) : Progress.NONE, () -> 0);
-        try (Connection connection = new Connection(Clients::connect)) {
-            Map<String, String> defaults = SharedFlags.fromEnvironment(System.getenv());
+        try (Connection connection = new Connection(clients::connect)) {
             Optional<CommandLine> named =
                     CommandTree.forArguments(connection, streams, defaults, arguments);
             CommandLine line =
