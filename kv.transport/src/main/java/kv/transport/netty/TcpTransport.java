@@ -137,7 +137,9 @@ public final class TcpTransport implements NettyTransport {
     @Override
     public List<SocketAddress> addresses(URI url, EventLoops loops) throws IOException {
         HostPort target = Url.of(url).address();
-        return resolver.addresses(target.host()).stream()
+        // Netty would dial the wildcard as that of IPv6, and miss a server on 127.0.0.1.
+        String name = target.host().equals("0.0.0.0") ? "127.0.0.1" : target.host();
+        return resolver.addresses(name).stream()
                 .<SocketAddress>map(host -> new InetSocketAddress(host, target.port())).toList();
     }
 

@@ -38,7 +38,8 @@ record Endpoint(Url url, NettyTransport transport) {
     }
 
     /// Parses `host:port`, an `http` or `https` URL, `unix://FILE` or `unix:FILE`, one of the
-    /// last two with `unixs`, or a URL of a transport plugin.
+    /// last two with `unixs`, or a URL of a transport plugin. As in etcd's client, an empty host is
+    /// this machine, and the user of a URL is ignored.
     ///
     /// @param certificates whether any certificate file is set; then TLS is also used without a
     ///     scheme, and with `unix`
@@ -46,13 +47,17 @@ record Endpoint(Url url, NettyTransport transport) {
     static Endpoint parse(String text, boolean certificates, Transports transports) {
         Url url = Url.parse(text.matches("unixs?:.*")
                 ? text.replaceFirst("^unix(s?):(//)?", certificates ? "unixs://" : "unix$1://")
-                : text.contains("://") ? text : (certificates ? "https://" : "http://") + text);
+                : text.contains("://") ? text : (certificates ? "https://" : "http://")
+                        + HostPort.parse(text).map(HostPort::toString).orElse(text));
+        if (url.isTcp()) {
+            url = Url.parse(url.text().replaceFirst("://([^/?#]*@)?", "://")
+                    .replaceFirst("://:", "://localhost:"));
+        }
         var endpoint = new Endpoint(url, transports.find(url.scheme()).orElseThrow(
                 () -> new IllegalArgumentException("only http, https, unix and unixs endpoints can"
                         + " be reached without a transport plugin: " + text)));
         endpoint.socket(); // refuses a URL without a file
-        if (url.isTcp() && (url.user().isPresent() || url.host().isEmpty()
-                || HostPort.parse(url.authority()).isEmpty())) {
+        if (url.isTcp() && HostPort.parse(url.authority()).isEmpty()) {
             throw new IllegalArgumentException("not an endpoint of the form host:port: " + text);
         }
         return endpoint;

@@ -19,6 +19,9 @@ class EndpointTest {
     @Test
     void readsTheFormsOfEtcdsClient() {
         assertEquals("a_b:1", parts("a_b:1", false));
+        assertEquals("localhost:1", parts(":1", false));
+        assertEquals("a:1", parts("http://u:p@a:1", false));
+        assertEquals("10.0.0.1:1", parts("[10.0.0.1]:1", false));
         assertEquals("a_b:1 TLS", parts("a_b:1", true));
         assertEquals("[fe80::1]:1", parts("http://[fe80::1%25lo]:1", true));
         assertEquals("/run/kvd.sock kvd.sock", parts("unix:///run/kvd.sock", false));
@@ -28,7 +31,7 @@ class EndpointTest {
 
     @Test
     void refusesOtherForms() {
-        Stream.of("a", "a:70000", "ftp://a:1", "http://u@a:1", "unix://", ":1", "a:1,unix://s")
+        Stream.of("a", "a:70000", "ftp://a:1", "http://u@a", "unix://", ":", "a:1,unix://s")
                 .forEach(text -> assertThrows(IllegalArgumentException.class,
                         () -> Endpoint.all(List.of(text.split(",")), false, Transports.SOCKETS),
                         text));
