@@ -649,6 +649,7 @@
                   <kvd.lives>20</kvd.lives>
                   <kvd.rounds>26</kvd.rounds>
                   <kvd.moves>6</kvd.moves>
+                  <kvd.troubles>.*</kvd.troubles>
                   <kvd.drill.seeds>3</kvd.drill.seeds>
                   <kvd.memory.clients>300</kvd.memory.clients>
                   <kvd.memory.methods>.</kvd.memory.methods>

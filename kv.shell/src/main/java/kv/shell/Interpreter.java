@@ -14,6 +14,7 @@ import kv.shell.line.TypedBytes;
 import kv.shell.session.Confirmation;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
+import kv.shell.session.Termination;
 import picocli.CommandLine;
 
 /// Runs command lines. `;` separates commands, and `&` runs the command before it in the
@@ -51,9 +52,9 @@ final class Interpreter {
         this.jobs = jobs;
     }
 
-    /// Whether a line has ended the shell.
+    /// Whether a line or a signal has ended the shell.
     boolean left() {
-        return left;
+        return left || Termination.requested();
     }
 
     /// Whether the commands that were written after the last one must not run: the user has pressed
@@ -77,7 +78,7 @@ final class Interpreter {
                 int last = runGuarded(command);
                 code = code == 0 ? last : code;
                 start = command.end();
-            } while (start < line.length() && !left && !abandoned() && !(failFast && code != 0));
+            } while (start < line.length() && !left() && !abandoned() && !(failFast && code != 0));
             return code;
         } catch (IllegalArgumentException e) {
             abandoned = true;

@@ -15,6 +15,7 @@ import kv.api.text.TerminalText;
 import kv.shell.command.Kvsh;
 import kv.shell.session.Connection;
 import kv.shell.session.Interrupt;
+import kv.shell.session.Termination;
 import kv.shell.session.UserInput;
 import picocli.CommandLine;
 
@@ -132,6 +133,10 @@ final class Jobs implements AutoCloseable {
     public void close() {
         List<Job> all = List.copyOf(running.values());
         all.forEach(job -> job.connection().cancel());
+        if (Termination.waitsForProgram()) {
+            printer.accept("The shell ends after the program that runs under a lock.");
+            Termination.awaitPrograms();
+        }
         CompletableFuture.allOf(all.stream().map(Job::end).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, RELEASE_MS, TimeUnit.MILLISECONDS).join();
     }

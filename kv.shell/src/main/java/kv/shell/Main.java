@@ -24,6 +24,7 @@ import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Progress;
+import kv.shell.session.Termination;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -47,8 +48,10 @@ public final class Main {
         // commands.
         LogManager.getLogManager().reset();
         Logger.getLogger("").setLevel(Level.OFF);
-        System.exit(ProgramArguments.exact(List.of(arguments), ProgramArguments.OF_PROCESS)
-                .map(exact -> run(Interpreter.arguments(exact))).orElseGet(Main::refuseBytes));
+        Termination.ownProcess(System::exit);
+        int code = ProgramArguments.exact(List.of(arguments), ProgramArguments.OF_PROCESS)
+                .map(exact -> run(Interpreter.arguments(exact))).orElseGet(Main::refuseBytes);
+        System.exit(Termination.exitCode(code));
     }
 
     private static int refuseBytes() {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,30 +17,34 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.ResponseOp;
+import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.pb.v3lockpb.LockResponse;
 import kv.api.service.AuthService;
 import kv.api.service.ClientCall;
 import kv.api.service.ElectionService;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
-import kv.api.service.LockService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
 import kv.shell.session.Connection;
 import kv.shell.session.Login;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JobsTest {
@@ -47,9 +53,10 @@ class JobsTest {
             "range", RangeResponse.newBuilder().setCount(1).addKvs(KeyValue.newBuilder()
                     .setKey(ByteString.copyFromUtf8("held"))).build(),
             "deleteRange", DeleteRangeResponse.getDefaultInstance(),
-            "leaseGrant", LeaseGrantResponse.newBuilder().setID(7).setTTL(600).build(),
+            "leaseGrant", LeaseGrantResponse.newBuilder().setID(7).setTTL(1).build(),
             "leaseRevoke", LeaseRevokeResponse.getDefaultInstance(),
-            "lock", LockResponse.getDefaultInstance(),
+            "txn", TxnResponse.newBuilder().setSucceeded(true)
+                    .addResponses(ResponseOp.getDefaultInstance()).build(),
             "authenticate", AuthenticateResponse.newBuilder().setToken("t").build());
 
     private final List<String> methods = new CopyOnWriteArrayList<>();
@@ -58,6 +65,7 @@ class JobsTest {
     private final Connection connection = new Connection(options -> new Answers());
     private final Jobs jobs = new Jobs(this::print, new Session(connection, Map.of()));
     private final CountDownLatch firstEnd = new CountDownLatch(1);
+    private final Semaphore renewals = new Semaphore(0);
 
     private void print(String line) {
         printed.add(line);
@@ -104,6 +112,26 @@ class JobsTest {
     }
 
     @Test
+    void keepsTheLockAndTheShellUntilTheProgramHasEnded(@TempDir Path folder) throws Exception {
+        Path running = Files.createFile(folder.resolve("running"));
+        jobs.start(List.of("lock", "a", "--", "sh", "-c",
+                "while [ -e \"$0\" ]; do sleep 0.1; done", running.toString()));
+        while (ProcessHandle.current().children().findAny().isEmpty()) {
+            renewals.acquire();
+        }
+        Thread end = Thread.ofPlatform().daemon().start(jobs::close);
+        awaitLine("The shell ends after the program");
+        renewals.drainPermits();
+        renewals.acquire(4);
+        assertTrue(end.isAlive());
+        assertFalse(methods.contains("leaseRevoke"), methods.toString());
+        Files.delete(running);
+        awaitLine("[1] ended: ");
+        assertTrue(methods.contains("leaseRevoke"), methods.toString());
+        end.join();
+    }
+
+    @Test
     void endsAnObserverWithoutAnError() throws InterruptedException {
         jobs.start(List.of("elect", "-l", "e"));
         awaitLine("observing");
@@ -118,7 +146,6 @@ class JobsTest {
         public Services services() {
             return Services.none().with(KvService.class, service(KvService.class))
                     .with(LeaseService.class, service(LeaseService.class))
-                    .with(LockService.class, service(LockService.class))
                     .with(ElectionService.class, service(ElectionService.class))
                     .with(AuthService.class, service(AuthService.class));
         }
@@ -128,6 +155,9 @@ class JobsTest {
             return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
                     (proxy, method, arguments) -> {
                         methods.add(method.getName());
+                        if (method.getName().equals("leaseKeepAlive")) {
+                            return renew((ReplyStream<MessageLite>) arguments[1]);
+                        }
                         requests.add((MessageLite) arguments[1]);
                         if (method.getName().equals("observe")) {
                             observe((ClientCall) arguments[0], (ReplyStream<?>) arguments[2]);
@@ -136,6 +166,14 @@ class JobsTest {
                         ((Reply<MessageLite>) arguments[2]).complete(ANSWERS.get(method.getName()));
                         return null;
                     }));
+        }
+
+        private Object renew(ReplyStream<MessageLite> answers) {
+            answers.next(LeaseKeepAliveResponse.newBuilder().setTTL(1).build());
+            answers.complete();
+            renewals.release();
+            return Proxy.newProxyInstance(RequestSink.class.getClassLoader(),
+                    new Class<?>[] {RequestSink.class}, (_, _, _) -> null);
         }
 
         private void observe(ClientCall call, ReplyStream<?> leaders) {

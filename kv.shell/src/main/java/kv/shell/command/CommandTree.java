@@ -36,6 +36,7 @@ import kv.shell.flags.SharedHelp;
 import kv.shell.flags.TextArguments;
 import kv.shell.render.Advice;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.CommandTimeout;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Place;
@@ -156,6 +157,8 @@ public final class CommandTree {
         line.setColorScheme(Help.defaultColorScheme(Ansi.OFF));
         line.setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8));
         line.registerConverter(Duration.class, CommandTree::duration);
+        line.registerConverter(
+                CommandTimeout.class, text -> new CommandTimeout(duration(text), true));
         line.setDefaultValueProvider(defaults(defaults));
         line.setParameterExceptionHandler((failure, arguments) -> refuse(failure, streams));
         line.setExecutionExceptionHandler((failure, at, parsed) -> explain(failure, kvsh));

@@ -87,21 +87,27 @@ final class EndpointCommand {
         try {
             kvsh.connection().<KvService, RangeResponse>callAt(endpoint, KvService.class,
                     (service, call, reply) -> service.range(call, request, reply));
-            long tookNs = System.nanoTime() - start;
-            String alarms = alarms(endpoint);
-            return new Health(endpoint, alarms.isEmpty(), tookNs, alarms);
         } catch (KvException e) {
-            boolean alive = e.status() == StatusCode.PERMISSION_DENIED;
-            return new Health(
-                    endpoint, alive, System.nanoTime() - start, alive ? "" : e.getMessage());
+            // A member needs its quorum also to refuse a read.
+            if (e.status() != StatusCode.PERMISSION_DENIED) {
+                return new Health(endpoint, false, System.nanoTime() - start, e.getMessage());
+            }
         }
+        long tookNs = System.nanoTime() - start;
+        String alarms = alarms(endpoint);
+        return new Health(endpoint, alarms.isEmpty(), tookNs, alarms);
     }
 
-    /// Names the active alarms in etcdctl's words; empty if there are none.
+    /// Names the active alarms in etcdctl's words; empty if there are certainly none.
     private String alarms(String endpoint) {
-        AlarmResponse active = kvsh.connection().callAt(endpoint, MaintenanceService.class,
-                (service, call, reply) ->
-                        service.alarm(call, AlarmRequest.getDefaultInstance(), reply));
+        AlarmResponse active;
+        try {
+            active = kvsh.connection().callAt(endpoint, MaintenanceService.class,
+                    (service, call, reply) ->
+                            service.alarm(call, AlarmRequest.getDefaultInstance(), reply));
+        } catch (KvException e) {
+            return "Unable to fetch the alarm list: " + e.getMessage();
+        }
         return active.getAlarmsCount() == 0 ? "" : active.getAlarmsList().stream()
                 .map(alarm -> alarm.getAlarm() + " ")
                 .collect(Collectors.joining("", "Active Alarm(s): ", ""));

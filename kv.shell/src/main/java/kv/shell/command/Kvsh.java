@@ -21,6 +21,7 @@ import kv.shell.flags.EndpointOptions;
 import kv.shell.render.Format;
 import kv.shell.render.Formats;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.CommandTimeout;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Login;
@@ -243,9 +244,8 @@ public final class Kvsh implements Invocation {
         private Duration dial = Duration.ZERO;
 
         @Option(names = "--command-timeout", scope = ScopeType.INHERIT, paramLabel = "TIME",
-                defaultValue = "5s",
-                description = "timeout of a command (default: ${DEFAULT-VALUE})")
-        private Duration command = Duration.ZERO;
+                description = "timeout of a command (default: 5s, and none for a snapshot)")
+        private CommandTimeout command = CommandTimeout.DEFAULT;
 
         @Option(names = "--keepalive-time", scope = ScopeType.INHERIT, paramLabel = "TIME",
                 defaultValue = "2s", description = "time between pings (default: ${DEFAULT-VALUE})")

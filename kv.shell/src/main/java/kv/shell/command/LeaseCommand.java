@@ -106,8 +106,12 @@ final class LeaseCommand {
     int keepAlive(@Parameters(arity = "0..*", paramLabel = "LEASE") List<String> arguments,
             @Option(names = "--once", description = "renew only once") boolean once) {
         long id = id(arguments, "lease keep-alive command needs lease ID as argument");
-        if (new LeaseRenewal(kvsh, id).keep(once)) {
-            return 0;
+        try {
+            if (new LeaseRenewal(kvsh, id).keep(once)) {
+                return 0;
+            }
+        } catch (KvException e) {
+            throw once ? new CommandFailure(ExitCode.BAD_CONNECTION, e.getMessage(), e) : e;
         }
         if (once) {
             throw new CommandFailure(

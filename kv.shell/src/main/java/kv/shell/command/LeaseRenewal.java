@@ -1,27 +1,22 @@
 package kv.shell.command;
 
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
-import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.shell.render.Format;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.KeepAlive;
+import kv.shell.session.Outage;
 
 /// Renews a lease whenever a third of its TTL has passed, like etcd's client, and prints each
 /// response. After the first one, it survives the loss of the server. An instance renews one lease.
 final class LeaseRenewal {
 
     private static final int SHARE = 3;
-    private static final long RETRY_MS = 500;
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final Set<StatusCode> PASSING = Set.of(StatusCode.UNAVAILABLE,
-            StatusCode.INTERNAL, StatusCode.DEADLINE_EXCEEDED, StatusCode.UNAUTHENTICATED);
 
     private final Kvsh kvsh;
     private final Format format;
@@ -53,24 +48,20 @@ final class LeaseRenewal {
                 pauseMs = ttl.toMillis() / SHARE;
             } catch (KvException | CommandFailure failure) {
                 failingMs += pauseMs;
-                if (!mayPass(failure) || failingMs > ttl.toMillis()) {
+                if (!Outage.passes(connection, failure) || failingMs > ttl.toMillis()) {
                     throw failure;
                 }
                 connection.forgetToken();
-                pauseMs = RETRY_MS;
+                pauseMs = Outage.RETRY_MS;
             }
         }
         return ttl.isPositive();
     }
 
-    private boolean mayPass(RuntimeException failure) {
-        return failure instanceof KvException refusal ? PASSING.contains(refusal.status())
-                : connection.login().isPresent();
-    }
-
     /// Returns the new TTL, which is not positive if the lease has expired.
     private Duration renew() {
-        LeaseKeepAliveResponse answer = KeepAlive.once(connection, request, LIMIT);
+        LeaseKeepAliveResponse answer =
+                KeepAlive.once(connection, request, connection.timeout().limit());
         if (answer.getTTL() > 0) {
             format.keptAlive(answer);
             kvsh.out().flush();

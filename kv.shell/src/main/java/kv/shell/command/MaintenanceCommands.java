@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmRequest.AlarmAction;
@@ -208,10 +209,13 @@ final class MaintenanceCommands {
             String version;
             try (Progress progress = kvsh.progress()) {
                 version = SnapshotFile.save(kvsh.connection().service(MaintenanceService.class),
-                        kvsh.connection().open(), target,
+                        kvsh.connection().openLong(), target,
                         (bytes, total) -> progress.show("snapshot", bytes, total));
             } catch (SnapshotFile.NotSaved e) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, e.getMessage());
+            } catch (KvException e) {
+                throw e.status() != StatusCode.DEADLINE_EXCEEDED ? e
+                        : new CommandFailure(ExitCode.INTERRUPTED, e.getMessage(), e);
             }
             kvsh.streams().out().println("Snapshot saved at " + target);
             if (!version.isEmpty()) {

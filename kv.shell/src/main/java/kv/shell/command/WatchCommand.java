@@ -196,7 +196,7 @@ final class WatchCommand implements Callable<Integer> {
             kvsh.streams().out().flush();
             List<String> command = commands.get((int) answer.getWatchId() - 1);
             if (!command.isEmpty()) {
-                answer.getEventsList().forEach(event -> run(command, answer, event));
+                answer.getEventsList().forEach(event -> run(command, event));
             }
         }
 
@@ -224,10 +224,11 @@ final class WatchCommand implements Callable<Integer> {
             }
         }
 
-        private void run(List<String> command, WatchResponse answer, Event event) {
+        private void run(List<String> command, Event event) {
             ProcessBuilder process = UserProgram.of(command).inheritIO();
+            // Not the revision of the header: a response may have events of several.
             process.environment().putAll(Map.of(
-                    "ETCD_WATCH_REVISION", Long.toString(answer.getHeader().getRevision()),
+                    "ETCD_WATCH_REVISION", Long.toString(event.getKv().getModRevision()),
                     "ETCD_WATCH_EVENT_TYPE", GoText.quoted(event.getType().name()),
                     "ETCD_WATCH_KEY", GoText.quoted(event.getKv().getKey()),
                     "ETCD_WATCH_VALUE", GoText.quoted(event.getKv().getValue())));

@@ -11,6 +11,7 @@ public final class CommandFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ExitCode code;
+    private final boolean outage;
 
     /// @param message the text for the user; empty if it was already printed
     public CommandFailure(ExitCode code, String message) {
@@ -19,8 +20,22 @@ public final class CommandFailure extends RuntimeException {
 
     /// @param cause the error of a call, which the state of the cluster may explain
     public CommandFailure(ExitCode code, String message, KvException cause) {
+        this(code, message, cause, false);
+    }
+
+    private CommandFailure(ExitCode code, String message, KvException cause, boolean outage) {
         super(message, cause, false, false);
         this.code = code;
+        this.outage = outage;
+    }
+
+    /// Returns the same failure as one of an [Outage]: no server has served the call.
+    CommandFailure asOutage() {
+        return new CommandFailure(code, getMessage(), (KvException) getCause(), true);
+    }
+
+    boolean isOutage() {
+        return outage;
     }
 
     /// The exit code of the process.

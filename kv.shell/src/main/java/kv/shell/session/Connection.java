@@ -67,7 +67,7 @@ public final class Connection implements AutoCloseable {
     private String token = "";
     /// A token that the user has got elsewhere. If it is not empty, there is no login.
     private volatile String givenToken = "";
-    private Duration commandTimeout = Duration.ofSeconds(5);
+    private volatile CommandTimeout timeout = CommandTimeout.DEFAULT;
 
     /// @param connect opens a session with a cluster
     public Connection(Function<ClientOptions, ClientSession> connect) {
@@ -108,12 +108,22 @@ public final class Connection implements AutoCloseable {
     }
 
     /// Sets the endpoints for the next call. Closes a session to other endpoints.
-    public synchronized void target(ClientOptions target, Duration timeout) {
+    public synchronized void target(ClientOptions target, CommandTimeout limit) {
         if (!target.equals(options)) {
             close();
             options = target;
         }
-        commandTimeout = timeout;
+        timeout = limit;
+    }
+
+    /// As [#target(ClientOptions, CommandTimeout)], with a limit that long calls do not have.
+    public void target(ClientOptions target, Duration limit) {
+        target(target, new CommandTimeout(limit, false));
+    }
+
+    /// The time limit of the current command's calls.
+    public CommandTimeout timeout() {
+        return timeout;
     }
 
     /// Sets the user for the next call; empty to call without a user.
@@ -144,7 +154,7 @@ public final class Connection implements AutoCloseable {
         Connection other = new Connection(connect);
         other.target(new ClientOptions(List.of(endpoint), options.dialTimeout(),
                 options.keepAliveTime(), options.keepAliveTimeout(), options.maxReceiveBytes(),
-                certificates), commandTimeout);
+                certificates), timeout);
         other.logInAs(user);
         return other;
     }
@@ -236,15 +246,14 @@ public final class Connection implements AutoCloseable {
 
     /// Runs reads of `kv.client`. They begin again if the token has expired.
     ///
-    /// @param limited whether each call has the time limit of commands
+    /// @param limited false if the calls are [long ones][CommandTimeout#longCall()]
     /// @throws KvException if the server refuses
     public <T> T read(boolean limited, Function<Caller, T> reads) {
         Supplier<ClientCall> context = () -> {
             if (interrupted) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, "canceled");
             }
-            ClientCall call =
-                    signed(limited ? ClientCall.within(commandTimeout) : ClientCall.unlimited());
+            ClientCall call = signed(limited ? timeout.call() : timeout.longCall());
             running.set(call);
             return call;
         };
@@ -258,7 +267,7 @@ public final class Connection implements AutoCloseable {
     /// The keys that the user may read; empty if that is unknown. From any thread.
     public List<KeyRange> readable() {
         return login().map(user -> new AccessReader(new Caller(session().services(),
-                () -> signed(ClientCall.within(commandTimeout)))).readable(user.user()))
+                () -> signed(timeout.call()))).readable(user.user()))
                 .orElse(List.of());
     }
 
@@ -291,7 +300,7 @@ public final class Connection implements AutoCloseable {
         try {
             return Optional.of(open());
         } catch (CommandFailure failure) {
-            if (login.isEmpty()) {
+            if (!failure.isOutage()) {
                 throw failure;
             }
             return Optional.empty();
@@ -315,11 +324,24 @@ public final class Connection implements AutoCloseable {
         return session().servicesOf(endpoint);
     }
 
-    /// Creates the context of a call without a timeout. [#cancel()] cancels it.
+    /// Creates the context of a stream that runs until Ctrl-C. [#cancel()] cancels it.
     public ClientCall open() {
+        ClientCall call = open(ClientCall.unlimited());
+        if (interrupted) {
+            call.cancel(); // Ctrl-C has come between two calls
+        }
+        return call;
+    }
+
+    /// Creates the context of a [long call][CommandTimeout#longCall()]. [#cancel()] cancels it.
+    public ClientCall openLong() {
+        return open(timeout.longCall());
+    }
+
+    private ClientCall open(ClientCall unsigned) {
         // The token may have expired, and a stream cannot be repeated like other calls.
         forgetToken();
-        ClientCall call = signed(ClientCall.unlimited());
+        ClientCall call = signed(unsigned);
         running.set(call);
         return call;
     }
@@ -344,7 +366,7 @@ public final class Connection implements AutoCloseable {
         AwaitedReply<AuthenticateResponse> reply = new AwaitedReply<>();
         try {
             offered(session().services(), AuthService.class).authenticate(
-                    ClientCall.within(commandTimeout), AuthenticateRequest.newBuilder()
+                    timeout.call(), AuthenticateRequest.newBuilder()
                             .setName(user.user()).setPassword(user.password()).build(), reply);
             return reply.await().getToken();
         } catch (KvException refusal) {
@@ -355,12 +377,14 @@ public final class Connection implements AutoCloseable {
                 throw LOST.matcher(refusal.getMessage()).find()
                         ? new CommandFailure(ExitCode.ERROR, "the connection was lost during the"
                                 + " login (" + refusal.getMessage() + "): try again", refusal)
+                                .asOutage()
                         : nobodyThere(refusal);
             }
             if (refusal.status() == StatusCode.UNAVAILABLE
                     || refusal.status() == StatusCode.DEADLINE_EXCEEDED
                     || refusal.status() == StatusCode.RESOURCE_EXHAUSTED) {
-                throw new CommandFailure(ExitCode.BAD_CONNECTION, refusal.getMessage(), refusal);
+                throw new CommandFailure(ExitCode.BAD_CONNECTION, refusal.getMessage(), refusal)
+                        .asOutage();
             }
             login = Optional.empty();
             throw new CommandFailure(ExitCode.BAD_CONNECTION,
@@ -400,7 +424,7 @@ public final class Connection implements AutoCloseable {
 
     private <S, M extends MessageLite> M awaitOnce(
             Services services, Class<S> type, Method<S, M> method) {
-        ClientCall call = signed(ClientCall.within(commandTimeout));
+        ClientCall call = signed(timeout.call());
         AwaitedReply<M> reply = new AwaitedReply<>();
         running.set(call);
         try {
@@ -427,7 +451,7 @@ public final class Connection implements AutoCloseable {
         return new CommandFailure(ExitCode.ERROR, "the connection was lost during the call ("
                 + failure.getMessage() + "). If it was a change, it may have been made: check"
                 + " that before you repeat it. If this happens every time, the server may expect"
-                + " TLS: use https://", failure);
+                + " TLS: use https://", failure).asOutage();
     }
 
     private CommandFailure nobodyThere(KvException failure) {
@@ -435,7 +459,8 @@ public final class Connection implements AutoCloseable {
                 failure.getMessage().startsWith("lookup ") ? " (" + failure.getMessage() + ")" : "";
         return new CommandFailure(ExitCode.ERROR, "no server responds at "
                 + String.join(", ", options.endpoints()) + lookUp
-                + ": start one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS");
+                + ": start one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS")
+                .asOutage();
     }
 
     private static <S> S offered(Services services, Class<S> type) {

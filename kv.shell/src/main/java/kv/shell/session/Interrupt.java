@@ -5,27 +5,49 @@ import org.jline.utils.Signals;
 
 /// Handles Ctrl-C for a command that has to clean up before it ends. Without this handler, Ctrl-C
 /// ends the process; in the interactive shell it only cancels the running call. For a command in
-/// the background, `kill` has the same effect as Ctrl-C.
+/// the background, `kill` has the same effect as Ctrl-C. So has a [Termination] for all commands.
 public final class Interrupt implements AutoCloseable {
 
     private final AtomicBoolean pressed = new AtomicBoolean();
+    private final Connection connection;
+    private final Runnable action;
+    private final boolean holder;
     private final Runnable end;
 
     /// @param connection the connection of the command
     /// @param action runs when the user presses Ctrl-C, on the thread of the signal handler
     public Interrupt(Connection connection, Runnable action) {
-        Runnable press = () -> {
-            pressed.set(true);
-            connection.interrupted(true);
-            action.run();
-        };
+        this(connection, action, false);
+    }
+
+    private Interrupt(Connection connection, Runnable action, boolean holder) {
+        this.connection = connection;
+        this.action = action;
+        this.holder = holder;
         if (connection.background()) {
-            connection.onCancel(press);
+            connection.onCancel(this::press);
             end = () -> connection.onCancel(null);
         } else {
-            Object before = Signals.register("INT", press);
+            Object before = Signals.register("INT", this::press);
             end = () -> Signals.unregister("INT", before);
         }
+        Termination.add(this);
+    }
+
+    /// Creates the handler of `lock` or `elect`. As in etcdctl, SIGTERM is a regular way to end
+    /// them, so it does not change their exit code.
+    public static Interrupt ofHolder(Connection connection, Runnable action) {
+        return new Interrupt(connection, action, true);
+    }
+
+    void press() {
+        pressed.set(true);
+        connection.interrupted(true);
+        action.run();
+    }
+
+    boolean endsAtSigterm() {
+        return holder && !connection.background();
     }
 
     /// Whether the user has pressed Ctrl-C.
@@ -35,6 +57,7 @@ public final class Interrupt implements AutoCloseable {
 
     @Override
     public void close() {
+        Termination.remove(this);
         end.run();
     }
 }

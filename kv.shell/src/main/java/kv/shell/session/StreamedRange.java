@@ -19,7 +19,7 @@ public final class StreamedRange {
     public static List<RangeResponse> call(Connection connection, RangeRequest request) {
         List<RangeResponse> parts = new ArrayList<>();
         KvService service = connection.service(KvService.class);
-        ClientCall call = connection.open();
+        ClientCall call = connection.openLong();
         AwaitedStream<RangeStreamResponse> stream = new AwaitedStream<>(
                 part -> parts.add(part.getRangeResponse()));
         service.rangeStream(call, request, stream);

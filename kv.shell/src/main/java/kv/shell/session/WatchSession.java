@@ -98,6 +98,11 @@ public final class WatchSession implements AutoCloseable {
         }
     }
 
+    /// Ends [#await()], from any thread.
+    public void end() {
+        end.complete(null);
+    }
+
     private void take(WatchResponse answer) {
         remember(answer);
         if (answer.getCanceled()) {
@@ -126,9 +131,8 @@ public final class WatchSession implements AutoCloseable {
 
     /// Whether to reconnect after an error. Before the first success this is false, so that a wrong
     /// endpoint is reported immediately.
-    private synchronized boolean resumesAfter(StatusCode status) {
-        return served && !call.cancelled() && !end.isDone()
-                && (status == StatusCode.UNAVAILABLE || status == StatusCode.INTERNAL);
+    private synchronized boolean resumesAfter(KvException failure) {
+        return served && !call.cancelled() && !end.isDone() && Outage.passes(connection, failure);
     }
 
     private synchronized void resumeLater() {
@@ -192,7 +196,7 @@ public final class WatchSession implements AutoCloseable {
 
         @Override
         public void fail(KvException refusal) {
-            if (resumesAfter(refusal.status())) {
+            if (resumesAfter(refusal)) {
                 resumeLater();
             } else if (refusal.status() == StatusCode.CANCELED) {
                 end.complete(null);

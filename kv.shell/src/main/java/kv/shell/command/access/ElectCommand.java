@@ -3,23 +3,22 @@ package kv.shell.command.access;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.api.pb.v3electionpb.CampaignRequest;
-import kv.api.pb.v3electionpb.CampaignResponse;
+import kv.api.pb.mvccpb.KeyValue;
 import kv.api.pb.v3electionpb.LeaderRequest;
 import kv.api.pb.v3electionpb.LeaderResponse;
-import kv.api.service.AwaitedReply;
 import kv.api.service.ElectionService;
-import kv.api.service.KvService;
 import kv.client.call.AwaitedStream;
 import kv.shell.line.TypedBytes;
 import kv.shell.render.Format;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
+import kv.shell.session.Outage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Parameters;
 public final class ElectCommand implements Callable<Integer> {
 
     private static final int TTL = 60;
+    private static final String EXPIRED = "elect: session expired";
 
     private final Invocation kvsh;
 
@@ -70,29 +70,32 @@ public final class ElectCommand implements Callable<Integer> {
     }
 
     private void lead(Connection connection, ByteString name, LeaseSession lease) {
-        AwaitedReply<CampaignResponse> reply = new AwaitedReply<>();
-        connection.service(ElectionService.class).campaign(connection.open(),
-                CampaignRequest.newBuilder().setName(name).setLease(lease.id())
-                        .setValue(TypedBytes.of(arguments.getLast())).build(), reply);
-        ByteString key = reply.await().getLeader().getKey();
-        kvsh.format().range(connection.call(KvService.class,
-                (service, call, answer) -> service.range(
-                        call, RangeRequest.newBuilder().setKey(key).build(), answer)));
+        var queue = new KeyQueue(connection, name, lease.id());
+        queue.awaitTurn(TypedBytes.of(arguments.getLast()), EXPIRED);
+        kvsh.format().range(queue.read());
         kvsh.out().flush();
-        lease.awaitInterrupt("elect: session expired");
+        lease.awaitInterrupt(EXPIRED);
     }
 
     private void follow(Connection connection, ByteString name, LeaseSession lease) {
         Format format = kvsh.format();
-        AwaitedStream<LeaderResponse> leaders = new AwaitedStream<>(leader -> {
-            format.range(RangeResponse.newBuilder()
-                    .setHeader(leader.getHeader()).addKvs(leader.getKv()).build());
-            kvsh.out().flush();
-        });
-        connection.service(ElectionService.class).observe(connection.open(),
-                LeaderRequest.newBuilder().setName(name).build(), leaders);
+        AtomicReference<KeyValue> last = new AtomicReference<>();
+        Consumer<LeaderResponse> printer = leader -> {
+            // Each new stream begins with the current leader.
+            if (!leader.getKv().equals(last.getAndSet(leader.getKv()))) {
+                format.range(RangeResponse.newBuilder()
+                        .setHeader(leader.getHeader()).addKvs(leader.getKv()).build());
+                kvsh.out().flush();
+            }
+        };
         try {
-            leaders.await();
+            Outage.outlast(connection, () -> {
+                AwaitedStream<LeaderResponse> leaders = new AwaitedStream<>(printer);
+                connection.service(ElectionService.class).observe(connection.open(),
+                        LeaderRequest.newBuilder().setName(name).build(), leaders);
+                leaders.await();
+                return null;
+            });
         } catch (KvException refusal) {
             if (refusal.status() != StatusCode.CANCELED) {
                 throw refusal;

@@ -16,12 +16,13 @@ import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Interrupt;
 import kv.shell.session.KeepAlive;
+import kv.shell.session.Outage;
 
 /// The lease of a running `lock` or `elect` command: renewed until the command ends, then revoked.
 /// Also handles Ctrl-C, so that the command can release its key before it ends.
 ///
-/// Used by the command's thread. Renewals run one after the other on a background thread. A failed
-/// renewal is retried until the TTL has passed.
+/// Used by the command's thread. Renewals run one after the other on a background thread. They go
+/// on after Ctrl-C and during an outage, because a program may still run under the lock.
 final class LeaseSession implements AutoCloseable {
 
     private static final int SHARE = 3;
@@ -34,6 +35,8 @@ final class LeaseSession implements AutoCloseable {
     private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     private final Interrupt interrupt;
     private volatile long renewedNs = System.nanoTime();
+    /// Whether the command has ended.
+    private volatile boolean over;
 
     LeaseSession(Connection connection, long ttlSeconds) {
         this.connection = connection;
@@ -42,46 +45,43 @@ final class LeaseSession implements AutoCloseable {
                         call, LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build(), reply));
         id = granted.getID();
         ttl = Duration.ofSeconds(granted.getTTL());
-        interrupt = new Interrupt(connection, this::interrupt);
-        renewLater();
+        interrupt = Interrupt.ofHolder(connection, this::interrupt);
+        renewAfter(ttl.toMillis() / SHARE);
     }
 
     long id() {
         return id;
     }
 
-    /// Cancels first: as soon as `interrupted` is complete, the command revokes the lease, and that
-    /// call must not be cancelled.
     private void interrupt() {
         connection.cancel();
         interrupted.complete(true);
     }
 
-    private void renewLater() {
-        CompletableFuture.delayedExecutor(ttl.toNanos() / SHARE, TimeUnit.NANOSECONDS)
-                .execute(this::renew);
+    private void renewAfter(long pauseMs) {
+        CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS).execute(this::renew);
     }
 
     private void renew() {
-        if (interrupted.isDone()) {
+        if (over) {
             return;
         }
         try {
             renewed(KeepAlive.once(connection,
                     LeaseKeepAliveRequest.newBuilder().setID(id).build(), ttl.dividedBy(SHARE)));
         } catch (KvException | CommandFailure failed) {
-            // The renewal is repeated until the TTL has passed. The token may have expired.
-            connection.forgetToken();
+            connection.forgetToken(); // it may have expired
+            if (System.nanoTime() - renewedNs >= ttl.toNanos()) {
+                interrupted.complete(false);
+            }
+            renewAfter(Outage.RETRY_MS);
         }
-        if (System.nanoTime() - renewedNs >= ttl.toNanos()) {
-            interrupted.complete(false);
-        }
-        renewLater();
     }
 
     private void renewed(LeaseKeepAliveResponse answer) {
         if (answer.getTTL() > 0) {
             renewedNs = System.nanoTime();
+            renewAfter(ttl.toMillis() / SHARE);
         } else {
             interrupted.complete(false);
         }
@@ -101,14 +101,14 @@ final class LeaseSession implements AutoCloseable {
         }
     }
 
-    /// Revokes the lease, which deletes its keys.
+    /// Revokes the lease, which deletes its keys. A signal does not cancel that: one that is sent
+    /// to the whole group of processes may end the program before it arrives here.
     @Override
     public void close() {
-        interrupt.close();
-        interrupted.complete(false);
-        try {
-            connection.<LeaseService, LeaseRevokeResponse>call(LeaseService.class,
-                    (service, call, reply) -> service.leaseRevoke(
+        over = true;
+        try (interrupt) {
+            connection.<LeaseService, LeaseRevokeResponse>callAside(LeaseService.class,
+                    connection.timeout().limit(), (service, call, reply) -> service.leaseRevoke(
                             call, LeaseRevokeRequest.newBuilder().setID(id).build(), reply));
         } catch (KvException | CommandFailure gone) {
             // The lease expires by itself.

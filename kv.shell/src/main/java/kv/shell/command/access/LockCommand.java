@@ -1,19 +1,16 @@
 package kv.shell.command.access;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.api.pb.v3lockpb.LockRequest;
-import kv.api.pb.v3lockpb.LockResponse;
-import kv.api.service.AwaitedReply;
-import kv.api.service.KvService;
-import kv.api.service.LockService;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
+import kv.shell.session.Outage;
+import kv.shell.session.Termination;
 import kv.shell.session.UserProgram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,17 +46,12 @@ public final class LockCommand implements Callable<Integer> {
         }
         Connection connection = kvsh.connection();
         try (LeaseSession lease = new LeaseSession(connection, ttl > 0 ? ttl : DEFAULT_TTL)) {
-            AwaitedReply<LockResponse> reply = new AwaitedReply<>();
-            connection.service(LockService.class).lock(connection.open(), LockRequest.newBuilder()
-                    .setName(TypedBytes.of(arguments.getFirst()))
-                    .setLease(lease.id()).build(), reply);
-            LockResponse lock = reply.await();
+            var queue = new KeyQueue(connection, TypedBytes.of(arguments.getFirst()), lease.id());
+            long revision = queue.awaitTurn(ByteString.EMPTY, "mutex: session is expired");
             if (arguments.size() > 1) {
-                return run(lock);
+                return Termination.notBefore(() -> run(lease, queue.key(), revision));
             }
-            RangeResponse held = connection.call(KvService.class,
-                    (service, call, answer) -> service.range(
-                            call, RangeRequest.newBuilder().setKey(lock.getKey()).build(), answer));
+            RangeResponse held = queue.read();
             if (held.getKvsCount() == 0) {
                 throw new CommandFailure(ExitCode.ERROR, "lock lost on init");
             }
@@ -70,13 +62,16 @@ public final class LockCommand implements Callable<Integer> {
         }
     }
 
-    private int run(LockResponse lock) {
+    /// As in etcdctl, a signal to kvsh does not reach the program.
+    private int run(LeaseSession lease, ByteString key, long revision) {
+        if (lease.interrupted()) {
+            throw Outage.canceled();
+        }
         ProcessBuilder program = UserProgram.of(arguments.subList(1, arguments.size()))
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
-        program.environment().put("ETCD_LOCK_KEY", lock.getKey().toStringUtf8());
-        program.environment().put(
-                "ETCD_LOCK_REV", Long.toString(lock.getHeader().getRevision()));
+        program.environment().put("ETCD_LOCK_KEY", key.toStringUtf8());
+        program.environment().put("ETCD_LOCK_REV", Long.toString(revision));
         kvsh.out().flush();
         try {
             Process running = program.start();

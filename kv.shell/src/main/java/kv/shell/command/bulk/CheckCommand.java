@@ -184,7 +184,7 @@ public final class CheckCommand {
     private void cleanUp(Connection connection, String prefix, LoadOptions options) {
         ByteString first = TypedBytes.of(prefix);
         AwaitedReply<DeleteRangeResponse> deleted = new AwaitedReply<>();
-        connection.service(KvService.class).deleteRange(connection.open(), DeleteRangeRequest
+        connection.service(KvService.class).deleteRange(connection.openLong(), DeleteRangeRequest
                 .newBuilder().setKey(first).setRangeEnd(KeyPrefix.end(first)).build(), deleted);
         long revision = deleted.await().getHeader().getRevision();
         if (options.compact) {

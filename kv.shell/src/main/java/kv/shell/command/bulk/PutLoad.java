@@ -92,7 +92,8 @@ final class PutLoad {
 
     private void put(PutRequest request) {
         long startNs = System.nanoTime();
-        connection.service(KvService.class).put(connection.signed(ClientCall.unlimited()), request,
+        ClientCall call = connection.signed(connection.timeout().longCall());
+        connection.service(KvService.class).put(call, request,
                 new Reply<PutResponse>() {
                     @Override
                     public void complete(PutResponse message) {

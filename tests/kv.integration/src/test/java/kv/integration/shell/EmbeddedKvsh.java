@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kv.harness.Outcome;
 import kv.plugin.protocol.grpc.GrpcClientProvider;
 import kv.shell.command.CommandTree;
@@ -24,9 +25,12 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final Connection connection = new Connection(new GrpcClientProvider()::connect);
+    /// In the background, commands leave the signals of the test's process alone.
+    private final Connection connection =
+            new Connection(new GrpcClientProvider()::connect).inBackground();
     private final Map<String, String> defaults = new HashMap<>();
-    private final CommandLine commands;
+    private final Kvsh.Streams streams;
+    private CommandLine commands;
     private String input = "";
     private Iterator<String> lines;
 
@@ -35,25 +39,65 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
     }
 
     EmbeddedKvsh(Kvsh.Source source) {
-        commands = CommandTree.over(connection, new Kvsh.Streams(source, this,
+        streams = new Kvsh.Streams(source, this,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8)), defaults);
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+    }
+
+    private CommandLine commands() {
+        if (commands == null) {
+            commands = CommandTree.over(connection, streams, defaults);
+        }
+        return commands;
     }
 
     /// Runs a command. Each character of the result's `out` is one byte.
     Outcome run(List<String> arguments, Map<String, String> environment, String standardInput) {
-        input = standardInput;
-        lines = input.lines().iterator();
         defaults.clear();
         // The machine may be busy.
         defaults.putAll(Map.of("command-timeout", "1m", "dial-timeout", "1m"));
         defaults.putAll(SharedFlags.fromEnvironment(environment));
+        return run(commands(), arguments, standardInput);
+    }
+
+    /// Runs the only command of this instance, with the defaults of kvsh. It saves the time to
+    /// build the other commands.
+    Outcome runOnly(List<String> arguments, String standardInput) {
+        return run(CommandTree.forArguments(connection, streams, defaults,
+                arguments.toArray(String[]::new)).orElseGet(this::commands),
+                arguments, standardInput);
+    }
+
+    private Outcome run(CommandLine tree, List<String> arguments, String standardInput) {
+        input = standardInput;
+        lines = input.lines().iterator();
         out.reset();
         err.reset();
         connection.logInAs(Optional.empty());
-        int code = commands.execute(arguments.toArray(String[]::new));
+        int code = tree.execute(arguments.toArray(String[]::new));
         return new Outcome(code, out.toString(StandardCharsets.ISO_8859_1),
                 err.toString(StandardCharsets.UTF_8));
+    }
+
+    /// What the running command has printed so far. From any thread.
+    String printed() {
+        return out.toString(StandardCharsets.UTF_8) + err.toString(StandardCharsets.UTF_8);
+    }
+
+    /// Does what Ctrl-C does. From any thread.
+    void cancel() {
+        connection.cancel();
+    }
+
+    /// The names of all commands that have no subcommands, such as `lease grant`.
+    Stream<String> names() {
+        return leaves(commands()).map(leaf ->
+                leaf.getCommandSpec().qualifiedName().replaceFirst("kvsh ", "")).distinct();
+    }
+
+    private static Stream<CommandLine> leaves(CommandLine command) {
+        return command.getSubcommands().isEmpty() ? Stream.of(command)
+                : command.getSubcommands().values().stream().flatMap(EmbeddedKvsh::leaves);
     }
 
     @Override

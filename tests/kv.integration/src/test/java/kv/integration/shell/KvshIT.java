@@ -103,6 +103,17 @@ class KvshIT {
     }
 
     @Test
+    void tellsACommandTheRevisionOfItsEvent() throws Exception {
+        kvsh("", "-c", "put counted 1; put counted 2");
+        String created = kvsh("", "get", "counted", "-w", "fields").out()
+                .replaceFirst("(?s).*\"CreateRevision\" : (\\d+).*", "$1");
+        Outcome ended = kvsh("", "watch", "counted", "--rev", "1", "--", "sh", "-c",
+                "echo at $ETCD_WATCH_REVISION; exit 3");
+
+        assertTrue(ended.out().endsWith("at " + created + "\n"), ended.out());
+    }
+
+    @Test
     void reportsAMissingServerInOneLine() throws Exception {
         // A port that is bound, but where nothing listens.
         try (Ports unused = new Ports()) {

@@ -1,0 +1,31 @@
+package kv.shell.session;
+
+import java.time.Duration;
+import kv.api.text.GoDuration;
+import kv.api.service.ClientCall;
+
+/// The value of `--command-timeout`.
+///
+/// @param limit the time limit of a call
+/// @param given whether the user has chosen it
+public record CommandTimeout(Duration limit, boolean given) {
+
+    /// The value without the flag and its variable.
+    public static final CommandTimeout DEFAULT = new CommandTimeout(Duration.ofSeconds(5), false);
+
+    /// Creates the context of a call.
+    ClientCall call() {
+        return ClientCall.within(limit);
+    }
+
+    /// Creates the context of a call whose time grows with the data, such as a snapshot. No default
+    /// fits all sizes, so it has only a limit that the user has chosen.
+    public ClientCall longCall() {
+        return given ? call() : ClientCall.unlimited();
+    }
+
+    @Override
+    public String toString() {
+        return GoDuration.inOneUnit(limit.toNanos());
+    }
+}

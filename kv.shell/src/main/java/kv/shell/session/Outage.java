@@ -1,0 +1,57 @@
+package kv.shell.session;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import kv.api.KvException;
+import kv.api.StatusCode;
+
+/// Lets commands that last go on after their member has restarted, hung or lost its quorum. They
+/// do so only after a first response, so that a wrong endpoint is reported at once. Stateless.
+public final class Outage {
+
+    /// The pause between two attempts.
+    public static final long RETRY_MS = 500;
+
+    private static final Set<StatusCode> PASSING =
+            Set.of(StatusCode.UNAVAILABLE, StatusCode.INTERNAL, StatusCode.DEADLINE_EXCEEDED);
+
+    private Outage() {
+    }
+
+    /// Whether a call may succeed later, with a new login if there is a user.
+    public static boolean passes(Connection connection, RuntimeException failure) {
+        return switch (failure) {
+            case KvException refusal -> PASSING.contains(refusal.status())
+                    || refusal.status() == StatusCode.UNAUTHENTICATED
+                    && connection.login().isPresent();
+            case CommandFailure command -> command.isOutage();
+            default -> false;
+        };
+    }
+
+    /// Repeats a step until no outage fails it. The command needs an [Interrupt].
+    ///
+    /// @param step must be safe to repeat
+    /// @throws KvException with the status `CANCELED` after Ctrl-C
+    public static <T> T outlast(Connection connection, Supplier<T> step) {
+        while (!connection.interrupted()) {
+            try {
+                return step.get();
+            } catch (KvException | CommandFailure failure) {
+                if (!passes(connection, failure)) {
+                    throw failure;
+                }
+            }
+            new CompletableFuture<>().completeOnTimeout(null, RETRY_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        throw canceled();
+    }
+
+    /// Creates the error of a call that Ctrl-C has ended.
+    public static KvException canceled() {
+        return new KvException(StatusCode.CANCELED, "context canceled");
+    }
+}

@@ -1,0 +1,112 @@
+package kv.shell.session;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
+import org.jline.utils.Signals;
+
+/// The end of the process at SIGTERM and SIGHUP. Each command that has an [Interrupt] cleans up as
+/// after Ctrl-C, and no later one starts. The state is that of the process. Thread-safe.
+public final class Termination {
+
+    /// The exit codes that shells report for the signals.
+    private static final Map<String, Integer> CODES = Map.of("TERM", 143, "HUP", 129);
+    /// How long commands may clean up. Their server or the reader of their output may hang.
+    private static final long GRACE_S = 20;
+    private static final Set<Interrupt> COMMANDS = ConcurrentHashMap.newKeySet();
+    private static final Set<CompletableFuture<Void>> PROGRAMS = ConcurrentHashMap.newKeySet();
+
+    /// Null in a process that does not belong to kvsh, and once the handlers are registered.
+    private static IntConsumer exit;
+    /// The signal that has arrived; empty before.
+    private static volatile String signal = "";
+    /// Whether the signal is the regular way to end the command that has got it.
+    private static volatile boolean regular;
+
+    private Termination() {
+    }
+
+    /// Says that the process belongs to kvsh. The signals are handled only from the first
+    /// [Interrupt] on, because most commands have nothing to clean up and should start fast.
+    ///
+    /// @param end ends the process with a code
+    public static synchronized void ownProcess(IntConsumer end) {
+        exit = end;
+    }
+
+    /// Whether a signal has asked the process to end.
+    public static boolean requested() {
+        return !signal.isEmpty();
+    }
+
+    /// Returns the exit code of the process, given that of its commands.
+    public static int exitCode(int ofCommands) {
+        return requested() && !regular ? CODES.get(signal) : ofCommands;
+    }
+
+    /// Runs a program under a lock. The process does not end before it, because the lock would
+    /// pass to another client while the program still runs.
+    ///
+    /// @param program must not start the program once its [Interrupt] is pressed
+    public static int notBefore(IntSupplier program) {
+        var end = new CompletableFuture<Void>();
+        PROGRAMS.add(end);
+        try {
+            return program.getAsInt();
+        } finally {
+            PROGRAMS.remove(end);
+            end.complete(null);
+        }
+    }
+
+    /// Whether a program of [#notBefore] runs.
+    public static boolean waitsForProgram() {
+        return !PROGRAMS.isEmpty();
+    }
+
+    /// Waits for the programs of [#notBefore].
+    public static void awaitPrograms() {
+        PROGRAMS.forEach(CompletableFuture::join);
+    }
+
+    static synchronized void add(Interrupt command) {
+        COMMANDS.add(command);
+        if (exit != null) {
+            IntConsumer end = exit;
+            exit = null;
+            CODES.keySet().forEach(name -> Signals.register(name, () -> handle(name, end)));
+        }
+        if (requested()) {
+            command.press();
+        }
+    }
+
+    static void remove(Interrupt command) {
+        COMMANDS.remove(command);
+    }
+
+    /// Runs on a thread of its own. Normally the main thread ends the process before it does.
+    private static void handle(String name, IntConsumer end) {
+        if (begin(name)) {
+            awaitPrograms();
+            new CompletableFuture<>().completeOnTimeout(null, GRACE_S, TimeUnit.SECONDS).join();
+        }
+        end.accept(CODES.get(name));
+    }
+
+    /// Returns whether a command has to clean up.
+    private static synchronized boolean begin(String name) {
+        if (requested()) {
+            return true;
+        }
+        Set<Interrupt> running = Set.copyOf(COMMANDS);
+        regular = name.equals("TERM") && running.stream().anyMatch(Interrupt::endsAtSigterm);
+        signal = name;
+        running.forEach(Interrupt::press);
+        return !running.isEmpty();
+    }
+}

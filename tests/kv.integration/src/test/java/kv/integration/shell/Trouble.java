@@ -1,0 +1,145 @@
+package kv.integration.shell;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmRequest.AlarmAction;
+import kv.api.pb.etcdserverpb.AlarmType;
+import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.AuthenticateResponse;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Member;
+
+/// What goes wrong: a column of the matrix of [TroubleIT]. Commands talk to the first member.
+enum Trouble {
+    /// A command that lasts gets a signal at work, any other while it waits for a silent server.
+    SIGTERM, SIGINT, SIGHUP,
+    /// Nobody reads the standard output.
+    CLOSED_OUTPUT,
+    /// The member stops, and starts again.
+    RESTART,
+    /// The member is suspended for a while.
+    HANG,
+    /// The other one of two members is suspended for a while.
+    NO_QUORUM,
+    /// The member has had no quorum since its start, and `--command-timeout` is given.
+    NOT_READY("--command-timeout=2s"),
+    /// The alarm `NOSPACE`.
+    ALARM,
+    /// The user has no role.
+    NO_RIGHTS("--user=nobody:secret"),
+    /// Both, as for a monitoring job.
+    ALARM_NO_RIGHTS("--user=nobody:secret"),
+    /// The member works, but no call can meet the time limit. That shows which calls have it.
+    TIMEOUT("--command-timeout=1ns");
+
+    private final List<String> flags;
+
+    Trouble(String... flags) {
+        this.flags = List.of(flags);
+    }
+
+    boolean isSignal() {
+        return name().startsWith("SIG");
+    }
+
+    /// Whether the member serves nobody meanwhile.
+    boolean isOutage() {
+        return List.of(RESTART, HANG, NO_QUORUM, NOT_READY).contains(this);
+    }
+
+    /// Whether a command is at work before the trouble begins.
+    boolean follows(Use use) {
+        return isSignal() || use.lasts() && isOutage() && this != NOT_READY;
+    }
+
+    int members() {
+        return this == NO_QUORUM || this == NOT_READY ? 2 : 1;
+    }
+
+    /// The flags of a command. One that should get a response is patient, as the machine may be
+    /// busy; one that begins in an outage has the default limits.
+    List<String> flags(Use use) {
+        List<String> patient = List.of("--command-timeout=80s", "--dial-timeout=80s");
+        return this == TIMEOUT || isOutage() && !follows(use) ? flags
+                : Stream.concat(patient.stream(), flags.stream()).toList();
+    }
+
+    /// Begins the trouble, unless it is one of a single process.
+    void begin(Cluster cluster) throws IOException {
+        Member member = cluster.member(1);
+        switch (this) {
+            case RESTART -> member.stop();
+            case HANG -> member.process().signal("STOP");
+            case NO_QUORUM -> {
+                cluster.member(2).process().signal("STOP");
+                Await.until("the leader is lost", () -> member.leader() == 0);
+            }
+            case NOT_READY -> {
+                cluster.members().forEach(Member::kill);
+                member.launch().process().await("the member listens",
+                        () -> Silence.listens(member.clientUrl()));
+            }
+            case ALARM -> alarm(member, AlarmAction.ACTIVATE);
+            case NO_RIGHTS -> enableAuth(member);
+            case ALARM_NO_RIGHTS -> {
+                alarm(member, AlarmAction.ACTIVATE);
+                enableAuth(member);
+            }
+            default -> { }
+        }
+    }
+
+    /// Ends the trouble, and waits until the member serves everybody again.
+    void end(Cluster cluster) throws IOException {
+        Member member = cluster.member(1);
+        switch (this) {
+            case RESTART -> member.start();
+            case HANG -> member.process().signal("CONT");
+            case NO_QUORUM -> cluster.member(2).process().signal("CONT");
+            case NOT_READY -> cluster.start();
+            case ALARM -> alarm(member, AlarmAction.DEACTIVATE);
+            case NO_RIGHTS -> disableAuth(member);
+            case ALARM_NO_RIGHTS -> {
+                disableAuth(member);
+                alarm(member, AlarmAction.DEACTIVATE);
+            }
+            default -> { }
+        }
+        cluster.awaitLeader();
+    }
+
+    private static void alarm(Member member, AlarmAction action) {
+        call(member, "Maintenance/Alarm", AlarmRequest.newBuilder().setAction(action)
+                .setMemberID(member.id()).setAlarm(AlarmType.NOSPACE));
+    }
+
+    private static void enableAuth(Member member) {
+        for (String user : List.of("root", "nobody")) {
+            call(member, "Auth/UserAdd",
+                    AuthUserAddRequest.newBuilder().setName(user).setPassword("secret"));
+        }
+        call(member, "Auth/UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        call(member, "Auth/AuthEnable", Empty.newBuilder());
+    }
+
+    private static void disableAuth(Member member) {
+        String token = member.rpc().unary("etcdserverpb.Auth/Authenticate",
+                AuthenticateRequest.newBuilder().setName("root").setPassword("secret").build(),
+                AuthenticateResponse.getDefaultInstance()).getToken();
+        member.rpc().responses("etcdserverpb.Auth/AuthDisable", Empty.getDefaultInstance(),
+                Empty.getDefaultInstance(), token, Duration.ofMinutes(1)).next();
+    }
+
+    private static void call(Member member, String method, Message.Builder request) {
+        member.rpc().unary("etcdserverpb." + method, request.build(), Empty.getDefaultInstance());
+    }
+}

@@ -1,0 +1,133 @@
+package kv.integration.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import kv.harness.Await;
+import kv.harness.Program;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Lets each [Use] of a command meet each [Trouble], and expects what etcdctl 3.7.1 did with etcd
+/// 3.7.1: whether it ends, its exit code, and the keys and files that it leaves.
+///
+/// `-Dkvd.troubles=PATTERN` runs all commands with the troubles that match, and `-Dkvd.uses` only
+/// some. Without them, a short round runs.
+@Tag("long")
+class TroubleIT {
+
+    private static final Map<Trouble, String> SHORT_ROUND = Map.of(
+            Trouble.SIGTERM, "lock, .*|elect|export",
+            Trouble.SIGHUP, "lock, program",
+            Trouble.RESTART, "lock.*|elect.*|watch|make-mirror|monitor",
+            Trouble.ALARM_NO_RIGHTS, "endpoint .*|lock|snapshot save",
+            Trouble.TIMEOUT, "get.*|snapshot save|lease keep-alive, once");
+    private static final int AT_A_TIME = 3;
+
+    @TempDir
+    private Path folder;
+
+    /// Makes the lines of a trouble.
+    @FunctionalInterface
+    interface Round {
+        List<String> run(Trouble trouble) throws IOException;
+    }
+
+    /// Runs rounds in parallel, since they mostly wait, and returns their lines in order.
+    static List<String> forEach(List<Trouble> troubles, int parallel, Round round) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
+            return troubles.stream().map(trouble -> CompletableFuture.supplyAsync(() -> {
+                try {
+                    return round.run(trouble);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }, threads)).toList().stream().flatMap(lines -> lines.join().stream()).toList();
+        }
+    }
+
+    @Test
+    void everyCommandIsInTheMatrix() {
+        try (var kvsh = new EmbeddedKvsh()) {
+            assertEquals(kvsh.names().sorted().toList(),
+                    Use.ALL.stream().map(Use::command).distinct().sorted().toList());
+        }
+    }
+
+    @Test
+    void everyCellHasAResultAndEveryDifferenceIsInTheManual() throws IOException {
+        TroubleRecord record = TroubleRecord.read();
+        Set<TroubleRecord.Row> unused = new HashSet<>(record.rules());
+        for (Trouble trouble : Trouble.values()) {
+            for (Use use : Use.ALL) {
+                assertTrue(record.expected(trouble, use).matches("(ends|then|goes) .*"),
+                        trouble + ", " + use.name());
+                record.rule(trouble, use).ifPresent(unused::remove);
+            }
+        }
+        assertEquals(Set.of(), unused);
+        String manual = Files.readString(Path.of(System.getProperty("kvd.root"),
+                "docs/differences.md")).replaceAll("\\s+", " ");
+        record.rules().forEach(rule -> assertTrue(manual.contains(rule.reason()), rule.reason()));
+    }
+
+    @Test
+    void kvshDoesWhatEtcdctlDoes() throws IOException {
+        TroubleRecord record = TroubleRecord.read();
+        List<Trouble> troubles =
+                Stream.of(Trouble.values()).filter(trouble -> !uses(trouble).isEmpty()).toList();
+        assertEquals("", String.join("\n",
+                forEach(troubles, AT_A_TIME, trouble -> wrongCells(trouble, record))));
+    }
+
+    private static List<Use> uses(Trouble trouble) {
+        String troubles = System.getProperty("kvd.troubles");
+        String names = troubles == null ? SHORT_ROUND.getOrDefault(trouble, "")
+                : trouble.name().matches(troubles) ? System.getProperty("kvd.uses", ".*") : "";
+        return Use.ALL.stream().filter(use -> use.name().matches(names)).toList();
+    }
+
+    private List<String> wrongCells(Trouble trouble, TroubleRecord record) throws IOException {
+        List<String> wrong = new ArrayList<>();
+        try (var round = new TroubleRound(trouble, Program.KVD, folder)) {
+            round.run(uses(trouble), runs -> awaitEnds(runs, trouble, record))
+                    .forEach((use, result) -> {
+                        String expected = record.expected(trouble, use);
+                        // A rule without a semicolon expects the keys of the start.
+                        String actual = expected.contains(";") ? result.strip()
+                                : result.replaceFirst("; k( taken/0)?$", "");
+                        if (!actual.equals(expected)) {
+                            wrong.add(trouble + "\t" + use.name() + "\t" + result + "\tinstead of "
+                                    + expected + "\t"
+                                    + round.printed(use).lines().limit(2).toList());
+                        }
+                    });
+        }
+        return wrong;
+    }
+
+    private static void awaitEnds(Map<Use, Attempt> runs, Trouble trouble, TroubleRecord record) {
+        List<Attempt> ending = runs.keySet().stream()
+                .filter(use -> record.expected(trouble, use).startsWith("ends"))
+                .map(runs::get).toList();
+        try {
+            Await.until("the commands end", () -> ending.stream().allMatch(Attempt::ended));
+        } catch (IOException _) {
+            // Their results say which have not.
+        }
+    }
+}

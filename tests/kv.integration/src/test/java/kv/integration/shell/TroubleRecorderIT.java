@@ -1,0 +1,61 @@
+package kv.integration.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import kv.harness.Await;
+import kv.harness.Program;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Checks the record of [TroubleIT] against the etcd in `-Dkvd.etcd=PATH` and the etcdctl beside
+/// it. With `-Dkvd.rewrite=true`, it writes the record; `-Dkvd.troubles=PATTERN` selects a part.
+/// It needs an idle machine: a trouble that lasts a minute lets leases expire.
+@Tag("long")
+@Tag("newer-etcd")
+class TroubleRecorderIT {
+
+    /// A command that runs for so many seconds during the trouble does not end by itself. etcdctl
+    /// gives up a silent connection after 16.
+    private static final int SECONDS = 20;
+    private static final int AT_A_TIME = 3;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void etcdctlDoesWhatIsRecorded() throws IOException {
+        Program etcd = Program.givenEtcd().orElse(null);
+        assumeTrue(etcd != null, "needs -Dkvd.etcd=PATH");
+        String selected = System.getProperty("kvd.troubles", ".*");
+        List<String> recorded = Files.readAllLines(TroubleRecord.ETCDCTL);
+        List<Trouble> troubles = List.of(Trouble.values());
+        List<String> lines = TroubleIT.forEach(troubles, AT_A_TIME, trouble -> {
+            if (!trouble.name().matches(selected)) {
+                return recorded.stream().filter(line -> line.startsWith(trouble + "\t")).toList();
+            }
+            try (var round = new TroubleRound(trouble, etcd, folder)) {
+                Map<Use, String> results = round.run(Use.SHARED, TroubleRecorderIT::await);
+                return Use.SHARED.stream()
+                        .map(use -> trouble + "\t" + use.name() + "\t" + results.get(use).strip())
+                        .toList();
+            }
+        });
+        if (Boolean.getBoolean("kvd.rewrite")) {
+            Files.write(TroubleRecord.ETCDCTL, lines);
+        }
+        assertEquals(Files.readAllLines(TroubleRecord.ETCDCTL), lines);
+    }
+
+    private static void await(Map<Use, Attempt> runs) {
+        for (int i = 0; i < SECONDS && !runs.values().stream().allMatch(Attempt::ended); i++) {
+            Await.pause(1_000);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package kv.integration.shell;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// One way to use a command: a row of the matrix of [TroubleIT].
+///
+/// @param name the name of the command, and after a comma which use of it this is
+/// @param line its arguments, as [Site#words] takes them
+/// @param running whether a command that lasts has begun its work; null for the others
+/// @param working gives a command that has outlived the trouble something to do, and tells whether
+///     it has done that; never true for a command that has to end
+record Use(String name, String line, Probe running, Probe working) {
+
+    private static final Probe ENDS = _ -> false;
+
+    /// The uses of the commands that etcdctl has too.
+    static final List<Use> SHARED = List.of(
+            of("put", "{key}/new v"), of("get", "{key}/k"), of("get, stream", "--stream {key}/k"),
+            of("del", "{key}/k"), of("txn", ""), of("compaction", "1"),
+            new Use("watch", "--rev=1 {key}/k", printed("first"), changed("k", printed("second"))),
+            of("lease grant", "600"), of("lease revoke", "{lease}"), of("lease list", ""),
+            of("lease timetolive", "{lease}"), of("lease keep-alive, once", "--once {lease}"),
+            new Use("lease keep-alive", "{lease}", printed("keepalived"),
+                    run -> run.site().revokeLease()),
+            new Use("lock", "--ttl=600 {key}/queue", printed("/queue/"), printed("/queue/")),
+            new Use("lock, program", "--ttl=600 {key}/queue sh {folder}/.program",
+                    run -> run.site().programRuns(), run -> run.site().endProgram()),
+            new Use("lock, waiting", "--ttl=600 {key}/taken touch {folder}/ran", queued(),
+                    freed(ENDS)),
+            new Use("elect", "{key}/queue me", printed("/queue/"), printed("/queue/")),
+            new Use("elect, waiting", "{key}/taken me", queued(), freed(printed("/taken/"))),
+            new Use("elect, listening", "-l {key}/taken", printed("first"),
+                    changed("taken/0", printed("second"))),
+            new Use("make-mirror", "--prefix={key}/k --dest-prefix={key}/copy {endpoint}",
+                    copied("first"), changed("k", copied("second"))),
+            new Use("check perf", "--prefix={key}/load/", loading(), loading()),
+            // It refuses a prefix that has keys, which saves its load. That is made as for perf.
+            of("check datascale", "--prefix={key}/"),
+            of("member list", ""), of("member add", "new --learner --peer-urls={url}"),
+            of("member remove", "1234"), of("member promote", "1234"),
+            of("member update", "1234 --peer-urls={url}"), of("move-leader", "{member}"),
+            of("endpoint status", ""), of("endpoint health", ""), of("endpoint hashkv", ""),
+            of("alarm list", ""), of("alarm disarm", ""), of("defrag", ""),
+            of("snapshot save", "{folder}/db"), of("downgrade validate", "3.6"),
+            of("downgrade enable", "3.0"), of("downgrade cancel", ""),
+            of("auth status", ""), of("auth enable", ""), of("auth disable", ""),
+            of("user add", "new:secret"), of("user delete", "{name}"), of("user get", "{name}"),
+            of("user list", ""), of("user passwd", "{name} --interactive=false"),
+            of("user grant-role", "{name} {name}"), of("user revoke-role", "{name} {name}"),
+            of("role add", "new"), of("role delete", "{name}"), of("role get", "{name}"),
+            of("role list", ""), of("role grant-permission", "{name} write k"),
+            of("role revoke-permission", "{name} k"),
+            of("version", ""), of("options", ""), of("completion", "bash"));
+
+    /// The uses of the commands that only kvsh has.
+    static final List<Use> OWN = List.of(
+            of("ls", "{key}/"), of("tree", "{key}/"), of("cd", "{key}/"), of("pwd", ""),
+            of("cp", "{key}/k {key}/copy"), of("mv", "{key}/k {key}/copy"),
+            of("export", "{key}/ {folder}/keys"), of("import", "{folder}/.export"),
+            of("diff", "{key}/k {key}/taken/0"), of("log", "{key}/k"), of("log, folder", "{key}/"),
+            of("revert", "{key}/k @1 --yes"), of("edit", "{key}/k"), of("connect", ""),
+            of("status", ""), of("reclaim", ""), of("du", "{key}/"),
+            of("du, history", "--history {key}/"), of("bigkeys", "{key}/"),
+            of("top", "--time=1s {key}/"), of("stat", "--count=1 {key}/"),
+            of("latency", "--count=1"), of("slow", ""), of("audit", ""),
+            new Use("monitor", "{key}/k", run -> run.site().put("k", "first")
+                    && run.printed().contains("first"), changed("k", printed("second"))),
+            of("limit set", "user {name} --requests=1"), of("limit list", ""),
+            of("limit lift", "user {name}"), of("snapshot order", ""),
+            of("snapshot status", "db"), of("snapshot restore", "db"), of("manual", ""));
+
+    static final List<Use> ALL = Stream.concat(SHARED.stream(), OWN.stream()).toList();
+
+    /// A question about a command that was started. It is asked until the answer is yes.
+    @FunctionalInterface
+    interface Probe {
+        boolean ask(Attempt run) throws IOException;
+    }
+
+    private static Use of(String name, String line) {
+        return new Use(name, line, null, ENDS);
+    }
+
+    private static Probe printed(String text) {
+        return run -> run.printed().contains(text);
+    }
+
+    private static Probe changed(String key, Probe then) {
+        return run -> run.site().put(key, "second") && then.ask(run);
+    }
+
+    private static Probe queued() {
+        return run -> run.site().left().contains("taken/*");
+    }
+
+    private static Probe freed(Probe then) {
+        return run -> run.site().delete("taken/0") && then.ask(run);
+    }
+
+    private static Probe copied(String value) {
+        return run -> run.site().has("copy", value);
+    }
+
+    private static Probe loading() {
+        return run -> run.site().left().contains("load/*");
+    }
+
+    /// The name of the command.
+    String command() {
+        return name.replaceFirst(",.*", "");
+    }
+
+    /// Whether the command runs until something ends it.
+    boolean lasts() {
+        return running != null;
+    }
+
+    /// Whether its success would change what happens to other commands.
+    boolean disturbs() {
+        return name.matches("member (add|remove|update)|alarm disarm|reclaim");
+    }
+}
