@@ -10,11 +10,15 @@ import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
+import kv.daemon.backup.once.NewCluster;
 import kv.daemon.backup.progress.ProgressLines;
+import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.RestoreMark;
 import kv.store.file.BrokenStore;
+import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +64,10 @@ final class BackupRestore implements Callable<Integer> {
             + " revisions than the leader has recorded")
     private boolean skipRevisionCheck;
 
+    @Option(names = "--once", description = "for a command that runs before each start: do nothing"
+            + " if the member is restored, or if the new cluster has written to the backup")
+    private boolean once;
+
     BackupRestore(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;
         this.out = out;
@@ -72,10 +80,19 @@ final class BackupRestore implements Callable<Integer> {
         Goal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
         Restore.requireDurable(provider);
+        if (once && isRestored()) {
+            return 0;
+        }
         try (BackupTarget target = source.open(providers, err)) {
             Archive archive = new Archive(target);
             List<History> all = archive.histories();
+            if (once && hasBegun(new Ancestry(archive, all))) {
+                return 0;
+            }
             RestorePoint point = goal.find(archive, source.select(all), err);
+            if (once) {
+                requireFixed(goal, point.history());
+            }
             long used = all.stream().mapToLong(one -> Goal.last(one).revision()).max().orElse(0);
             if (givenBump.isEmpty()) {
                 requireRoomInDefaultBump(point, used);
@@ -92,6 +109,41 @@ final class BackupRestore implements Callable<Integer> {
             throw SnapshotFailure.because(broken.getMessage());
         }
         return 0;
+    }
+
+    private NewCluster newCluster() {
+        return new NewCluster(member.founding(source.settings(), providers).clusterId());
+    }
+
+    /// Needs no target, so that its failure stops no member that has data. Nobody is there to
+    /// clean up after an interrupted restore, so this does.
+    private boolean isRestored() throws IOException {
+        boolean restored = newCluster().hasMemberIn(member.directory(), member.walDirectory());
+        DiskFiles.INSTANCE.deleteTree(DataDirectory.restoring(member.directory()));
+        if (restored) {
+            out.println("nothing is restored: " + member.directory() + " has its data");
+        }
+        return restored;
+    }
+
+    private boolean hasBegun(Ancestry backup) throws IOException {
+        NewCluster cluster = newCluster();
+        Optional<History> history = cluster.historyIn(backup);
+        history.ifPresent(written -> out.println("nothing is restored: cluster " + cluster
+                + " has already written history " + written.id() + ". Next: start the member with"
+                + " --initial-cluster-state=existing; if that cluster is lost too, restore this"
+                + " history with another --initial-cluster-token."));
+        return history.isPresent();
+    }
+
+    /// Members restore at different times, and a former leader may write in between.
+    private static void requireFixed(Goal goal, History history) {
+        Moment end = Goal.last(history);
+        if (goal.scale() == Goal.Scale.TIME && goal.value() > end.timeMs()) {
+            throw SnapshotFailure.because("--once needs a moment that cannot move, and the backup"
+                    + " ends at " + end + ". Next: restore that with "
+                    + RestorePoint.flags(history, end.index()) + ".");
+        }
     }
 
     private long bump() {
@@ -122,6 +174,9 @@ final class BackupRestore implements Callable<Integer> {
         }
         if (file.isPresent() && member.given()) {
             throw SnapshotFailure.arguments("give either --snapshot-file or directories");
+        }
+        if (file.isPresent() && once) {
+            throw SnapshotFailure.arguments("give either --snapshot-file or --once");
         }
     }
 

@@ -3,6 +3,7 @@ package kv.daemon.backup;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageProvider;
+import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.StorageConfig;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +38,10 @@ final class DirectoryOptions {
         return dataDirectory.orElseGet(() -> Path.of(cluster.name() + ".etcd"));
     }
 
+    Optional<Path> walDirectory() {
+        return walDirectory;
+    }
+
     StorageProvider provider(EngineOptions settings, Providers providers) {
         return settings.provider(engine, providers);
     }
@@ -44,9 +49,13 @@ final class DirectoryOptions {
     /// Checks the flags of the cluster, and plans the restore of a file.
     Restore.Plan plan(Path file, boolean skipHashCheck, long revisionBump, EngineOptions settings,
             Providers providers) {
-        return new Restore.Plan(file, directory(), walDirectory,
-                cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins())),
+        return new Restore.Plan(file, directory(), walDirectory, founding(settings, providers),
                 skipHashCheck, revisionBump);
+    }
+
+    /// Checks the flags of the cluster, and derives its ids.
+    ClusterBootstrap founding(EngineOptions settings, Providers providers) {
+        return cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins()));
     }
 
     /// The next step after the restore.

@@ -25,12 +25,16 @@ import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Piece;
 import kv.member.backup.archive.RestoreMark;
 import kv.member.config.PluginConfig;
+import kv.member.offline.StoppedState;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.engine.KvHash;
+import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.schema.LeaseRow;
+import kv.store.wal.ReadableLog;
+import kv.store.wal.WalDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -359,6 +363,47 @@ class BackupProgramTest {
         assertHas(run(0, "prune", "--history=a"), "no later history can be restored");
         run(0, "prune", "--history=a", "--yes");
         assertHas(run(1, "list"), "there is no backup");
+    }
+
+    private String restoreOnce(int exitCode, String directory, String... flags) {
+        return run(exitCode, "restore", Stream.concat(Stream.of(flags),
+                Stream.of("--once", "--data-dir=" + temp.resolve(directory)))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void onceRepeatsAnInterruptedRestoreAndThenKeepsTheData() throws IOException {
+        Files.createDirectories(DataDirectory.restoring(temp.resolve("data")).resolve("member"));
+        assertHas(restoreOnce(0, "data", "--to-index=30"), "restored index 30");
+        Files.move(history.directory(), temp.resolve("away"));
+        assertHas(restoreOnce(0, "data", "--to-index=30"), "nothing is restored");
+        assertHas(restoreOnce(1, "data", "--to-index=40", "--initial-cluster-token=other"),
+                "has the data of cluster");
+        assertEquals(Optional.of(new RestoreMark("a", 30)),
+                RestoreMark.read(DiskFiles.INSTANCE, temp.resolve("data")));
+    }
+
+    @Test
+    void onceFillsNoDirectoryAfterTheNewClusterHasWritten() throws IOException {
+        String moment = "--to-time=2026-01-31T09:00:40Z";
+        assertHas(restoreOnce(0, "first", moment), "restored index 40");
+        long cluster = StoppedState.ids(ReadableLog.read(WalDirectory.of(DiskFiles.INSTANCE,
+                temp.resolve("first/member/wal")))).orElseThrow().getClusterID();
+        new WrittenHistory(history.directory(), "b", BEGIN_MS + 60_000, Notes.NONE, cluster)
+                .log(2, 3);
+        assertHas(restoreOnce(0, "late", moment), "has already written history b");
+        run(0, "prune", "--history=a", "--yes");
+        assertHas(restoreOnce(0, "late", moment), "has already written history b");
+        assertEquals(List.of("backup", "first"), names(temp));
+    }
+
+    @Test
+    void onceRefusesAMomentThatCanMove() throws IOException {
+        String next = "--history a --to-index 40";
+        assertHas(restoreOnce(1, "data", "--history=a"), next);
+        assertHas(restoreOnce(1, "data", "--to-time=2026-01-31T09:00:41Z"), next);
+        assertHas(restoreFile(128, "--once", "--to-index=40"), "either");
+        assertEquals(List.of("backup"), names(temp));
     }
 
     @Test

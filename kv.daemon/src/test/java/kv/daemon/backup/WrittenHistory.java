@@ -34,11 +34,15 @@ import kv.store.wal.EncodedEntry;
 /// N makes revision N + 1. Only entry [#GRANT] grants a lease instead.
 ///
 /// @param beginMs the time of index 0
-record WrittenHistory(Path directory, String id, long beginMs, Notes notes) {
+record WrittenHistory(Path directory, String id, long beginMs, Notes notes, long clusterId) {
 
     static final long GRANT = 100;
     static final long MIN_TTL_SECONDS = 8;
     private static final long RETENTION_MS = 3_600_000;
+
+    WrittenHistory(Path directory, String id, long beginMs, Notes notes) {
+        this(directory, id, beginMs, notes, 0xc1);
+    }
 
     /// A history of an earlier release.
     WrittenHistory(Path directory, String id, long beginMs) {
@@ -46,8 +50,8 @@ record WrittenHistory(Path directory, String id, long beginMs, Notes notes) {
     }
 
     private Origin origin() {
-        return new Origin(
-                0xc1, 1, "test", RETENTION_MS, new ApplyInputs(MIN_TTL_SECONDS, 1, ""), notes);
+        return new Origin(clusterId, 1, "test", RETENTION_MS,
+                new ApplyInputs(MIN_TTL_SECONDS, 1, ""), notes);
     }
 
     Moment moment(long index) {

@@ -1,0 +1,60 @@
+package kv.daemon.backup.once;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import kv.api.pb.etcdserverpb.Metadata;
+import kv.member.backup.archive.Ancestry;
+import kv.member.backup.archive.History;
+import kv.member.offline.StoppedState;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.StoreRefusal;
+import kv.store.wal.ReadableLog;
+import kv.store.wal.WalDirectory;
+
+/// The cluster that a restore founds. Its id follows from the flags alone, so each member knows
+/// it before any of them runs. Blocks.
+public record NewCluster(long id) {
+
+    /// Whether a member has a log, and so needs no restore. If that is too damaged to name its
+    /// cluster, the member's start reports it.
+    ///
+    /// @param walDirectory directory of the log, if it is outside of the data directory
+    /// @throws StoreRefusal if the log is of another cluster, or a member uses the directory
+    public boolean hasMemberIn(Path dataDirectory, Optional<Path> walDirectory) {
+        try (DataDirectory directory =
+                DataDirectory.openReadOnly(DiskFiles.INSTANCE, dataDirectory)) {
+            WalDirectory log = WalDirectory.of(
+                    DiskFiles.INSTANCE, walDirectory.orElseGet(directory::walDirectory));
+            if (!log.holdsLog()) {
+                return false;
+            }
+            long found =
+                    StoppedState.ids(ReadableLog.read(log)).map(Metadata::getClusterID).orElse(id);
+            if (found != id) {
+                throw new StoreRefusal(directory.root(), "has the data of cluster "
+                        + Long.toHexString(found) + ", but the restore founds cluster " + this,
+                        "to restore, stop all members, and move or delete their data; to keep"
+                                + " that cluster, start the member without the restore.");
+            }
+            return true;
+        }
+    }
+
+    /// A history that the cluster has written. From then on the restored moment is outdated, and
+    /// a member without data must get them from the others.
+    public Optional<History> historyIn(Ancestry backup) throws IOException {
+        for (History history : backup.histories().reversed()) {
+            if (backup.writer(history).filter(writer -> writer.clusterId() == id).isPresent()) {
+                return Optional.of(history);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return Long.toHexString(id);
+    }
+}
