@@ -35,6 +35,9 @@ backup:
   keySecret: ""
   # A ReadWriteMany claim, which all members mount at /var/backups/kvd.
   claimName: ""
+  # Restores the cluster once, into empty volumes. Flags of "kvd backup restore" that name the
+  # moment, such as "--history ID --to-index N". See "Restore the cluster" in docs/kubernetes.md.
+  restore: ""
 
 # An existing service account, such as one with a role for the bucket. Empty: the default one.
 serviceAccountName: ""

@@ -13,6 +13,12 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{ .Release.Name }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* Each restore founds a cluster with an id of its own, which no former member can enter. */}}
+{{- define "kvd.token" -}}
+{{ include "kvd.domain" . }}
+{{- with (.Values.backup).restore }}-{{ sha256sum . | trunc 16 }}{{ end }}
+{{- end }}
+
 {{/* The scheme of a port that has this secret. */}}
 {{- define "kvd.scheme" -}}
 {{ if . }}https{{ else }}http{{ end }}

@@ -7,5 +7,7 @@ metadata:
   labels: {{- include "kvd.labels" . | nindent 4 }}
 data:
   ETCD_INITIAL_CLUSTER: {{ include "kvd.initialCluster" . }}
-  ETCD_INITIAL_CLUSTER_STATE: {{ .Values.clusterState }}
-  ETCD_INITIAL_CLUSTER_TOKEN: {{ include "kvd.domain" . }}
+  {{- /* After a restore, a member without data must never found a cluster. */}}
+  ETCD_INITIAL_CLUSTER_STATE: {{ if (.Values.backup).restore }}existing
+    {{- else }}{{ .Values.clusterState }}{{ end }}
+  ETCD_INITIAL_CLUSTER_TOKEN: {{ include "kvd.token" . }}

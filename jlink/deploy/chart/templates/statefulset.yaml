@@ -56,9 +56,39 @@ spec:
         # Otherwise each start would open the data directory to the group.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+      {{- if $backup.restore }}
+      initContainers:
+        - name: restore
+          {{- include "kvd.container" . | nindent 10 }}
+          command: [kvd, backup, restore]
+          args:
+            - {{ required "a restore needs backup.url" $backup.url | quote }}
+            - --once
+            - --name=$(POD_NAME)
+            - --data-dir=/var/lib/kvd/data
+            - --initial-advertise-peer-urls={{ $peer }}://{{ $host }}:2380
+            # Not from the ConfigMap, which may already be that of another restore.
+            - --initial-cluster={{ include "kvd.initialCluster" . }}
+            - --initial-cluster-token={{ include "kvd.token" . }}
+            {{- if $backup.keySecret }}
+            - --backup-key-file=/etc/kvd/backup/key
+            {{- end }}
+            {{- range .Values.extraArgs }}
+            {{- if regexMatch "^--(storage-[a-z]+|plugin-[a-z]+|disable-plugin|wal-dir)=" . }}
+            - {{ quote . }}
+            {{- end }}
+            {{- end }}
+            {{- range splitList " " $backup.restore | compact }}
+            - {{ quote . }}
+            {{- end }}
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+      {{- end }}
       containers:
         - name: kvd
-          image: {{ required "set image to your build of jlink/Dockerfile" .Values.image | quote }}
+          {{- include "kvd.container" . | nindent 10 }}
           command: [kvd]
           args:
             - --name=$(POD_NAME)
@@ -89,11 +119,6 @@ spec:
             {{- end }}
             {{- range .Values.extraArgs }}
             - {{ quote . }}
-            {{- end }}
-          envFrom:
-            - configMapRef: {name: {{ quote .Release.Name }}}
-            {{- with $backup.credentialsSecret }}
-            - secretRef: {name: {{ quote . }}}
             {{- end }}
           env:
             - name: POD_NAME
@@ -127,28 +152,6 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 3
-          resources:
-            requests: {cpu: {{ quote .Values.cpu }}, memory: {{ .Values.memory }}}
-            # The member plans its memory by this limit.
-            limits: {memory: {{ .Values.memory }}}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/kvd}
-            {{- if .Values.tls.clientSecret }}
-            - {name: client-tls, mountPath: /etc/kvd/client, readOnly: true}
-            {{- end }}
-            {{- if .Values.tls.peerSecret }}
-            - {name: peer-tls, mountPath: /etc/kvd/peer, readOnly: true}
-            {{- end }}
-            {{- if $backup.keySecret }}
-            - {name: backup-key, mountPath: /etc/kvd/backup, readOnly: true}
-            {{- end }}
-            {{- if $backup.claimName }}
-            - {name: backup, mountPath: /var/backups/kvd}
-            {{- end }}
       volumes:
         {{- with .Values.tls.clientSecret }}
         - name: client-tls

@@ -42,7 +42,8 @@ class ChartIT {
     void refusesWrongValues() throws IOException {
         assertTrue(Release.helm("template", "members=3").output().contains("set image"));
         for (String wrong : List.of("members=2", "memory=512", "tls.secret=x", "replicas=5",
-                "backup.url=bucket", "backup.url=file:///var/backups/kvd")) {
+                "backup.url=bucket", "backup.url=file:///var/backups/kvd",
+                "backup.restore=--to-index 5", "backup.url=s3://b,backup.restore=5")) {
             assertNotEquals(0, Release.helm("template", "image=kvd," + wrong).exitCode(), wrong);
         }
     }
@@ -69,6 +70,22 @@ class ChartIT {
                 "--backup-key-file=/etc/kvd/backup/key", "mountPath=/etc/kvd/backup",
                 "secretName=k", "claimName=nfs", "serviceAccountName=me")) {
             assertTrue(set.contains(part), part + " in " + set);
+        }
+    }
+
+    @Test
+    void eachRestoreHasItsOwnTokenAndTheMembersEngine() throws IOException {
+        String values = "image=kvd,extraArgs={--storage-engine=mapdb,--log-level=warn},"
+                + "backup.url=s3://b,backup.restore=--to-index ";
+        Set<String> tokens = new HashSet<>();
+        for (String index : List.of("5", "6")) {
+            Release release = Release.render(values + index);
+            String token =
+                    release.object("ConfigMap", "kvd").text("data.ETCD_INITIAL_CLUSTER_TOKEN");
+            assertTrue(tokens.add(token));
+            List<String> flags = release.initContainers().getFirst().texts("args");
+            assertEquals(List.of("--initial-cluster-token=" + token, "--storage-engine=mapdb",
+                    "--to-index", index), flags.subList(flags.size() - 4, flags.size()));
         }
     }
 

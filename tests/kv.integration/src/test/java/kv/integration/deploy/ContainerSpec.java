@@ -45,6 +45,11 @@ record ContainerSpec(String user, String folder, Map<String, String> environment
         return running(List.of(line.split(" ")));
     }
 
+    /// @param line a command for `sh`, which may use the variables
+    ContainerSpec runningInShell(String line) {
+        return running(List.of("sh", "-c", "exec " + line));
+    }
+
     ContainerSpec with(Map<String, String> variables) {
         Map<String, String> all = new HashMap<>(environment);
         all.putAll(variables);

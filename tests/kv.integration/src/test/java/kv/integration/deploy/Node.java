@@ -116,6 +116,12 @@ final class Node implements AutoCloseable {
         names.remove(container.host());
     }
 
+    /// Sends SIGKILL, and removes the name.
+    void kill(Container container) {
+        container.process().kill();
+        names.remove(container.host());
+    }
+
     /// Runs a container to its end, in the network of the node.
     Outcome run(ContainerSpec spec) throws IOException {
         return command(List.of(), spec).run();

@@ -3,6 +3,7 @@ package kv.integration.deploy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +44,10 @@ record Release(List<Manifest> objects) {
         return statefulSet().list("spec.template.spec.containers").getFirst();
     }
 
+    List<Manifest> initContainers() {
+        return statefulSet().list("spec.template.spec.initContainers");
+    }
+
     /// The name that a pod has in DNS before it is ready.
     String host(String pod) {
         Manifest service = object("Service", statefulSet().text("spec.serviceName"));
@@ -51,15 +56,17 @@ record Release(List<Manifest> objects) {
         return pod + "." + service.text("metadata.name") + ".default.svc.cluster.local";
     }
 
+    /// How a container of the pod with this name is started.
+    ///
     /// @param directory has a folder for each secret, and gets one for each claim
-    ContainerSpec pod(String name, Path directory) throws IOException {
+    ContainerSpec spec(Manifest container, String name, Path directory) throws IOException {
         Manifest pod = statefulSet().at("spec.template.spec");
-        Map<String, String> variables = variables(name);
+        Map<String, String> variables = variables(container, name, directory);
         ContainerSpec spec = ContainerSpec.of("kvd").with(variables).running(
-                Stream.of("command", "args").flatMap(key -> container().texts(key).stream())
+                Stream.of("command", "args").flatMap(key -> container.texts(key).stream())
                         .map(word -> expand(word, variables)).toList());
         assertEquals(spec.user(), pod.text("securityContext.runAsUser"));
-        for (Manifest mount : container().list("volumeMounts")) {
+        for (Manifest mount : container.list("volumeMounts")) {
             String volume = mount.text("name");
             boolean claimed = statefulSet().list("spec.volumeClaimTemplates").stream()
                     .anyMatch(claim -> claim.text("metadata.name").equals(volume));
@@ -70,20 +77,31 @@ record Release(List<Manifest> objects) {
         return spec;
     }
 
-    private Map<String, String> variables(String pod) {
+    private Map<String, String> variables(Manifest container, String pod, Path directory)
+            throws IOException {
         Map<String, String> variables = new HashMap<>();
-        for (Manifest source : container().list("envFrom")) {
-            variables.putAll(object("ConfigMap", source.text("configMapRef.name")).map("data"));
+        for (Manifest source : container.list("envFrom")) {
+            variables.putAll(source.at("secretRef").value() == null
+                    ? object("ConfigMap", source.text("configMapRef.name")).map("data")
+                    : entries(directory.resolve(source.text("secretRef.name"))));
         }
-        for (Manifest variable : container().list("env")) {
+        for (Manifest variable : container.list("env")) {
             variables.put(variable.text("name"),
                     "metadata.name".equals(variable.at("valueFrom.fieldRef.fieldPath").value())
                             ? pod : expand(variable.text("value"), variables));
         }
         // Java sees no control group here.
         variables.put("KVD_JVM_OPTS",
-                "-XX:MaxRAM=" + container().text("resources.limits.memory").replace("i", ""));
+                "-XX:MaxRAM=" + container.text("resources.limits.memory").replace("i", ""));
         return variables;
+    }
+
+    private static Map<String, String> entries(Path secret) throws IOException {
+        Map<String, String> entries = new HashMap<>();
+        for (String name : secret.toFile().list()) {
+            entries.put(name, Files.readString(secret.resolve(name)));
+        }
+        return entries;
     }
 
     private static String expand(String text, Map<String, String> variables) {

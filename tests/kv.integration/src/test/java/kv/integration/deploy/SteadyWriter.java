@@ -87,12 +87,25 @@ final class SteadyWriter implements AutoCloseable {
         calls.close();
     }
 
+    /// Sends no further writes, and gives up those to members that are gone.
+    void abandon() {
+        clock.close();
+        clients.forEach(Rpc::close);
+        calls.close();
+    }
+
     int sent() {
         return sent;
     }
 
     Set<String> acknowledged() {
         return acknowledged.keySet();
+    }
+
+    /// The keys that were acknowledged before a value of [System#nanoTime()].
+    Set<String> acknowledgedBefore(long time) {
+        return acknowledged.entrySet().stream().filter(write -> write.getValue() - time < 0)
+                .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
     /// The longest time without an acknowledged write, from a value of [System#nanoTime()] on.
@@ -108,9 +121,14 @@ final class SteadyWriter implements AutoCloseable {
         return Duration.ofNanos(longest);
     }
 
+    /// The client of a member that was added.
+    Rpc client(Node.Container member) {
+        return ready.get(member.host());
+    }
+
     /// The keys that a member has.
     Set<String> keys(Node.Container member) {
-        return keys(ready.get(member.host()));
+        return keys(client(member));
     }
 
     private static Set<String> keys(Rpc member) {
@@ -123,8 +141,6 @@ final class SteadyWriter implements AutoCloseable {
 
     @Override
     public void close() {
-        clock.close();
-        clients.forEach(Rpc::close);
-        calls.close();
+        abandon();
     }
 }

@@ -47,7 +47,8 @@ class BackupPageIT {
                             + " --listen-peer-urls " + member.peerUrl()
                             + " --initial-advertise-peer-urls " + member.peerUrl())
                     .replace("/mnt/backup", Files.createDirectory(temp.resolve("backup")))
-                    .replace("http://10.0.0.1:2380", member.peerUrl())
+                    .set("BACKUP", temp.resolve("backup").toUri()).set("NAME", "m1")
+                    .set("PEER_URL", member.peerUrl()).set("CLUSTER", "m1=" + member.peerUrl())
                     .replace("http://127.0.0.1:12379", copy.clientUrl())
                     .replace("http://127.0.0.1:12380", copy.peerUrl())
                     .replace("127.0.0.1:2379", member.clientUrl().getAuthority())
@@ -69,9 +70,11 @@ class BackupPageIT {
 
             awaitBackup(member);
             server.kill();
+            page.replace("20260131-080000-9f3a1c07", page.run(CLUSTER).split(" ")[1]);
             page.run(CLUSTER);
             page.run(CLUSTER);
             page.run(CLUSTER);
+            page.take(CLUSTER); // for other members, which LostDisksIT has
             page.start(CLUSTER).awaitReady();
             assertKeys();
             assertTrue(member.revision() > 1_000_000_000);

@@ -108,6 +108,11 @@ public final class PageCommands implements AutoCloseable {
         return launch("exec " + next(heading).line());
     }
 
+    /// Takes the next command under a heading, for a test that runs it elsewhere.
+    public String take(String heading) {
+        return actual(next(heading).line());
+    }
+
     private Step next(String heading) {
         Step command = sections.getOrDefault(heading, new ArrayDeque<>()).poll();
         assertNotNull(command, "no command is left under " + heading);

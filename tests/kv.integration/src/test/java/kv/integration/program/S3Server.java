@@ -15,8 +15,8 @@ import kv.harness.ExternalProgram;
 import kv.harness.Ports;
 import kv.harness.Running;
 
-/// SeaweedFS as an S3 server on loopback, with one bucket and one pair of keys. Tests that use it
-/// have the tag `s3`.
+/// SeaweedFS as an S3 server on one address, with one bucket and one pair of keys. Tests that use
+/// it have the tag `s3`.
 public final class S3Server implements AutoCloseable {
 
     /// The name of the bucket.
@@ -27,12 +27,19 @@ public final class S3Server implements AutoCloseable {
     private final Ports ports = new Ports();
     private final int port = ports.reserve();
     private final int filerPort = ports.reserve();
+    private final String address;
     private final Running process;
 
-    /// Starts the server without waiting for it.
+    /// Starts the server on loopback, without waiting for it.
     ///
     /// @param directory is created for its files
     public S3Server(Path directory) throws IOException {
+        this(directory, "127.0.0.1");
+    }
+
+    /// Starts the server on an address of a test's [OwnNetwork].
+    public S3Server(Path directory, String address) throws IOException {
+        this.address = address;
         Path weed = ExternalProgram.require("weed", "seaweedfs, which Debian lacks: conda-forge");
         Files.createDirectories(directory);
         Files.writeString(directory.resolve("s3.json"), """
@@ -40,7 +47,7 @@ public final class S3Server implements AutoCloseable {
                   "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
                 """.formatted(ACCESS_KEY, SECRET_KEY));
         Command command = Command.of(weed, "server", "-dir=.",
-                "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false",
+                "-ip=" + address, "-ip.bind=" + address, "-master.telemetry=false",
                 "-master.peers=none", "-master.volumeSizeLimitMB=64", "-volume.max=32",
                 "-volume.minFreeSpace=0", "-filer.port=" + filerPort,
                 "-filer.localSocket=filer.sock", "-s3", "-s3.port=" + port, "-s3.config=s3.json",
@@ -56,7 +63,8 @@ public final class S3Server implements AutoCloseable {
 
     /// Waits until the bucket exists and stores objects.
     public void awaitBucket() throws IOException {
-        URI probe = URI.create("http://127.0.0.1:" + filerPort + "/buckets/" + BUCKET + "/probe");
+        URI probe =
+                URI.create("http://" + address + ":" + filerPort + "/buckets/" + BUCKET + "/probe");
         try (HttpClient http = HttpClient.newHttpClient()) {
             process.await("SeaweedFS stores objects", () ->
                     succeeds(http, HttpRequest.newBuilder(endpoint().resolve("/status")))
@@ -74,7 +82,7 @@ public final class S3Server implements AutoCloseable {
 
     /// The URL of the S3 API.
     public URI endpoint() {
-        return URI.create("http://127.0.0.1:" + port);
+        return URI.create("http://" + address + ":" + port);
     }
 
     /// The variables with which a client uses this server and asks no other host.
