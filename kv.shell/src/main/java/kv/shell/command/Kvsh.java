@@ -163,7 +163,8 @@ public final class Kvsh implements Invocation {
     }
 
     List<String> endpoints() {
-        return endpoints.urls();
+        ClientTls chosen = tls.certificates();
+        return endpoints.urls(chosen.named() || chosen.trustsAnybody());
     }
 
     @Override

@@ -53,22 +53,24 @@ public final class EndpointOptions {
 
     /// Returns the servers.
     ///
+    /// @param tls whether another flag asks for TLS, which no record in DNS may then turn off
     /// @throws CommandFailure if DNS has none
-    public List<String> urls() {
-        return !domain.isEmpty() ? discover() : endpoints.stream().map(String::strip)
+    public List<String> urls(boolean tls) {
+        return !domain.isEmpty() ? discover(tls || !plain) : endpoints.stream().map(String::strip)
                 .map(url -> plain || url.matches(".*://.*|unixs?:.*") ? url : "https://" + url)
                 .toList();
     }
 
-    private List<String> discover() {
+    private List<String> discover(boolean tls) {
         // A certificate proves the name of a host, but not that the record is genuine.
         Stream<String> secure = records("-ssl").filter(address -> anyRecord || isInDomain(address));
         List<String> urls = Stream.concat(secure.map("https://"::concat),
-                anyRecord ? records("").map("http://"::concat) : Stream.empty()).toList();
+                anyRecord && !tls ? records("").map("http://"::concat) : Stream.empty()).toList();
         if (urls.isEmpty()) {
             discovered.clear();
             throw new CommandFailure(ExitCode.ERROR, "DNS has no usable SRV records for etcd-client"
-                    + " in " + domain + ": check --discovery-srv, or use --endpoints");
+                    + (tls ? "-ssl" : "") + " in " + domain
+                    + ": check --discovery-srv, or use --endpoints");
         }
         return urls;
     }

@@ -18,10 +18,14 @@ class EndpointOptionsTest {
             "_etcd-client-blue._tcp.a.test", List.of("m.a.test:4"));
 
     private static String urls(String flags) {
+        return urls(flags, false);
+    }
+
+    private static String urls(String flags, boolean tls) {
         EndpointOptions options = new EndpointOptions(
                 name -> RECORDS.getOrDefault(name, List.of()));
         Arguments.parser(options).parseArgs(flags.split(" "));
-        return String.join(" ", options.urls());
+        return String.join(" ", options.urls(tls));
     }
 
     @ParameterizedTest
@@ -34,6 +38,14 @@ class EndpointOptionsTest {
             """)
     void selectsTheServers(String flags, String expected) {
         assertEquals(expected, urls(flags));
+    }
+
+    @Test
+    void noRecordTurnsOffTheTlsThatTheUserHasChosen() {
+        String secure = "https://m.a.test:1 https://nota.test:2";
+        assertEquals(secure, urls("-d a.test", true));
+        assertEquals(secure, urls("-d a.test --insecure-transport=false"));
+        assertThrows(CommandFailure.class, () -> urls("-d a.test --discovery-srv-name blue", true));
     }
 
     @Test
