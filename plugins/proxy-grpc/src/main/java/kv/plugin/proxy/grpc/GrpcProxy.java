@@ -76,7 +76,9 @@ final class GrpcProxy {
         Members members = members(certificates);
         Services basic = new Forwarding(members).services();
         Services services = services(basic, members);
-        List<HttpHandler> pages = new ArrayList<>(new HealthPages(services).handlers());
+        List<HttpHandler> pages = new ArrayList<>(new HealthPages(
+                basic.find(KvService.class).orElseThrow(),
+                services.find(WatchService.class).orElseThrow()).handlers());
         pages.addAll(new MetricsPages(path -> page(members.next().endpoint(), path),
                 host.metrics().handler()).handlers());
         URI url = host.serve(port(listenUrl()), services, pages);

@@ -3,8 +3,10 @@ package kv.plugin.proxy.grpc.member;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
+import kv.net.HostPort;
 
 /// What the members must know about the client of a call. Clients with equal values can share
 /// watches, renewals and cached reads.
@@ -16,6 +18,8 @@ public record Caller(Map<String, String> metadata) {
     private static final String REQUIRES_LEADER = "hasleader";
     private static final List<String> PASSED_ON = List.of(
             "token", "authorization", REQUIRES_LEADER, "client-api-version");
+    private static final String FORWARDED_FOR = "x-forwarded-for";
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
     /// With this entry a member does not take the caller from the proxy's certificate, whose file
     /// may be replaced at any time by one that names a user.
     private static final Map<String, String> FOR_ANOTHER =
@@ -28,6 +32,20 @@ public record Caller(Map<String, String> metadata) {
             call.metadata(key).ifPresent(value -> metadata.put(key, value));
         }
         return new Caller(Map.copyOf(metadata));
+    }
+
+    /// Creates a call to a member that serves only this call of a client, and so can name the
+    /// client's address for the audit.
+    static ClientCall forward(CallContext call) {
+        ClientCall passedOn = of(call).call(call.deadlineNs());
+        String peer = call.peer();
+        if (peer.isEmpty()) {
+            return passedOn;
+        }
+        String address = HostPort.parse(peer).map(HostPort::host).orElse(peer);
+        String chain = call.metadata(FORWARDED_FOR).map(before -> before + ", " + address)
+                .orElse(address);
+        return passedOn.with(Map.of(FORWARDED_FOR, UNPRINTABLE.matcher(chain).replaceAll("?")));
     }
 
     /// Whether the client's calls must end when the member has no leader.

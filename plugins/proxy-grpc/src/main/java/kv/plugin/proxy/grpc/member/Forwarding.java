@@ -74,7 +74,7 @@ public record Forwarding(Members members) {
             return null;
         }
         CallContext call = (CallContext) arguments[0];
-        ClientCall passedOn = Caller.of(call).call(call.deadlineNs());
+        ClientCall passedOn = Caller.forward(call);
         call.onCancel(passedOn::cancel);
         Object[] changed = arguments.clone();
         changed[0] = passedOn;
@@ -120,7 +120,7 @@ public record Forwarding(Members members) {
         private void next() {
             left--;
             member = members.next();
-            current = Caller.of(call).call(call.deadlineNs());
+            current = Caller.forward(call);
             try {
                 invoke(method, member.service(type), new Object[] {current, arguments[1], this});
             } catch (KvException refusal) {

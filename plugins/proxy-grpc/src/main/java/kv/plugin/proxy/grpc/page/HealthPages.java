@@ -20,19 +20,20 @@ import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
-import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 
 /// The health checks: `/health` reads a key, `/proxy/health` also starts a watch. Any thread.
 ///
-/// @param services the services of the proxy
-public record HealthPages(Services services) {
+/// @param keys those of the members, without a namespace
+/// @param watches those of the proxy
+public record HealthPages(KvService keys, WatchService watches) {
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(1);
     private static final long WATCH_LIMIT_S = 3;
-    private static final ByteString KEY = ByteString.copyFromUtf8("a");
+    /// No limit refuses a read of this key.
+    private static final ByteString KEY = ByteString.copyFromUtf8("health");
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
@@ -65,7 +66,7 @@ public record HealthPages(Services services) {
     /// @param done receives the reason if the read has failed; otherwise an empty result. A
     ///     "permission denied" error counts as success, because it shows that the cluster responds
     private void read(Consumer<Optional<String>> done) {
-        services.find(KvService.class).orElseThrow().range(ClientCall.within(READ_LIMIT),
+        keys.range(ClientCall.within(READ_LIMIT),
                 RangeRequest.newBuilder().setKey(KEY).build(), new Reply<>() {
                     @Override
                     public void complete(RangeResponse message) {
@@ -85,7 +86,7 @@ public record HealthPages(Services services) {
     private void watch(Consumer<Optional<String>> done) {
         var begun = new CompletableFuture<Void>();
         ClientCall call = ClientCall.unlimited();
-        services.find(WatchService.class).orElseThrow().watch(call, new FirstResponse(begun))
+        watches.watch(call, new FirstResponse(begun))
                 .next(WatchRequest.newBuilder().setCreateRequest(
                         WatchCreateRequest.newBuilder().setKey(KEY)).build());
         begun.orTimeout(WATCH_LIMIT_S, TimeUnit.SECONDS).whenComplete((_, failure) -> {
@@ -120,7 +121,11 @@ public record HealthPages(Services services) {
 
         @Override
         public void fail(KvException refusal) {
-            begun.completeExceptionally(refusal);
+            if (refusal.status() == StatusCode.RESOURCE_EXHAUSTED) {
+                begun.complete(null); // a limit has refused it, so the member responds
+            } else {
+                begun.completeExceptionally(refusal);
+            }
         }
     }
 }
