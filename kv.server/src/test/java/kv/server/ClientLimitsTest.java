@@ -93,7 +93,9 @@ class ClientLimitsTest {
             server.ask("/kvd/set-limit", BLOCK_HOST, JSON, ROOT);
             String root = logIn(server, "root");
             expect("user root is limited", server.ask("/v3/kv/range", KEY, root));
-            expect("'code':8", server.ask("/v3/auth/authenticate", "{'name':'app'}"));
+            repeatUntilLimited(server, "/v3/auth/authenticate", "{'name':'nobody'}");
+            expect("is limited", server.ask("/kvd/members", "", logIn(server, "app")));
+            repeatUntilLimited(server, "/v3/auth/authenticate", "{'name':'app'}");
             String operator = logIn(server, "operator");
             repeatUntilLimited(server, "/v3/maintenance/alarm", "{}", operator);
             repeatUntilLimited(server, "/v3/auth/authenticate", "{'name':'root','password':'x'}");

@@ -137,6 +137,19 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
         }
     }
 
+    /// The refusal as its caller may see it.
+    KvException shown(TrackedCall call, KvException refusal) {
+        KvException forUsers = TrackedCall.forUsers(refusal);
+        try {
+            if (forUsers != refusal) {
+                view.get().access(callers.of(call)).root();
+            }
+            return refusal;
+        } catch (KvException notRoot) {
+            return forUsers;
+        }
+    }
+
     /// See [Callers#endWithToken].
     Runnable endWithToken(TrackedCall call, Consumer<KvException> revoked, Runnable ended) {
         return callers.endWithToken(call, revoked, ended);

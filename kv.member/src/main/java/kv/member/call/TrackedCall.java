@@ -20,6 +20,8 @@ import kv.store.auth.AuthState;
 /// it, and the service gets it as its context. One thread at a time takes notes on it.
 public class TrackedCall implements CallContext, ClientLimits.Use {
 
+    private static final String INTERNAL = "internal error: ";
+
     private final CallContext context;
     private final CallOrigin origin;
     private final String method;
@@ -58,7 +60,14 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     /// What a client gets for an exception: a refusal as it is, any other as an internal error.
     public static KvException refusal(RuntimeException thrown) {
         return thrown instanceof KvException refusal ? refusal
-                : new KvException(StatusCode.UNKNOWN, "internal error: " + thrown.getMessage());
+                : new KvException(StatusCode.UNKNOWN, INTERNAL + thrown.getMessage());
+    }
+
+    /// A refusal as callers without the role root get it. The text of an exception may have paths
+    /// of the member, or keys of others.
+    static KvException forUsers(KvException refusal) {
+        return refusal.getMessage().startsWith(INTERNAL) ? new KvException(refusal.status(),
+                INTERNAL + "only root sees the error; it is in the member's log") : refusal;
     }
 
     /// The one clock of the call: when it has arrived, and where its time has gone.
@@ -88,6 +97,19 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     /// @param response the response without its rows
     public void done(MessageLite response) {
         // only unary calls change something
+    }
+
+    /// Checks the request of a stream that the service is handling.
+    ///
+    /// @throws KvException if it is above a limit; the stream goes on
+    public void checkLimits() {
+        // a unary call is refused before its service
+    }
+
+    /// Whether the caller's limits let events be sent now. If not, the stream becomes ready again
+    /// when they may.
+    public boolean takesEvents() {
+        return true;
     }
 
     /// Adds what the call has not counted yet to the traffic of its client.

@@ -1,9 +1,12 @@
 package kv.member.call;
 
 import com.google.protobuf.MessageLite;
+import java.util.Set;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.method.KvMethods;
+import kv.api.method.MaintenanceMethods;
 import kv.api.method.WatchMethods;
 import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
@@ -27,16 +30,28 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     private static final KvException CANCELED =
             new KvException(StatusCode.CANCELED, "context canceled");
 
+    /// Less than the second whose bytes may be sent at once, so that the whole rate can be used.
+    private static final long PAUSE_MS = 500;
+    /// A limit does not make these unready. The first two hold the store until they are sent, and a
+    /// watch must still answer requests.
+    private static final Set<String> NEVER_PAUSED = Set.of(MaintenanceMethods.SNAPSHOT.fullName(),
+            KvMethods.RANGE_STREAM.fullName(), WatchMethods.WATCH.fullName());
+
     private final Gate gate;
     private final ReplyStream<R> reply;
     /// That of the event loop on which the call has arrived.
     private final Traffic.Shard shard;
     /// Whether the time to send each response is measured.
     private final boolean timed;
+    private final boolean pauses;
     /// Null until the call is admitted.
     private volatile Source source;
     /// Confined to the thread that sends.
     private long uncountedBytes;
+    /// Why the latest request is refused; null if it is not. Confined to the event loop.
+    private KvException overLimit;
+    private volatile boolean paused;
+    private volatile Runnable whenReady = () -> { };
 
     TrackedStream(Entrance entrance, CallContext context, String method, ReplyStream<R> reply) {
         super(context, entrance.origin(), method, null, entrance.gate().clock(),
@@ -45,6 +60,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
         this.reply = reply;
         shard = external() ? gate.traffic().shard() : null;
         timed = origin() == CallOrigin.CLIENT && method.equals(WatchMethods.WATCH.fullName());
+        pauses = !NEVER_PAUSED.contains(method);
     }
 
     /// @throws KvException if the call is refused
@@ -67,10 +83,42 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
         gate.record(this, null, null);
         if (external()) {
             source = source.next(request);
-            gate.limits().received(this, request);
-            shard.countMessages(source, 1, request.getSerializedSize(), 0, false);
+            try {
+                overLimit = null;
+                gate.limits().received(this, request);
+            } catch (KvException refusal) {
+                overLimit = refusal;
+            }
+            shard.countMessages(source, 1, request.getSerializedSize(), 0, overLimit != null);
         }
         trace().request(request);
+    }
+
+    @Override
+    public void checkLimits() {
+        if (overLimit != null) {
+            throw overLimit;
+        }
+    }
+
+    /// Looks again after a pause, because the limit may also be changed or lifted.
+    @Override
+    public boolean takesEvents() {
+        if (!external() || !gate.limits().outOfBytes(this)) {
+            return true;
+        }
+        if (!paused) {
+            paused = true;
+            gate.clock().after(PAUSE_MS, () -> loop().execute(this::resume));
+        }
+        return false;
+    }
+
+    private void resume() {
+        paused = false;
+        if (!cancelled() && takesEvents()) {
+            whenReady.run();
+        }
     }
 
     @Override
@@ -124,16 +172,17 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     @Override
     public void fail(KvException refusal) {
         gate.ended(this, refusal);
-        reply.fail(refusal);
+        reply.fail(gate.access().shown(this, refusal));
     }
 
     @Override
     public boolean ready() {
-        return reply.ready();
+        return reply.ready() && (!pauses || takesEvents());
     }
 
     @Override
     public void onReady(Runnable action) {
+        whenReady = action;
         reply.onReady(action);
     }
 

@@ -11,12 +11,14 @@ import kv.api.service.ReplyStream;
 import kv.member.call.traffic.Source;
 import kv.member.call.traffic.Stage;
 import kv.member.call.traffic.Traffic;
+import kv.member.log.Log;
 
 /// A call with one response.
 ///
 /// @param <R> the response message
 final class TrackedUnary<R extends MessageLite> extends TrackedCall implements Reply<R> {
 
+    private static final Log LOG = Log.of(TrackedUnary.class);
     /// A smaller response is sent too quickly to be worth a look at the clock.
     private static final int TIMED_BYTES = 16 << 10;
 
@@ -57,9 +59,14 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
             stages().enter(Stage.READ, arriving ? stages().startNs() : gate.clock().nowNs());
             trace().request(request());
             service.accept(this, this);
-        } catch (RuntimeException thrown) {
-            end(refusal(thrown));
-            throw thrown;
+        } catch (KvException refusal) {
+            end(refusal);
+            throw refusal;
+        } catch (RuntimeException fault) {
+            LOG.failure("a call has failed", fault);
+            KvException refusal = refusal(fault);
+            end(refusal);
+            throw gate.access().shown(this, refusal);
         }
     }
 
@@ -95,7 +102,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     @Override
     public void fail(KvException refusal) {
         end(refusal);
-        reply.fail(refusal);
+        reply.fail(gate.access().shown(this, refusal));
     }
 
     private void respond(long sizeBytes, long keyCount) {

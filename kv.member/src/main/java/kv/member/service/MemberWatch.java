@@ -18,6 +18,7 @@ import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
 import kv.api.spi.protocol.ProtocolLimits;
+import kv.member.call.TrackedCall;
 import kv.member.call.traffic.Counts;
 import kv.member.call.traffic.OpenWatches;
 import kv.member.loop.Clock;
@@ -63,13 +64,14 @@ public final class MemberWatch implements WatchService {
     public RequestSink<WatchRequest> watch(CallContext call, ReplyStream<WatchResponse> reply) {
         WatchHub hub = hubs.computeIfAbsent(
                 call.loop(), loop -> new WatchHub(feed, loop, shared));
-        WatchStream stream = hub.open(reply);
+        TrackedCall tracked = TrackedCall.of(call);
+        WatchStream stream = hub.open(reply, tracked::takesEvents);
         Runnable closed = call.internal() ? () -> { } : open.add(call, user(call), stream);
         call.onCancel(() -> {
             closed.run();
             stream.close();
         });
-        return new Requests(call, stream, context);
+        return new Requests(tracked, stream, context);
     }
 
     private String user(CallContext call) {
@@ -87,7 +89,7 @@ public final class MemberWatch implements WatchService {
 
     /// Handles the requests of one client stream in order. Events continue after the client has
     /// closed its sending side.
-    private record Requests(CallContext call, WatchStream stream, ServiceContext context)
+    private record Requests(TrackedCall call, WatchStream stream, ServiceContext context)
             implements RequestSink<WatchRequest> {
 
         @Override
@@ -104,13 +106,14 @@ public final class MemberWatch implements WatchService {
 
         private void create(WatchCreateRequest request) {
             ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
-            if (request.getStartRevision() >= 0) {
-                try {
+            try {
+                call.checkLimits();
+                if (request.getStartRevision() >= 0) {
                     context.viewFor(call, access -> access.read(key, request.getRangeEnd()));
-                } catch (KvException refusal) {
-                    stream.refuse(reason(refusal));
-                    return;
                 }
+            } catch (KvException refusal) {
+                stream.refuse(reason(refusal));
+                return;
             }
             List<FilterType> filters = request.getFiltersList();
             stream.create(request.getWatchId(), new WatchOptions(

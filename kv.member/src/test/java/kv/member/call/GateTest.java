@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import kv.api.ErrorCode;
@@ -45,6 +46,7 @@ import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.WriteTxn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -66,6 +68,7 @@ class GateTest {
             MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
     private long nowNs;
     private KvException refusal;
+    private Identity caller = Identity.NONE;
     private boolean thrown;
     private boolean learner;
     private boolean loginKnown = true;
@@ -293,11 +296,38 @@ class GateTest {
         assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 0.0), seconds);
     }
 
+    @Test
+    void onlyRootSeesTheTextOfAnInternalError() {
+        WriteTxn txn = store.begin(1, 1);
+        List.of("root", "ann").forEach(name -> txn.userEdits()
+                .addUser(AuthUserAddRequest.newBuilder().setName(name).build()));
+        txn.userEdits().grantRole("root", "root");
+        txn.userEdits().enable();
+        txn.end();
+        store.publish();
+        var fault = new IllegalStateException("/var/lib/kvd");
+        for (String user : List.of("root", "ann")) {
+            caller = new Identity(user, store.view().users().revision());
+            var reply = new AwaitedReply<PutResponse>();
+            var entrance = new Entrance(gate, CallOrigin.CLIENT);
+            entrance.serve(ANY, KvMethods.PUT.fullName(), PUT, reply,
+                    (_, later) -> later.fail(TrackedCall.refusal(fault)));
+            for (Executable call : List.<Executable>of(reply::await,
+                    () -> entrance.serve(ANY, KvMethods.PUT.fullName(), PUT, reply, (_, _) -> {
+                        throw fault;
+                    }))) {
+                assertEquals(user.equals("root"),
+                        assertThrows(KvException.class, call).getMessage().contains("/var/lib"));
+            }
+        }
+        assertEquals(Set.of("KV/Put: internal error: /var/lib/kvd"), Set.copyOf(audited));
+    }
+
     private final class LateCallers implements Callers {
 
         @Override
         public Identity of(CallContext call) {
-            return Identity.NONE;
+            return caller;
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kv.api.pb.etcdserverpb.ResponseHeader;
@@ -75,8 +76,16 @@ public final class WatchHub {
 
     /// Opens the stream of a client.
     public WatchStream open(ReplyStream<WatchResponse> reply) {
+        return open(reply, () -> true);
+    }
+
+    /// Opens the stream of a client that may be limited.
+    ///
+    /// @param takesEvents while it is false, watchers fall behind, but requests get their
+    ///     responses. The reply must become ready again afterwards
+    public WatchStream open(ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents) {
         counts().streams(1);
-        return new WatchStream(this, reply, shared.limits(), feed.nextStream());
+        return new WatchStream(this, reply, takesEvents, shared.limits(), feed.nextStream());
     }
 
     Executor loop() {

@@ -2,6 +2,7 @@ package kv.store.watch;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -35,6 +36,7 @@ public final class WatchStream {
 
     private final WatchHub hub;
     private final ReplyStream<WatchResponse> reply;
+    private final BooleanSupplier takesEvents;
     private final WatchLimits limits;
     private final StreamWatchers watchers;
     private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
@@ -45,9 +47,11 @@ public final class WatchStream {
     private final StreamTimes times;
     private final SendTurn turn;
 
-    WatchStream(WatchHub hub, ReplyStream<WatchResponse> reply, WatchLimits limits, long number) {
+    WatchStream(WatchHub hub, ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents,
+            WatchLimits limits, long number) {
         this.hub = hub;
         this.reply = reply;
+        this.takesEvents = takesEvents;
         this.limits = limits;
         watchers = new StreamWatchers(hub.table(), this, number);
         times = new StreamTimes(hub, this, limits.progressNs(), number);
@@ -229,7 +233,7 @@ public final class WatchStream {
     /// Whether the client is ready and few responses are queued, so that watchers may catch up.
     private boolean canCatchUp() {
         return ready() && waiting.size() <= (QUEUED_RESPONSES + watchers.size()) / 2
-                && waitingBytes <= CATCH_UP_BYTES;
+                && waitingBytes <= CATCH_UP_BYTES && takesEvents.getAsBoolean();
     }
 
     /// Sends the events of one watcher. Each response contains whole revisions and stays below the
@@ -240,7 +244,7 @@ public final class WatchStream {
         for (int from = events.from(); from < events.to() && !closed;) {
             int to = endOfResponse(events, from);
             Selection part = events.part(from, to);
-            if (!takes(part)) {
+            if (!takesEvents.getAsBoolean() || !takes(part)) {
                 return part.firstRevision();
             }
             hub.counts().sent(part.size());
@@ -403,7 +407,7 @@ public final class WatchStream {
 
     /// Whether watchers are behind, and it is the client that keeps them from catching up.
     boolean delayedByClient() {
-        return watchers.anyBehind() && !reply.ready();
+        return watchers.anyBehind() && !(reply.ready() && takesEvents.getAsBoolean());
     }
 
     /// Called when the server has canceled a watcher.

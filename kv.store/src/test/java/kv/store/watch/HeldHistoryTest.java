@@ -33,8 +33,10 @@ class HeldHistoryTest {
             new HeapEngine(HeapState.EMPTY));
     private final MemoryBudget responses = new MemoryBudget(RESPONSES_BYTES);
     private final TestClient client = new TestClient();
+    private boolean limited;
     private final WatchStream stream = world.hub(new WatchLimits(1 << 20, 100, 1 << 20, 1,
-            Long.MAX_VALUE / 2, new MemoryBudget(1 << 20), responses)).open(client);
+            Long.MAX_VALUE / 2, new MemoryBudget(1 << 20), responses))
+            .open(client, () -> !limited);
 
     /// Stores revisions 2 and 3, and creates the watcher.
     private void watch() {
@@ -141,6 +143,31 @@ class HeldHistoryTest {
         for (int i = 0; i < 10; i++) {
             assertFalse(removed());
             client.listen(1);
+            world.run();
+            world.pass(100);
+        }
+        assertTrue(removed());
+    }
+
+    @Test
+    void aLimitedClientGetsItsEventsLater() {
+        watch();
+        limited = true;
+        world.put("mine", "new");
+        world.run();
+        assertEquals(List.of(), client.events(1));
+        limited = false;
+        client.listen(Integer.MAX_VALUE);
+        world.run();
+        assertEquals(List.of("mine@4<3"), client.events(1));
+    }
+
+    @Test
+    void aLimitedClientHoldsHistoryForASecond() {
+        limited = true;
+        deleteAndCompact();
+        for (int i = 0; i < 10; i++) {
+            assertFalse(removed());
             world.run();
             world.pass(100);
         }

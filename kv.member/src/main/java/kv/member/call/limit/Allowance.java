@@ -1,8 +1,8 @@
 package kv.member.call.limit;
 
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import kv.api.KvException;
@@ -24,11 +24,18 @@ final class Allowance {
     private final Rate requests;
     private final Rate bytes;
     private final LongAdder refused = new LongAdder();
-    private final Map<Spared, TokenBucket> reserves = new EnumMap<>(Spared.class);
+    private final Map<Spared, TokenBucket> reserves = new ConcurrentHashMap<>();
 
-    /// The calls of which a few pass beside the limit. Each kind has its own reserve, so that a
-    /// client who repeats its login keeps out neither health checks nor the operator.
-    enum Spared { ALARM, ROOT_LOGIN, LOCAL_PASSWORD }
+    /// Calls of which a few pass beside the limit. Each kind has its own reserve, so that a client
+    /// who repeats its login keeps out neither health checks nor other users.
+    sealed interface Spared {
+
+        enum Call implements Spared { ALARM, LOCAL_PASSWORD }
+
+        /// @param user empty for all names that are no user's, so that nobody can add reserves
+        record Login(String user) implements Spared {
+        }
+    }
 
     /// @param bucket null for any amount
     private record Rate(TokenBucket bucket, KvException refusal) {
@@ -55,10 +62,6 @@ final class Allowance {
                 refusal(limit.requests().orElse(0) + " requests"));
         bytes = new Rate(limit.bytes(), nowNs,
                 refusal(SizeText.binary(limit.bytes().orElse(0))));
-        for (Spared kind : Spared.values()) {
-            reserves.put(kind, new TokenBucket(
-                    SPARED_CALLS, kind == Spared.ALARM ? SECOND_NS : PASSWORD_PERIOD_NS, nowNs));
-        }
     }
 
     private KvException refusal(String amount) {
@@ -71,8 +74,9 @@ final class Allowance {
         return limit;
     }
 
-    TokenBucket reserve(Spared kind) {
-        return reserves.get(kind);
+    TokenBucket reserve(Spared kind, long nowNs) {
+        return reserves.computeIfAbsent(kind, _ -> new TokenBucket(
+                SPARED_CALLS, kind == Spared.Call.ALARM ? SECOND_NS : PASSWORD_PERIOD_NS, nowNs));
     }
 
     /// The number of refused calls since the limit was set, or since the start.
@@ -89,6 +93,10 @@ final class Allowance {
             refused.increment();
             throw first.refusal();
         }
+    }
+
+    boolean outOfBytes(long nowNs) {
+        return bytes.usedUp(nowNs);
     }
 
     void use(int requestCount, long byteCount, long nowNs) {

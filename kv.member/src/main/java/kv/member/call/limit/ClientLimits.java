@@ -12,11 +12,11 @@ import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.member.call.limit.Allowance.Spared;
 import kv.member.call.traffic.Source;
 import kv.member.loop.Clock;
 import kv.member.loop.TokenBucket;
-import kv.store.auth.Account;
 import kv.store.auth.AuthState;
 
 /// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
@@ -79,9 +79,12 @@ public final class ClientLimits {
         count(call, call.request(), true);
     }
 
-    /// Counts a request of a stream. A refusal would end the stream, with all its watchers.
+    /// Counts a request of a stream. Only a new watcher can be refused by itself; any other refusal
+    /// would end the stream.
+    ///
+    /// @throws kv.api.KvException to refuse the watcher
     public void received(Use call, MessageLite request) {
-        count(call, request, false);
+        count(call, request, request instanceof WatchRequest watch && watch.hasCreateRequest());
     }
 
     private void count(Use call, MessageLite request, boolean mayRefuse) {
@@ -92,8 +95,8 @@ public final class ClientLimits {
         }
         long nowNs = clock.nowNs();
         Spared kind = spared(request);
-        if (kind != null && (user == null || user.reserve(kind).tryUse(nowNs))
-                && (address == null || address.reserve(kind).tryUse(nowNs))) {
+        if (kind != null && (user == null || user.reserve(kind, nowNs).tryUse(nowNs))
+                && (address == null || address.reserve(kind, nowNs).tryUse(nowNs))) {
             return;
         }
         if (mayRefuse && user != null) {
@@ -114,6 +117,14 @@ public final class ClientLimits {
         }
     }
 
+    /// Whether the events of a stream must wait until the time has paid for the bytes so far.
+    public boolean outOfBytes(Use call) {
+        Allowance user = ofUser(call);
+        Allowance address = ofAddress(call.address());
+        return (user != null && user.outOfBytes(clock.nowNs())
+                || address != null && address.outOfBytes(clock.nowNs())) && !exempt(call);
+    }
+
     /// Decides whether a password of a local call is checked, which takes long.
     ///
     /// @param peer host and port of the sender
@@ -123,7 +134,7 @@ public final class ClientLimits {
         Allowance address = ofAddress(Source.host(peer));
         if (address != null) {
             long nowNs = clock.nowNs();
-            TokenBucket reserve = address.reserve(Spared.LOCAL_PASSWORD);
+            TokenBucket reserve = address.reserve(Spared.Call.LOCAL_PASSWORD, nowNs);
             if (reserve.tryUse(nowNs)) {
                 return () -> reserve.use(-1, clock.nowNs());
             }
@@ -165,14 +176,15 @@ public final class ClientLimits {
         return host;
     }
 
-    /// These calls must get through, but cost an entry of the log or the hash of a password.
+    /// These calls must get through, but cost an entry of the log or the hash of a password. A
+    /// health check needs both, and the renewals of a lease need a new login from time to time.
     ///
     /// @return null for all others
     private Spared spared(MessageLite request) {
         return switch (request) {
-            case AlarmRequest _ -> Spared.ALARM;
-            case AuthenticateRequest login when accounts.get().account(login.getName())
-                    .filter(Account::root).isPresent() -> Spared.ROOT_LOGIN;
+            case AlarmRequest _ -> Spared.Call.ALARM;
+            case AuthenticateRequest login -> new Spared.Login(
+                    accounts.get().account(login.getName()).isPresent() ? login.getName() : "");
             case null, default -> null;
         };
     }

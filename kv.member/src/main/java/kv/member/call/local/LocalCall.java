@@ -31,7 +31,8 @@ public record LocalCall(String name, Rights rights, boolean changes, Handler han
         return new LocalCall(name, Rights.ROOT, false, handler);
     }
 
-    /// A question that every user may ask.
+    /// A question that every user may ask. The text of an error belongs in the answer's field
+    /// `error`, which only root gets to read.
     public static LocalCall forUsers(String name, Handler handler) {
         return new LocalCall(name, Rights.USER, false, handler);
     }

@@ -29,6 +29,9 @@ public final class LocalCalls implements HttpHandler {
     private static final String JSON = "application/json";
     private static final int MAX_REQUEST_BYTES = 64 << 10;
     private static final int MAX_RUNNING = 32;
+    /// Not empty, because that would mean that there is no error.
+    private static final String HIDDEN_ERROR =
+            "only root sees the error; it is in the member's log";
 
     private final String memberId;
     private final Access access;
@@ -40,13 +43,19 @@ public final class LocalCalls implements HttpHandler {
             LocalCall.Rights.ROOT, new Semaphore(MAX_RUNNING),
             LocalCall.Rights.USER, new Semaphore(MAX_RUNNING));
 
-    /// The member's users and their rights. Both methods refuse with a [KvException].
+    /// The member's users, their rights and limits. The methods refuse with a [KvException].
     public interface Access {
         /// Finds out who has sent a request. Called on its event loop.
         CompletableFuture<Identity> identify(HttpExchange exchange);
 
         /// Checks the rights of a caller.
         void require(LocalCall.Rights rights, Identity caller);
+
+        /// Applies the limits to a caller without the role root, who could not lift them.
+        void admit(HttpExchange exchange, Identity user);
+
+        /// Counts the response to such a caller.
+        void sent(HttpExchange exchange, Identity user, int bytes);
     }
 
     /// Hears of every call that changes something, or has tried to.
@@ -80,15 +89,23 @@ public final class LocalCalls implements HttpHandler {
     public void handle(HttpExchange exchange) {
         try {
             LocalCall call = find(exchange);
-            access.identify(exchange).whenComplete((caller, failure) -> {
+            identify(exchange).whenComplete((caller, failure) -> {
                 if (failure == null) {
                     start(exchange, call, caller);
                 } else {
-                    refuse(exchange, refusal(failure));
+                    end(exchange, call, Identity.NONE, null, refusal(failure, false));
                 }
             });
         } catch (KvException refusal) {
             refuse(exchange, refusal);
+        }
+    }
+
+    private CompletableFuture<Identity> identify(HttpExchange exchange) {
+        try {
+            return access.identify(exchange);
+        } catch (KvException refusal) {
+            return CompletableFuture.failedFuture(refusal);
         }
     }
 
@@ -116,8 +133,12 @@ public final class LocalCalls implements HttpHandler {
 
     private void start(HttpExchange exchange, LocalCall call, Identity caller) {
         Semaphore permits = running.get(call.rights());
+        boolean root = isRoot(caller);
         try {
             access.require(call.rights(), caller);
+            if (!root) {
+                access.admit(exchange, caller);
+            }
             if (!permits.tryAcquire()) {
                 throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
             }
@@ -127,10 +148,36 @@ public final class LocalCalls implements HttpHandler {
         }
         CompletableFuture.supplyAsync(
                 () -> call.handler().answer(request(exchange), caller.user()), threads)
-                .whenComplete((answer, failure) -> {
+                .thenApply(answer -> root ? body(answer) : forUser(exchange, caller, answer))
+                .whenComplete((body, failure) -> {
                     permits.release();
-                    end(exchange, call, caller, answer, failure == null ? null : refusal(failure));
+                    end(exchange, call, caller, body,
+                            failure == null ? null : refusal(failure, root));
                 });
+    }
+
+    private boolean isRoot(Identity caller) {
+        try {
+            access.require(LocalCall.Rights.ROOT, caller);
+            return true;
+        } catch (KvException notRoot) {
+            return false;
+        }
+    }
+
+    private byte[] forUser(HttpExchange exchange, Identity user, JsonObject answer) {
+        JsonObject shown = new JsonObject();
+        answer.asMap().forEach(shown::add);
+        if (shown.has("error") && !shown.get("error").getAsString().isEmpty()) {
+            shown.addProperty("error", HIDDEN_ERROR);
+        }
+        byte[] body = body(shown);
+        access.sent(exchange, user, body.length);
+        return body;
+    }
+
+    private static byte[] body(JsonObject answer) {
+        return (answer + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     private static JsonObject request(HttpExchange exchange) {
@@ -144,21 +191,22 @@ public final class LocalCalls implements HttpHandler {
         return request;
     }
 
-    private void end(HttpExchange exchange, LocalCall call, Identity caller, JsonObject answer,
+    private void end(HttpExchange exchange, LocalCall call, Identity caller, byte[] body,
             KvException refusal) {
         if (call.changes()) {
             changes.record(exchange, caller.user(), refusal);
         }
         if (refusal == null) {
-            exchange.respond(200, Map.of("Content-Type", JSON, "Cache-Control", "no-store"),
-                    (answer + "\n").getBytes(StandardCharsets.UTF_8));
+            exchange.respond(200, Map.of("Content-Type", JSON, "Cache-Control", "no-store"), body);
         } else {
             refuse(exchange, refusal);
         }
     }
 
     /// Gson reports a missing or mistyped field with these exceptions.
-    private static KvException refusal(Throwable failure) {
+    ///
+    /// @param root whether the caller may read the text of any other exception
+    private static KvException refusal(Throwable failure, boolean root) {
         return switch (failure instanceof CompletionException ? failure.getCause() : failure) {
             case KvException refusal -> refusal;
             case JsonParseException _, IllegalStateException _, UnsupportedOperationException _,
@@ -168,7 +216,8 @@ public final class LocalCalls implements HttpHandler {
             }
             case Throwable fault -> {
                 LOG.failure("a call has failed", fault);
-                yield new KvException(StatusCode.INTERNAL, "internal error: " + fault.getMessage());
+                yield new KvException(StatusCode.INTERNAL,
+                        "internal error: " + (root ? fault.getMessage() : HIDDEN_ERROR));
             }
         };
     }

@@ -1,7 +1,6 @@
 package kv.member.service.auth;
 
-import com.google.protobuf.ByteString;
-import java.util.Base64;
+import com.google.protobuf.MessageLite;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,44 +9,53 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
+import kv.api.spi.http.BasicLogin;
 import kv.api.spi.http.HttpExchange;
 import kv.member.call.Access;
 import kv.member.call.Callers;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.local.LocalCall;
 import kv.member.call.local.LocalCalls;
+import kv.member.call.traffic.Source;
 import kv.member.log.Log;
 import kv.store.auth.AccessCheck;
+import kv.store.auth.AuthState;
 
 /// Identifies the sender of a [LocalCall] by a token or a certificate, as for etcd's API, or by a
 /// password (HTTP Basic), because nobody gets a token without a quorum. Any thread.
 ///
 /// @param logins checks passwords
-/// @param limits bound the wrong ones
+/// @param limits bound the wrong ones, and the calls of users
 public record LocalLogin(Access access, Logins logins, ClientLimits limits)
         implements LocalCalls.Access {
     private static final Log LOG = Log.of(LocalLogin.class);
-    private static final String BASIC = "Basic ";
     /// Proxies and browsers add these headers. Their certificate is not that of the sender, who may
     /// be any client of the proxy, or any page in the browser.
     private static final List<String> RELAYED = List.of("x-forwarded-for", "forwarded", "origin");
 
+    private record Use(HttpExchange exchange, String user) implements ClientLimits.Use {
+        @Override
+        public String address() {
+            return Source.host(exchange.peer());
+        }
+
+        @Override
+        public String method() {
+            return exchange.path();
+        }
+
+        @Override
+        public MessageLite request() {
+            return null;
+        }
+    }
+
     @Override
     public CompletableFuture<Identity> identify(HttpExchange exchange) {
-        Optional<String> basic = exchange.header("authorization")
-                .filter(header -> header.regionMatches(true, 0, BASIC, 0, BASIC.length()));
-        if (basic.isPresent() && access.view().get().users().enabled()) {
-            AuthenticateRequest login = decode(basic.get().substring(BASIC.length()).strip());
-            Runnable right = limits.admitPassword(exchange.peer());
-            return logins.checkLocally(login).thenApply(user -> {
-                if (user.isEmpty()) {
-                    LOG.warn("invalid authentication was requested",
-                            "user", login.getName(), "remote", exchange.peer());
-                    throw new KvException(ErrorCode.AUTH_FAILED);
-                }
-                right.run();
-                return new Identity(user.get(), access.view().get().users().revision());
-            });
+        Optional<BasicLogin> basic = BasicLogin.of(exchange);
+        if (basic.isPresent() && users().enabled()) {
+            return byPassword(basic.get().readings(name -> users().account(name).isPresent()),
+                    exchange.peer());
         }
         CallContext call = exchange.caller();
         if (Callers.token(call).isEmpty()
@@ -60,16 +68,37 @@ public record LocalLogin(Access access, Logins logins, ClientLimits limits)
         return caller;
     }
 
-    private static AuthenticateRequest decode(String base64) {
-        try {
-            String[] parts =
-                    ByteString.copyFrom(Base64.getDecoder().decode(base64)).toStringUtf8()
-                            .split(":", 2);
-            return AuthenticateRequest.newBuilder()
-                    .setName(parts[0]).setPassword(parts.length > 1 ? parts[1] : "").build();
-        } catch (IllegalArgumentException notBase64) {
-            throw new KvException(ErrorCode.AUTH_FAILED);
+    private AuthState users() {
+        return access.view().get().users();
+    }
+
+    private CompletableFuture<Identity> byPassword(List<AuthenticateRequest> tries, String peer) {
+        Runnable right = limits.admitPassword(peer);
+        CompletableFuture<Optional<String>> found =
+                CompletableFuture.completedFuture(Optional.empty());
+        for (AuthenticateRequest login : tries) {
+            found = found.exceptionally(_ -> Optional.empty()).thenCompose(user -> user.isPresent()
+                    ? CompletableFuture.completedFuture(user) : logins.checkLocally(login));
         }
+        return found.thenApply(user -> {
+            if (user.isEmpty()) {
+                LOG.warn("invalid authentication was requested",
+                        "user", tries.getLast().getName(), "remote", peer);
+                throw new KvException(ErrorCode.AUTH_FAILED);
+            }
+            right.run();
+            return new Identity(user.get(), users().revision());
+        });
+    }
+
+    @Override
+    public void admit(HttpExchange exchange, Identity user) {
+        limits.admit(new Use(exchange, user.user()));
+    }
+
+    @Override
+    public void sent(HttpExchange exchange, Identity user, int bytes) {
+        limits.sent(new Use(exchange, user.user()), bytes);
     }
 
     @Override

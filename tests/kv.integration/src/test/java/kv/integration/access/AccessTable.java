@@ -25,6 +25,8 @@ final class AccessTable {
     /// The index of the first caller that has no certificate of its own.
     static final int FIRST_TOKEN = 4;
     static final String NO_MESSAGE = "no message";
+    /// The header `X-Forwarded-For` of all calls.
+    static final String FORWARDED_FOR = "192.0.2.9";
     private static final long YEAR_2100_S = 4_102_444_800L;
 
     /// The user `alice` may read and write the keys from `b` to `c`.
@@ -97,6 +99,7 @@ final class AccessTable {
             throws IOException, InterruptedException {
         JsonObject metadata = new JsonObject();
         metadata.addProperty(token.isEmpty() ? "grpcgateway-accept" : "token", token);
+        metadata.addProperty("x-forwarded-for", FORWARDED_FOR);
         JsonObject step = step(method, request);
         step.add("md", metadata);
         return outcome(server.run(step));

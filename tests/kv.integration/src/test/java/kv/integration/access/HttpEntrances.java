@@ -47,8 +47,9 @@ record HttpEntrances(HttpClient http, URI server) {
                 names[1], (names[0] + "/" + rest).toLowerCase(Locale.ROOT));
     }
 
-    private HttpRequest post(String path, byte[] body, String token) {
+    HttpRequest post(String path, byte[] body, String token) {
         var request = HttpRequest.newBuilder(server.resolve(path))
+                .header("X-Forwarded-For", AccessTable.FORWARDED_FOR)
                 .POST(BodyPublishers.ofByteArray(body));
         return (token.isEmpty() ? request : request.header("Authorization", token)).build();
     }
@@ -63,14 +64,19 @@ record HttpEntrances(HttpClient http, URI server) {
 
     String webSocket(String method, String request, String token) {
         var first = new FirstMessage(new StringBuilder(), new CompletableFuture<>());
-        WebSocket.Builder builder = http.newWebSocketBuilder();
-        WebSocket socket = (token.isEmpty() ? builder : builder.subprotocols("Bearer", token))
-                .buildAsync(URI.create("ws://" + server.getAuthority() + path(method)), first)
-                .join();
+        WebSocket socket = connect(method, token, first);
         socket.sendText(request, true);
         String message = first.text().join();
         socket.abort();
         return outcome(message);
+    }
+
+    WebSocket connect(String method, String token, WebSocket.Listener listener) {
+        WebSocket.Builder builder =
+                http.newWebSocketBuilder().header("X-Forwarded-For", AccessTable.FORWARDED_FOR);
+        return (token.isEmpty() ? builder : builder.subprotocols("Bearer", token))
+                .buildAsync(URI.create("ws://" + server.getAuthority() + path(method)), listener)
+                .join();
     }
 
     private static String outcome(String message) {

@@ -196,7 +196,7 @@ class KeySpaceTest {
             @Override
             public Runnable admitStream(
                     CallContext call, String method, Consumer<KvException> revoked) {
-                throw new AssertionError("the v2 API opens no stream at the gate");
+                throw new AssertionError("only a wait is a stream at the gate");
             }
         };
         send(member(), put("/v2/keys/a", "secret")).ended();

@@ -1,6 +1,7 @@
 package kv.plugin.api.v2.http;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.function.BooleanSupplier;
@@ -9,41 +10,52 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.CallContext;
 import kv.api.service.CallGate;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 
-/// A client that may use the v2 API.
+/// A client of the v2 API.
 ///
 /// @param call identifies it to the member
-/// @param allowed returns whether it still may
+/// @param allowed returns whether it may use the API now
 record Client(CallGate gate, CallContext call, BooleanSupplier allowed) {
 
-    /// Takes a request for keys through the member's gate, as the v3 request that is most like it.
-    /// The transaction that stores its change is the member's own and serves several clients, so
-    /// only here can it be counted, limited and audited for its sender.
+    /// Takes a request through the member's gate. The transaction that stores its change is the
+    /// member's own and serves several clients, so only here can it be counted, limited and audited
+    /// for its sender.
     ///
-    /// @param key the path of the key
-    /// @param subtree whether a deletion includes everything below the key
+    /// @param like the v3 request that is most like it
     /// @param serve must complete or fail its argument, which only informs the gate
     /// @param refuse runs instead if the gate refuses
-    void pass(HttpExchange exchange, String key, boolean subtree,
-            Consumer<Reply<RangeResponse>> serve, Consumer<KvException> refuse) {
+    void pass(HttpExchange exchange, MessageLite like, Consumer<Reply<BytesValue>> serve,
+            Consumer<KvException> refuse) {
         var outcome = new Outcome(refuse);
         try {
-            gate.serve(call, "v2/" + exchange.method(), like(exchange, key, subtree), outcome,
-                    (_, reply) -> {
-                        outcome.admitted = true;
-                        serve.accept(reply);
-                    });
+            gate.serve(call, name(exchange), like, outcome, (_, reply) -> {
+                outcome.admitted = true;
+                serve.accept(reply);
+            });
         } catch (KvException refusal) {
             refuse.accept(refusal);
         }
     }
 
-    private static MessageLite like(HttpExchange exchange, String key, boolean subtree) {
+    /// The name of a request's call at the gate.
+    static String name(HttpExchange exchange) {
+        return "v2/" + exchange.method();
+    }
+
+    /// A response as the gate gets it, which needs only its size.
+    static BytesValue message(byte[] response) {
+        return BytesValue.of(UnsafeByteOperations.unsafeWrap(response));
+    }
+
+    /// The v3 request that is most like a request for keys.
+    ///
+    /// @param key the path of the key
+    /// @param subtree whether a deletion includes everything below the key
+    static MessageLite like(HttpExchange exchange, String key, boolean subtree) {
         ByteString path = ByteString.copyFromUtf8(key.isEmpty() ? "/" : key);
         return switch (exchange.method()) {
             case "PUT", "POST" -> PutRequest.newBuilder().setKey(path)
@@ -57,7 +69,7 @@ record Client(CallGate gate, CallContext call, BooleanSupplier allowed) {
     }
 
     /// The handler responds by itself, so only a refusal of the gate is passed on.
-    private static final class Outcome implements Reply<RangeResponse> {
+    private static final class Outcome implements Reply<BytesValue> {
         private final Consumer<KvException> refuse;
         private volatile boolean admitted;
 
@@ -66,7 +78,7 @@ record Client(CallGate gate, CallContext call, BooleanSupplier allowed) {
         }
 
         @Override
-        public void complete(RangeResponse message) {
+        public void complete(BytesValue message) {
             // the handler has responded
         }
 

@@ -1,10 +1,11 @@
 package kv.plugin.api.v2.http;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
@@ -14,80 +15,85 @@ import kv.api.service.CallContext;
 import kv.api.service.CallGate;
 import kv.api.service.Reply;
 import kv.api.service.Services;
+import kv.api.spi.http.BasicLogin;
 import kv.api.spi.http.HttpExchange;
+import kv.plugin.api.v2.member.MemberAccess;
 
 /// Checks whether a client may use the v2 API. While authentication is enabled in the v3 API, the
 /// client must send the name and password of a user with the role `root` (HTTP Basic). Any thread.
 ///
 /// @param gate checks the permissions of callers
 /// @param users checks names and passwords
-record ClientCheck(CallGate gate, AuthService users) {
-
-    private static final String BASIC = "Basic ";
+/// @param member knows the names of the users
+record ClientCheck(CallGate gate, AuthService users, MemberAccess member) {
 
     /// A request that only root may send. It is only passed to the gate to check the caller's
     /// permission, and never executed.
     private static final HashRequest ROOT_ONLY = HashRequest.getDefaultInstance();
 
-    static ClientCheck of(Services services) {
+    static ClientCheck of(Services services, MemberAccess member) {
         return new ClientCheck(services.find(CallGate.class).orElse(CallGate.OPEN),
-                services.find(AuthService.class).orElseThrow());
+                services.find(AuthService.class).orElseThrow(), member);
     }
 
-    /// Runs `allowed` or the other action, possibly later and on another thread.
-    void check(HttpExchange exchange, Consumer<Client> allowed, Runnable refused) {
+    /// The receivers of a check's result. One is called, possibly later, on the request's event
+    /// loop.
+    record Result(Consumer<Client> allowed, BiConsumer<Client, KvException> refused) {
+    }
+
+    void check(HttpExchange exchange, Result result) {
         var anonymous = new Call(exchange, exchange.caller(), Optional.empty());
-        if (admits(anonymous)) {
-            allowed.accept(client(anonymous));
-            return;
+        Optional<BasicLogin> login = BasicLogin.of(exchange);
+        if (login.isEmpty() || refusal(anonymous).isEmpty()) {
+            decide(anonymous, result);
+        } else if (login.get().ambiguous()) {
+            Consumer<Predicate<String>> logIn = isUser -> anonymous.loop().execute(
+                    () -> logIn(anonymous, login.get().readings(isUser), result));
+            member.users(list -> logIn.accept(list.getUsersList()::contains),
+                    _ -> logIn.accept(_ -> false));
+        } else {
+            logIn(anonymous, login.get().readings(_ -> false), result);
         }
-        Optional<AuthenticateRequest> login =
-                exchange.header("Authorization").flatMap(ClientCheck::login);
-        if (login.isEmpty()) {
-            refused.run();
-            return;
-        }
-        users.authenticate(anonymous, login.get(), new Reply<>() {
+    }
+
+    /// Tries the logins until one succeeds.
+    private void logIn(Call anonymous, List<AuthenticateRequest> tries, Result result) {
+        Consumer<KvException> refuse = why -> result.refused().accept(client(anonymous), why);
+        var reply = new Reply<AuthenticateResponse>() {
             @Override
-            public void complete(AuthenticateResponse message) {
-                var call = new Call(exchange, anonymous.sender(), Optional.of(message.getToken()));
-                Runnable serve = () -> call.loop().execute(() -> allowed.accept(client(call)));
-                gate.begin(call, () -> (admits(call) ? serve : refused).run(),
-                        refusal -> refused.run());
+            public void complete(AuthenticateResponse login) {
+                Call call = anonymous.with(login.getToken());
+                call.loop().execute(() -> gate.begin(call, () -> decide(call, result), refuse));
             }
 
             @Override
             public void fail(KvException refusal) {
-                refused.run();
+                anonymous.loop().execute(tries.size() == 1 ? () -> refuse.accept(refusal)
+                        : () -> logIn(anonymous, tries.subList(1, tries.size()), result));
             }
-        });
+        };
+        try {
+            users.authenticate(anonymous, tries.getFirst(), reply);
+        } catch (KvException refusal) {
+            reply.fail(refusal);
+        }
+    }
+
+    private void decide(CallContext call, Result result) {
+        refusal(call).ifPresentOrElse(refusal -> result.refused().accept(client(call), refusal),
+                () -> result.allowed().accept(client(call)));
     }
 
     private Client client(CallContext call) {
-        return new Client(gate, call, () -> admits(call));
+        return new Client(gate, call, () -> refusal(call).isEmpty());
     }
 
-    private boolean admits(CallContext call) {
+    private Optional<KvException> refusal(CallContext call) {
         try {
             gate.admit(call, ROOT_ONLY);
-            return true;
+            return Optional.empty();
         } catch (KvException refusal) {
-            return false;
-        }
-    }
-
-    private static Optional<AuthenticateRequest> login(String header) {
-        if (!header.startsWith(BASIC)) {
-            return Optional.empty();
-        }
-        try {
-            String[] login = new String(
-                    Base64.getDecoder().decode(header.substring(BASIC.length()).strip()),
-                    StandardCharsets.UTF_8).split(":", 2);
-            return login.length < 2 ? Optional.empty() : Optional.of(AuthenticateRequest
-                    .newBuilder().setName(login[0]).setPassword(login[1]).build());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
+            return Optional.of(refusal);
         }
     }
 
@@ -98,6 +104,10 @@ record ClientCheck(CallGate gate, AuthService users) {
     /// @param token the client's token after its login; empty before that
     private record Call(HttpExchange exchange, CallContext sender, Optional<String> token)
             implements CallContext {
+
+        Call with(String login) {
+            return new Call(exchange, sender, Optional.of(login));
+        }
 
         @Override
         public Executor loop() {

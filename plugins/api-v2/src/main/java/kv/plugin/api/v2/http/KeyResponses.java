@@ -21,11 +21,9 @@ final class KeyResponses {
     }
 
     /// Sends the response to a successful command.
-    ///
-    /// @param quiet whether to omit the nodes
-    static void answer(HttpExchange exchange, StatusResponse status, Result result, boolean quiet) {
-        exchange.respond(result.event().created() ? CREATED : OK, headers(status, result.index()),
-                line(result.event(), quiet));
+    static void answer(HttpExchange exchange, StatusResponse status, Result result, byte[] body) {
+        exchange.respond(
+                result.event().created() ? CREATED : OK, headers(status, result.index()), body);
     }
 
     /// Sends the response to a refused command or an invalid request.
@@ -53,6 +51,8 @@ final class KeyResponses {
     }
 
     /// Encodes an event as one line of JSON.
+    ///
+    /// @param quiet whether to omit the nodes
     static byte[] line(Event event, boolean quiet) {
         var json = new JsonText();
         // Omits that the change was only a refresh, because responses do not show this.

@@ -1,9 +1,11 @@
 package kv.plugin.api.v2.http;
 
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.MessageLite;
+import java.util.Optional;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
@@ -29,37 +31,53 @@ record KeysHandler(KeySpace keys) {
             refuse(exchange, failure);
             return;
         }
-        client.pass(exchange, KeyRequest.key(exchange, PREFIX),
-                request instanceof KeyRequest.Run run && run.command().alone(),
-                gate -> serve(exchange, request, client, gate),
-                refusal -> refuse(exchange, client.allowed().getAsBoolean()
-                        ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())
-                        : new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials")));
-    }
-
-    private void serve(HttpExchange exchange, KeyRequest request, Client client,
-            Reply<RangeResponse> gate) {
+        Consumer<KvException> refuse = refusal -> refuse(exchange, client.allowed().getAsBoolean()
+                ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage()) : unauthorized());
         switch (request) {
-            case KeyRequest.Wait wait -> {
-                gate.complete(RangeResponse.getDefaultInstance());
-                watch(exchange, wait);
-            }
-            case KeyRequest.Run run when run.local() ->
-                    keys.read(run.command(), new Response(exchange, client, false, gate));
-            case KeyRequest.Run run -> keys.run(run.command(), run.action(),
-                    new Response(exchange, client, run.quiet(), gate));
+            case KeyRequest.Wait wait -> withStatus(exchange, status -> exchange.loop().execute(
+                    () -> watch(exchange, new KeyWatch(exchange, wait, status), client, refuse)));
+            case KeyRequest.Run run -> client.pass(exchange, like(exchange, request),
+                    gate -> run(run, new Response(exchange, client, run.quiet(), gate)), refuse);
         }
     }
 
-    private void watch(HttpExchange exchange, KeyRequest.Wait wait) {
-        withStatus(exchange, status -> {
-            var watch = new KeyWatch(exchange, wait, status);
-            exchange.onClose(() -> {
-                watch.leave();
-                keys.unwatch(watch);
-            });
-            keys.watch(watch, failure -> KeyResponses.refuse(exchange, status, failure));
-        });
+    static V2Failure unauthorized() {
+        return new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials");
+    }
+
+    /// The v3 request that is most like this one; empty if it is invalid.
+    Optional<MessageLite> like(HttpExchange exchange) {
+        try {
+            return Optional.of(like(exchange, KeyRequest.read(exchange, PREFIX, keys.nowNs())));
+        } catch (V2Failure invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static MessageLite like(HttpExchange exchange, KeyRequest request) {
+        return Client.like(exchange, KeyRequest.key(exchange, PREFIX),
+                request instanceof KeyRequest.Run run && run.command().alone());
+    }
+
+    private void run(KeyRequest.Run run, Response response) {
+        if (run.local()) {
+            keys.read(run.command(), response);
+        } else {
+            keys.run(run.command(), run.action(), response);
+        }
+    }
+
+    /// A wait is a stream at the gate, so that it ends with its token and its events are limited.
+    private void watch(
+            HttpExchange exchange, KeyWatch watch, Client client, Consumer<KvException> refuse) {
+        try {
+            watch.open(client, Client.like(exchange, watch.interest().key(), false),
+                    () -> keys.unwatch(watch));
+        } catch (KvException refusal) {
+            refuse.accept(refusal);
+            return;
+        }
+        keys.watch(watch, watch::refuse);
     }
 
     /// Responds with an error.
@@ -85,10 +103,9 @@ record KeysHandler(KeySpace keys) {
         private final HttpExchange exchange;
         private final Client client;
         private final boolean quiet;
-        private final Reply<RangeResponse> gate;
+        private final Reply<BytesValue> gate;
 
-        Response(HttpExchange exchange, Client client, boolean quiet,
-                Reply<RangeResponse> gate) {
+        Response(HttpExchange exchange, Client client, boolean quiet, Reply<BytesValue> gate) {
             this.exchange = exchange;
             this.client = client;
             this.quiet = quiet;
@@ -107,9 +124,9 @@ record KeysHandler(KeySpace keys) {
 
         @Override
         public void done(Result result) {
-            gate.complete(RangeResponse.getDefaultInstance());
-            withStatus(exchange, status ->
-                    KeyResponses.answer(exchange, status, result, quiet));
+            byte[] body = KeyResponses.line(result.event(), quiet);
+            gate.complete(Client.message(body));
+            withStatus(exchange, status -> KeyResponses.answer(exchange, status, result, body));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package kv.plugin.api.v2.http;
 
+import com.google.protobuf.MessageLite;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
@@ -30,6 +32,7 @@ record MembersHandler(MemberAccess member) {
     private static final int BAD_REQUEST = 400;
     private static final int CONFLICT = 409;
     private static final int UNSUPPORTED_TYPE = 415;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int FAILED = 500;
     private static final int UNAVAILABLE = 503;
 
@@ -51,7 +54,7 @@ record MembersHandler(MemberAccess member) {
     ///
     /// @param client changes are made in its name
     void members(HttpExchange exchange, CallContext client) {
-        String id = exchange.path().substring(MEMBERS.length()).replaceFirst("^/", "");
+        String id = id(exchange);
         switch (exchange.method()) {
             case "GET" -> get(exchange, id);
             case "POST" -> readUrls(exchange).ifPresent(urls -> add(exchange, client, urls));
@@ -61,6 +64,33 @@ record MembersHandler(MemberAccess member) {
                     .ifPresent(number -> remove(exchange, client, number));
             default -> JsonReplies.wrongMethod(exchange, "GET,POST,DELETE,PUT");
         }
+    }
+
+    /// The v3 request of a change of members; empty for other requests, and for invalid ones.
+    static Optional<MessageLite> like(HttpExchange exchange) {
+        if (!exchange.path().startsWith(MEMBERS)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(switch (exchange.method()) {
+                case "POST" -> MemberAddRequest.newBuilder().addAllPeerURLs(urls(exchange)).build();
+                case "PUT" -> MemberUpdateRequest.newBuilder().addAllPeerURLs(urls(exchange))
+                        .setID(Long.parseUnsignedLong(id(exchange), 16)).build();
+                case "DELETE" -> MemberRemoveRequest.newBuilder()
+                        .setID(Long.parseUnsignedLong(id(exchange), 16)).build();
+                default -> null;
+            });
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private static String id(HttpExchange exchange) {
+        return exchange.path().substring(MEMBERS.length()).replaceFirst("^/", "");
+    }
+
+    private static List<String> urls(HttpExchange exchange) {
+        return PeerUrls.read(new String(exchange.body(), StandardCharsets.UTF_8));
     }
 
     private void get(HttpExchange exchange, String what) {
@@ -139,8 +169,7 @@ record MembersHandler(MemberAccess member) {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    PeerUrls.read(new String(exchange.body(), StandardCharsets.UTF_8)));
+            return Optional.of(urls(exchange));
         } catch (IllegalArgumentException e) {
             JsonReplies.error(exchange, BAD_REQUEST, e.getMessage());
             return Optional.empty();
@@ -154,6 +183,8 @@ record MembersHandler(MemberAccess member) {
         } else if (code == ErrorCode.PEER_URL_EXISTS || code == ErrorCode.MEMBER_EXISTS) {
             JsonReplies.error(exchange, CONFLICT, code == ErrorCode.MEMBER_EXISTS
                     ? "membership: ID exists" : "membership: peerURL exists");
+        } else if (refusal.status() == StatusCode.RESOURCE_EXHAUSTED) {
+            JsonReplies.error(exchange, TOO_MANY_REQUESTS, refusal.getMessage());
         } else {
             failed(exchange, refusal);
         }

@@ -1,8 +1,12 @@
 package kv.plugin.api.v2.http;
 
+import com.google.protobuf.MessageLite;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
@@ -25,7 +29,7 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
     /// @param clock the clock that determines when keys expire
     public V2Handler(Services services, InstantSource clock) {
         keySpace = new KeySpace(services, clock);
-        clients = ClientCheck.of(services);
+        clients = ClientCheck.of(services, keySpace.member());
         keys = new KeysHandler(keySpace);
         members = new MembersHandler(keySpace.member());
         stats = new StatsHandler(keySpace, clock);
@@ -61,8 +65,19 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
     }
 
     private void checked(HttpExchange exchange, Consumer<Client> handler) {
-        clients.check(exchange, handler, () -> keys.refuse(exchange,
-                new V2Failure(V2Error.UNAUTHORIZED, "Insufficient credentials")));
+        clients.check(exchange, new ClientCheck.Result(
+                handler, (client, refusal) -> refuse(exchange, client, refusal)));
+    }
+
+    /// Shows the request to the gate, so that its audit has the attempt.
+    private void refuse(HttpExchange exchange, Client client, KvException refusal) {
+        Optional<MessageLite> like = below(exchange.path(), KeysHandler.PREFIX)
+                ? keys.like(exchange) : MembersHandler.like(exchange);
+        like.ifPresent(
+                request -> client.pass(exchange, request, gate -> gate.fail(refusal), _ -> { }));
+        keys.refuse(exchange, refusal.status() == StatusCode.RESOURCE_EXHAUSTED
+                ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())
+                : KeysHandler.unauthorized());
     }
 
     @Override

@@ -6,6 +6,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AuthUserListRequest;
+import kv.api.pb.etcdserverpb.AuthUserListResponse;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberListRequest;
@@ -23,6 +25,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.AuthService;
 import kv.api.service.CallContext;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
@@ -40,6 +43,7 @@ public final class MemberAccess {
     private final WatchService watch;
     private final MaintenanceService maintenance;
     private final ClusterService cluster;
+    private final AuthService auth;
     private final Executor executor;
 
     /// @param executor the executor that runs the callbacks for responses
@@ -48,6 +52,7 @@ public final class MemberAccess {
         this.watch = services.find(WatchService.class).orElseThrow();
         this.cluster = services.find(ClusterService.class).orElseThrow();
         this.maintenance = services.find(MaintenanceService.class).orElseThrow();
+        this.auth = services.find(AuthService.class).orElseThrow();
         this.executor = executor;
     }
 
@@ -76,6 +81,12 @@ public final class MemberAccess {
     public void members(Consumer<MemberListResponse> done, Consumer<KvException> failed) {
         start(() -> cluster.memberList(
                 call(), MemberListRequest.getDefaultInstance(), reply(done, failed)), failed);
+    }
+
+    /// Lists the names of the users (`UserList`).
+    public void users(Consumer<AuthUserListResponse> done, Consumer<KvException> failed) {
+        start(() -> auth.userList(
+                call(), AuthUserListRequest.getDefaultInstance(), reply(done, failed)), failed);
     }
 
     /// Adds a member to the cluster (`MemberAdd`).

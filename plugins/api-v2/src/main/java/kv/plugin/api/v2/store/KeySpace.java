@@ -173,7 +173,7 @@ public final class KeySpace implements AutoCloseable {
         }, () -> later(() -> watch(watcher, refused))));
     }
 
-    /// Removes a client that no longer waits.
+    /// Ends the wait of a client.
     public void unwatch(Watcher watcher) {
         onThread(() -> watchers.remove(watcher));
     }

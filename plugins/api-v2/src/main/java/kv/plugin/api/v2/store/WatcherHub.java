@@ -42,7 +42,9 @@ final class WatcherHub {
     }
 
     void remove(Watcher watcher) {
-        waiting.remove(watcher);
+        if (waiting.remove(watcher)) {
+            watcher.end();
+        }
     }
 
     /// Passes a new event to the clients that are interested in it.

@@ -16,10 +16,10 @@ final class CallHeaders {
     }
 
     /// Returns the value of a metadata key. A key `x` comes from the header `Grpc-Metadata-X`. The
-    /// key `authorization` is first looked up in `Authorization`, and the key `grpcgateway-x` in
-    /// the header `X`.
+    /// keys `authorization` and `x-forwarded-for` are first looked up in the headers of these
+    /// names, and the key `grpcgateway-x` in the header `X`.
     static Optional<String> metadata(HttpExchange exchange, String key) {
-        if (key.equals("authorization")) {
+        if (key.equals("authorization") || key.equals("x-forwarded-for")) {
             return exchange.header(key).or(() -> exchange.header(METADATA + key));
         }
         return key.startsWith(ORDINARY)

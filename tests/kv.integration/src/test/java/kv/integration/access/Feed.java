@@ -1,0 +1,59 @@
+package kv.integration.access;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.Iterator;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/// The responses of an open watch, as text. Used by one thread.
+final class Feed implements AutoCloseable {
+
+    /// Stands for the end of the responses.
+    static final String END = "<end>";
+
+    private final Callable<String> responses;
+    private final Sender requests;
+    private final Runnable close;
+    private String unread = "";
+
+    @FunctionalInterface
+    interface Sender {
+        void send(String json) throws Exception;
+    }
+
+    /// @param responses waits for more text
+    Feed(Callable<String> responses, Sender requests, Runnable close) {
+        this.responses = responses;
+        this.requests = requests;
+        this.close = close;
+    }
+
+    /// The lines of an HTTP response, which takes no further requests.
+    static Feed of(Stream<String> body) {
+        Iterator<String> lines = body.iterator();
+        return new Feed(() -> lines.hasNext() ? lines.next() : END, _ -> {
+            throw new UnsupportedOperationException("the request is complete");
+        }, body::close);
+    }
+
+    void send(String json) throws Exception {
+        requests.send(json);
+    }
+
+    /// Waits for a text, and returns what has come before it.
+    String until(String text) throws Exception {
+        while (!unread.contains(text)) {
+            assertFalse(unread.contains(END), () -> "no " + text + " in " + unread);
+            unread += responses.call();
+        }
+        String before = unread.substring(0, unread.indexOf(text));
+        unread = unread.substring(before.length() + text.length());
+        return before;
+    }
+
+    @Override
+    public void close() {
+        close.run();
+    }
+}

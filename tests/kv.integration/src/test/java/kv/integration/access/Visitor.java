@@ -1,0 +1,236 @@
+package kv.integration.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import kv.integration.console.ConsoleClient;
+import kv.integration.wire.Replay;
+
+/// A user at one entrance. A call returns `ok`, or a text with the refusal.
+interface Visitor {
+
+    String WATCH = "etcdserverpb.Watch/Watch";
+    /// Creates a watcher of the key `k`.
+    String CREATE = "{\"create_request\":{\"key\":\"aw==\"}}";
+
+    /// Reads the key `k`, or what else the entrance has.
+    String read() throws Exception;
+
+    /// Tries a change that only root may make, and whose audit record contains a mark.
+    String change(String mark) throws Exception;
+
+    /// Watches the key `k`, and waits until the watch has begun.
+    Feed watch() throws Exception;
+
+    /// The request with which a user logs in.
+    static String login(String user, String password) {
+        return new Gson().toJson(Map.of("name", user, "password", password));
+    }
+
+    private static String outcome(HttpResponse<String> response) {
+        return response.statusCode() < 300 ? "ok" : response.statusCode() + " " + response.body();
+    }
+
+    /// A client of the v3 API.
+    interface V3 extends Visitor {
+
+        String call(String method, String request) throws Exception;
+
+        Feed open() throws Exception;
+
+        @Override
+        default String read() throws Exception {
+            return call("etcdserverpb.KV/Range", "{\"key\":\"aw==\"}");
+        }
+
+        @Override
+        default String change(String mark) throws Exception {
+            return call("etcdserverpb.Auth/RoleAdd", "{\"name\":\"" + mark + "\"}");
+        }
+
+        @Override
+        default Feed watch() throws Exception {
+            Feed feed = open();
+            feed.until("created");
+            return feed;
+        }
+    }
+
+    record Grpc(Replay server, String token) implements V3 {
+
+        /// A refused login gives an invalid token.
+        static Grpc of(Replay server, String user, String password) throws Exception {
+            JsonObject answer = server.run(
+                    AccessTable.step("etcdserverpb.Auth/Authenticate", login(user, password)));
+            return new Grpc(server, answer.has("resp")
+                    ? answer.getAsJsonObject("resp").get("token").getAsString() : "invalid");
+        }
+
+        @Override
+        public String call(String method, String request) throws Exception {
+            return AccessTable.call(server, method, request, token);
+        }
+
+        @Override
+        public Feed open() throws Exception {
+            step("open:'%s',md:{token:'%s'},send:[%s]".formatted(WATCH, token, CREATE));
+            return new Feed(() -> {
+                JsonObject got = step("expect:1,quiet_ms:0");
+                return got + (got.has("end") ? Feed.END : "");
+            }, request -> step("send:[" + request + "]"), () -> step("close:true"));
+        }
+
+        private JsonObject step(String fields) {
+            return assertDoesNotThrow(() -> server.run(
+                    JsonParser.parseString("{stream:watch," + fields + "}").getAsJsonObject()));
+        }
+    }
+
+    /// @param socket whether it uses WebSockets
+    record Gateway(HttpEntrances web, boolean socket, String token) implements V3 {
+
+        /// A refused login gives an invalid token.
+        static Gateway of(HttpEntrances web, boolean socket, String user, String password)
+                throws Exception {
+            JsonObject answer = JsonParser.parseString(web.http().send(
+                    web.post("/v3/auth/authenticate", login(user, password).getBytes(UTF_8), ""),
+                    BodyHandlers.ofString()).body()).getAsJsonObject();
+            return new Gateway(web, socket,
+                    answer.has("token") ? answer.get("token").getAsString() : "invalid");
+        }
+
+        @Override
+        public String call(String method, String request) throws Exception {
+            return socket
+                    ? web.webSocket(method, request, token) : web.json(method, request, token);
+        }
+
+        @Override
+        public Feed open() throws Exception {
+            if (!socket) {
+                return Feed.of(web.http().send(web.post("/v3/watch", CREATE.getBytes(UTF_8), token),
+                        BodyHandlers.ofLines()).body());
+            }
+            var pieces = new Pieces(new LinkedBlockingQueue<>());
+            WebSocket open = web.connect(WATCH, token, pieces).sendText(CREATE, true).join();
+            return new Feed(pieces.texts()::take, json -> open.sendText(json, true).join(),
+                    open::abort);
+        }
+    }
+
+    record Pieces(BlockingQueue<String> texts) implements WebSocket.Listener {
+
+        @Override
+        public CompletionStage<?> onText(WebSocket socket, CharSequence piece, boolean last) {
+            texts.add(piece.toString());
+            socket.request(1);
+            return null;
+        }
+
+        @Override
+        public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
+            texts.add(Feed.END);
+            return null;
+        }
+    }
+
+    /// Sends a name and a password with each request.
+    record Basic(HttpClient http, URI server, String user, String password) {
+
+        HttpRequest request(String method, String path, String body) {
+            return HttpRequest.newBuilder(server.resolve(path))
+                    .method(method, BodyPublishers.ofString(body))
+                    .header("Content-Type", "application/json")
+                    .header("X-Forwarded-For", AccessTable.FORWARDED_FOR)
+                    .header("Authorization", "Basic " + Base64.getEncoder()
+                            .encodeToString((user + ":" + password).getBytes(UTF_8))).build();
+        }
+
+        HttpResponse<String> send(String method, String path, String body) {
+            return http.sendAsync(request(method, path, body), BodyHandlers.ofString()).join();
+        }
+    }
+
+    record V2(Basic client) implements Visitor {
+
+        @Override
+        public String read() {
+            return outcome(client.send("GET", "/v2/keys/k", ""));
+        }
+
+        /// The key is missing, which only root learns.
+        @Override
+        public String change(String mark) {
+            return outcome(client.send("DELETE", "/v2/keys/" + mark + "?recursive=true", ""))
+                    .replaceFirst("(?s)404 .*Key not found.*", "ok");
+        }
+
+        /// The response begins when the member has the watcher.
+        @Override
+        public Feed watch() throws Exception {
+            return Feed.of(client.http().send(
+                    client.request("GET", "/v2/keys/k?wait=true&stream=true", ""),
+                    BodyHandlers.ofLines()).body());
+        }
+    }
+
+    /// A client of kvd's own calls.
+    record Own(Basic client) implements Visitor {
+
+        @Override
+        public String read() {
+            return outcome(client.send("GET", "/kvd/revision-times", ""));
+        }
+
+        @Override
+        public String change(String mark) {
+            return outcome(client.send("POST", "/kvd/lift-limit", "{\"user\":\"" + mark + "\"}"));
+        }
+
+        @Override
+        public Feed watch() {
+            throw new UnsupportedOperationException("/kvd/ has no streams");
+        }
+    }
+
+    record Console(ConsoleClient client) implements Visitor {
+
+        static Console of(HttpClient http, URI url, String user, String password) {
+            var client = new ConsoleClient(http, url, "");
+            client.change("login", login(user, password));
+            return new Console(client);
+        }
+
+        @Override
+        public String read() {
+            return outcome(client.get("keys/value?key=k"));
+        }
+
+        @Override
+        public String change(String mark) {
+            return outcome(client.post("access/roles/add", "{'role':'" + mark + "'}"));
+        }
+
+        @Override
+        public Feed watch() throws Exception {
+            Feed feed = Feed.of(client.get("watch?key=k", BodyHandlers.ofLines()).body());
+            feed.until("revision");
+            return feed;
+        }
+    }
+}
