@@ -68,7 +68,6 @@ class GateTest {
             MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
     private long nowNs;
     private KvException refusal;
-    private Identity caller = Identity.NONE;
     private boolean thrown;
     private boolean learner;
     private boolean loginKnown = true;
@@ -307,13 +306,13 @@ class GateTest {
         store.publish();
         var fault = new IllegalStateException("/var/lib/kvd");
         for (String user : List.of("root", "ann")) {
-            caller = new Identity(user, store.view().users().revision());
+            ClientCall caller = ANY.with(Map.of("token", user));
             var reply = new AwaitedReply<PutResponse>();
             var entrance = new Entrance(gate, CallOrigin.CLIENT);
-            entrance.serve(ANY, KvMethods.PUT.fullName(), PUT, reply,
+            entrance.serve(caller, KvMethods.PUT.fullName(), PUT, reply,
                     (_, later) -> later.fail(TrackedCall.refusal(fault)));
             for (Executable call : List.<Executable>of(reply::await,
-                    () -> entrance.serve(ANY, KvMethods.PUT.fullName(), PUT, reply, (_, _) -> {
+                    () -> entrance.serve(caller, KvMethods.PUT.fullName(), PUT, reply, (_, _) -> {
                         throw fault;
                     }))) {
                 assertEquals(user.equals("root"),
@@ -327,7 +326,8 @@ class GateTest {
 
         @Override
         public Identity of(CallContext call) {
-            return caller;
+            return Callers.token(call).map(user -> new Identity(user, Long.MAX_VALUE))
+                    .orElse(Identity.NONE);
         }
 
         @Override
