@@ -317,7 +317,8 @@ class BackupProgramTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"GAP, 1, --history b --to-index 50.", "RESTORED, 0, the backup has nothing between"})
+    @CsvSource({"GAP, 1, --history b --to-index 50.",
+        "RESTORED, 0, the backup has nothing between"})
     void aTimeInAGapIsRefusedButOneBeforeARestoreIsNot(Lineage.Kind kind, int code, String text)
             throws IOException {
         var notes = new Notes(new Lineage(kind, "a", 40, BEGIN_MS), Optional.empty(), 0, 0);

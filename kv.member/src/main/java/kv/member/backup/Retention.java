@@ -97,21 +97,25 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         return Long.MIN_VALUE;
     }
 
-    /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it. Most
-    /// rounds delete nothing, so it is read at the first piece that it replaces.
+    /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it.
     private void trim(History own, long cutoffMs) throws IOException {
         for (Piece base : own.snapshots().reversed()) {
             if (base.timeMs() <= cutoffMs && !isDamaged(base)) {
-                new Removal(archive, piece -> {
-                    boolean replaced = piece.first() <= base.last();
-                    if (replaced ? intact(base) : !isDamaged(base)) {
-                        archive.delete(piece);
-                    }
-                }).before(own, base, cutoffMs);
+                new Removal(archive, piece -> deleteInFavourOf(base, piece))
+                        .before(own, base, cutoffMs);
                 if (!isDamaged(base)) {
                     return;
                 }
             }
+        }
+    }
+
+    /// Most rounds delete nothing that the snapshot replaces, so it is only read at the first such
+    /// piece.
+    private void deleteInFavourOf(Piece base, Piece piece) throws IOException {
+        boolean replaced = piece.first() <= base.last();
+        if (replaced ? intact(base) : !isDamaged(base)) {
+            archive.delete(piece);
         }
     }
 
