@@ -135,7 +135,8 @@ commands() {
     printf 'endpoint hashkv\nlease list\ncompaction 2\ndefrag\nhelp\nexit\n'
 }
 commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true" \
-    HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$secure" >"$work/shell.out" 2>&1
+    HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$secure" --command-timeout 60s \
+    >"$work/shell.out" 2>&1
 # The shells below already use it.
 keep kvsh
 
