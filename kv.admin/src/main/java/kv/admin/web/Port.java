@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import kv.net.HostPort;
+import kv.net.RefusalLog;
 import kv.net.Url;
 import kv.net.dns.Resolver;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
@@ -124,13 +125,16 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
 
         private static final System.Logger LOG = System.getLogger(Port.class.getName());
 
+        private final RefusalLog log = new RefusalLog(LOG);
+
         @Override
         public void handshakeFailed(Event event, Throwable failure) {
             // Browsers open connections in advance, and close those that they do not need.
             boolean refused = failure instanceof SSLException
                     && !String.valueOf(failure.getMessage()).startsWith("Closed");
-            LOG.log(refused ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-                    "rejected connection on console endpoint: " + failure.getMessage());
+            String line = "rejected connection on console endpoint: " + failure.getMessage();
+            LOG.log(refused && log.isNew(line)
+                    ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG, line);
         }
     }
 

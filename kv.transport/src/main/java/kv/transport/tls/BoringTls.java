@@ -1,20 +1,17 @@
 package kv.transport.tls;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCertificateCompressionConfig;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import java.lang.ref.Cleaner;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
@@ -23,12 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import kv.transport.tls.chain.ChainRules;
+import kv.transport.tls.chain.Purpose;
 import kv.transport.tls.file.TlsIdentity;
 
 /// Creates TLS handlers with BoringSSL, for one content of the files. Its [TlsContext] calls it
@@ -39,25 +36,19 @@ import kv.transport.tls.file.TlsIdentity;
 /// usage lacks `digitalSignature`. A server learns of the certificate too late to change to Java's
 /// TLS. So a member whose own certificate is none of these says so in its hello, and a port that
 /// asks for certificates uses BoringSSL only for such clients. A client can simply connect again.
+///
+/// It is used only for TLS 1.3, which has no weak signatures. With TLS 1.2 it would make and accept
+/// signatures with SHA-1, and Netty cannot turn that off.
 final class BoringTls {
 
     private static final System.Logger LOG = System.getLogger(BoringTls.class.getName());
     private static final Cleaner CLEANER = Cleaner.create();
     /// Offered by ALPN as that sign, and never selected.
     private static final String FITS = "kvd-boringssl";
-    /// Go's default for TLS 1.2.
-    private static final List<String> SUITES_12 = List.of(
-            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
-            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
-            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
-            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA", "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",
-            "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA", "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
-    private static final List<String> SUITES_13 = List.of(
-            "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+    private static final String VERSION = "TLSv1.3";
     private static final Set<Integer> CURVE_BITS = Set.of(256, 384);
-    /// Netty shows the trust manager only the first certificates of a longer chain.
-    private static final int MAX_CHAIN = 8;
+    /// `SSL_CVERIFY_REQUIRED` of netty-tcnative.
+    private static final int VERIFY_REQUIRED = 2;
 
     /// What a native context is made for. Each has its own sessions.
     private record Use(boolean server, boolean asksClients, List<String> applicationProtocols) {
@@ -65,17 +56,15 @@ final class BoringTls {
 
     private final Optional<TlsIdentity> identity;
     private final TrustManager trust;
-    private final TlsProtocols protocols;
     /// Empty for a use for which BoringSSL has refused the files.
     private final Map<Use, Optional<ReferenceCountedOpenSslContext>> contexts;
     private final Cleaner.Cleanable release;
     /// The servers with which a handshake has failed, as host and port.
     private final Set<String> unfit = ConcurrentHashMap.newKeySet();
 
-    private BoringTls(Optional<TlsIdentity> identity, TrustManager trust, TlsProtocols protocols) {
+    private BoringTls(Optional<TlsIdentity> identity, TrustManager trust) {
         this.identity = identity;
         this.trust = trust;
-        this.protocols = protocols;
         var made = new ConcurrentHashMap<Use, Optional<ReferenceCountedOpenSslContext>>();
         contexts = made;
         release = CLEANER.register(this, () -> made.values().forEach(
@@ -84,16 +73,13 @@ final class BoringTls {
 
     /// Loads the native library at the first call.
     ///
-    /// @return empty if the library is missing, or cannot use this certificate or these suites
+    /// @return empty if the library is missing, or cannot use this certificate or these versions
     static Optional<BoringTls> of(
             Optional<TlsIdentity> identity, TrustManager trust, TlsProtocols protocols) {
-        boolean usable = identity.stream().allMatch(BoringTls::fits)
-                && "BoringSSL".equals(OpenSsl.versionString())
-                && protocols.cipherSuites().stream().allMatch(OpenSsl::isCipherSuiteAvailable)
-                // Without any suite for TLS 1.2, Netty would enable BoringSSL's own list.
-                && (protocols.cipherSuites().isEmpty()
-                        || !SUITES_13.containsAll(protocols.cipherSuites()));
-        return usable ? Optional.of(new BoringTls(identity, trust, protocols)) : Optional.empty();
+        boolean usable = protocols.versions().contains(VERSION)
+                && identity.stream().allMatch(BoringTls::fits)
+                && "BoringSSL".equals(OpenSsl.versionString());
+        return usable ? Optional.of(new BoringTls(identity, trust)) : Optional.empty();
     }
 
     /// Whether BoringSSL can both present this certificate and verify its signatures.
@@ -103,21 +89,28 @@ final class BoringTls {
         boolean key = identity.key() instanceof RSAPrivateCrtKey
                 || identity.key() instanceof ECPrivateKey curve
                         && CURVE_BITS.contains(curve.getParams().getOrder().bitLength());
-        return key && (usage == null || usage[0]) && identity.chain().size() <= MAX_CHAIN
-                && ChainRules.malformation(own).isEmpty();
+        return key && (usage == null || usage[0]) && ChainRules.malformation(own).isEmpty();
     }
 
-    /// Whether the first record of a client has the sign that BoringSSL can verify its certificate.
-    /// A client that lies only risks its own refusal.
-    static boolean invitedBy(ByteBuf hello) {
-        return ByteBufUtil.indexOf(
-                Unpooled.wrappedBuffer(FITS.getBytes(StandardCharsets.US_ASCII)), hello) >= 0;
+    /// Whether a client has the sign that BoringSSL can verify its certificate. A client that lies
+    /// only risks its own refusal.
+    static boolean invitedBy(ClientHello hello) {
+        return hello.contains(FITS);
     }
 
     /// The handler for an accepted connection. It must be added to a pipeline, which frees it.
     Optional<SslHandler> accept(boolean asksClients, List<String> applicationProtocols) {
         return context(new Use(true, asksClients, applicationProtocols))
-                .map(context -> context.newHandler(ByteBufAllocator.DEFAULT));
+                .map(context -> context.newHandler(ByteBufAllocator.DEFAULT))
+                .map(handler -> asksClients ? verifying(handler, Purpose.CLIENT) : handler);
+    }
+
+    /// The trust manager is shown only the beginning of a long chain. With one certificate more
+    /// than the limit, it sees each chain either whole or as too long.
+    private static SslHandler verifying(SslHandler handler, Purpose purpose) {
+        ((ReferenceCountedOpenSslEngine) handler.engine())
+                .setVerify(VERIFY_REQUIRED, Math.clamp(JavaTls.maxChain(purpose) + 1L, 1, 1 << 16));
+        return handler;
     }
 
     /// The handler for an outgoing connection with HTTP/1.1. It must be added to a pipeline, which
@@ -143,7 +136,7 @@ final class BoringTls {
                     unfit.add(server);
                 }
             });
-            return handler;
+            return verifying(handler, Purpose.SERVER);
         });
     }
 
@@ -185,12 +178,9 @@ final class BoringTls {
                     ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
                     use.applicationProtocols()));
         }
-        List<String> suites =
-                protocols.cipherSuites().isEmpty() ? SUITES_12 : protocols.cipherSuites();
         return builder.sslProvider(SslProvider.OPENSSL_REFCNT).trustManager(trust)
                 .clientAuth(use.asksClients() ? ClientAuth.REQUIRE : ClientAuth.NONE)
-                .protocols(protocols.versions())
-                .ciphers(Stream.concat(SUITES_13.stream(), suites.stream()).distinct().toList())
+                .protocols(VERSION)
                 .option(OpenSslContextOption.USE_TASKS, false)
                 .option(OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
                         OpenSslCertificateCompressionConfig.newBuilder().build());

@@ -30,6 +30,10 @@ import kv.transport.tls.file.Certificates;
 /// @see TlsSettings
 final class CheckedTrust extends X509ExtendedTrustManager {
 
+    /// etcd's words, which scripts wait for.
+    private static final String NOT_ALLOWED =
+            "client certificate authentication failed: it has none of the allowed ";
+
     private final TlsSettings settings;
     private final TlsContent content;
     private final Optional<Authorities> authorities;
@@ -61,6 +65,10 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     }
 
     private void check(Purpose purpose, X509Certificate... chain) throws Refusal {
+        int limit = JavaTls.maxChain(purpose);
+        if (chain.length > limit) {
+            throw new Refusal(chain[0], "its chain has more than " + limit + " certificates");
+        }
         List<X509Certificate> path = ChainSearch.verify(List.of(chain),
                 authorities.orElseGet(CheckedTrust::systemAuthorities),
                 new ChainRules(purpose, clock.instant()));
@@ -75,11 +83,10 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         Set<String> names = settings.names();
         Set<String> hosts = settings.hosts();
         if (!names.isEmpty() && TlsNames.common(own).filter(names::contains).isEmpty()) {
-            throw new Refusal(own, "has none of the allowed names " + names + " (Subject)");
+            throw new Refusal(own, NOT_ALLOWED + "names " + names + " (Subject)");
         }
         if (!hosts.isEmpty() && hosts.stream().noneMatch(ChainRules.names(own)::cover)) {
-            throw new Refusal(own,
-                    "has none of the allowed hosts " + hosts + " (Subject Alternative Name)");
+            throw new Refusal(own, NOT_ALLOWED + "hosts " + hosts + " (Subject Alternative Name)");
         }
     }
 

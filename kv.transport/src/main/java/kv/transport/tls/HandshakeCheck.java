@@ -13,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import kv.net.RefusalLog;
 
 /// Follows the TLS handler in the pipeline of an accepted connection until the handshake is done.
 /// Logs why a handshake failed, and optionally checks the client's address against its certificate.
@@ -20,17 +21,19 @@ import java.util.Queue;
 /// loop.
 final class HandshakeCheck extends ChannelInboundHandlerAdapter {
 
-    private static final System.Logger LOG = System.getLogger(HandshakeCheck.class.getName());
+    static final System.Logger LOG = System.getLogger(HandshakeCheck.class.getName());
 
     private final String endpoint;
     private final boolean checksAddress;
+    private final RefusalLog log;
     private final Runnable refused;
     /// Data that has arrived while the client's address is being checked.
     private final Queue<Object> held = new ArrayDeque<>();
 
-    HandshakeCheck(String endpoint, boolean checksAddress, Runnable refused) {
+    HandshakeCheck(String endpoint, boolean checksAddress, RefusalLog log, Runnable refused) {
         this.endpoint = endpoint;
         this.checksAddress = checksAddress;
+        this.log = log;
         this.refused = refused;
     }
 
@@ -74,13 +77,20 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
 
     /// Logs and counts a refusal.
     void refuse(ChannelHandlerContext ctx, Throwable cause) {
-        boolean left = cause instanceof ClosedChannelException;
-        if (!left) {
-            refused.run();
+        String address = address(ctx.channel());
+        String reason = TlsFailures.text(cause);
+        if (cause instanceof ClosedChannelException) {
+            LOG.log(System.Logger.Level.DEBUG, line(address, reason));
+            return;
         }
-        LOG.log(left ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                "rejected connection on " + endpoint + " endpoint from " + address(ctx.channel())
-                        + ": " + TlsFailures.text(cause));
+        refused.run();
+        if (log.isNew(line(RefusalLog.host(address), reason))) {
+            LOG.log(System.Logger.Level.WARNING, line(address, reason));
+        }
+    }
+
+    private String line(String client, String reason) {
+        return "rejected connection on " + endpoint + " endpoint from " + client + ": " + reason;
     }
 
     private static String address(Channel channel) {

@@ -1,6 +1,5 @@
 package kv.transport.tls;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslHandler;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -15,6 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
+import kv.net.RefusalLog;
 import kv.transport.tls.chain.Purpose;
 import kv.transport.tls.file.BadTlsFile;
 
@@ -35,6 +35,7 @@ public final class TlsContext {
     private final InstantSource clock;
     private final TlsProvider provider;
     private final TlsFiles files;
+    private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
     /// The number of the reading that is in use.
     private long seen;
     private TlsContent content;
@@ -97,8 +98,8 @@ public final class TlsContext {
         boring = provider == TlsProvider.JAVA || server && content.identity().isEmpty()
                 ? Optional.empty() : BoringTls.of(content.identity(), judge, settings.protocols());
         if (boring.isEmpty() && provider == TlsProvider.BORINGSSL) {
-            LOG.log(System.Logger.Level.WARNING, "Java's TLS is used, because BoringSSL is missing,"
-                    + " or lacks a cipher suite or the kind of key in " + settings.files());
+            LOG.log(System.Logger.Level.WARNING, "Java's TLS is used, because BoringSSL is missing"
+                    + " or needs TLS 1.3, or lacks the kind of key in " + settings.files());
         }
         try {
             context = SSLContext.getInstance("TLS");
@@ -133,6 +134,11 @@ public final class TlsContext {
             LOG.log(System.Logger.Level.WARNING, "failed to reload certificates; the previous"
                     + " ones stay in use: " + failure);
         }
+    }
+
+    /// The log of all ports with this context.
+    RefusalLog refusals() {
+        return refusals;
     }
 
     /// Ends the checks for changed files, which otherwise continue until the garbage collector
@@ -211,11 +217,12 @@ public final class TlsContext {
     /// Like [#accept(boolean, List)], but with BoringSSL if that suits the client. The handler must
     /// be added to a pipeline, which frees it.
     ///
-    /// @param hello the first bytes of the connection
+    /// @param hello the first record of the connection
     synchronized SslHandler accept(
-            boolean asksClients, List<String> applicationProtocols, ByteBuf hello) {
+            boolean asksClients, List<String> applicationProtocols, ClientHello hello) {
         SSLContext java = current();
-        return boring.filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
+        return boring.filter(_ -> hello.offersTls13())
+                .filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
                         || BoringTls.invitedBy(hello))
                 .flatMap(tls -> tls.accept(asksClients, applicationProtocols))
                 .orElseGet(() -> new SslHandler(engine(java, asksClients, applicationProtocols)));
@@ -232,10 +239,7 @@ public final class TlsContext {
             SSLContext java, boolean asksClients, List<String> applicationProtocols) {
         SSLEngine engine = java.createSSLEngine();
         engine.setUseClientMode(false);
-        SSLParameters parameters = engine.getSSLParameters();
-        settings.protocols().apply(parameters);
-        parameters.setNeedClientAuth(asksClients);
-        engine.setSSLParameters(parameters);
+        settings.protocols().apply(engine).setNeedClientAuth(asksClients);
         engine.setHandshakeApplicationProtocolSelector((_, wanted) ->
                 applicationProtocols.stream().filter(wanted::contains).findFirst().orElse(""));
         return engine;
@@ -248,8 +252,7 @@ public final class TlsContext {
     public SslHandler connect(String host, int port) {
         SSLEngine engine = TlsNames.indicate(current().createSSLEngine(host, port));
         engine.setUseClientMode(true);
-        SSLParameters parameters = engine.getSSLParameters();
-        settings.protocols().apply(parameters);
+        SSLParameters parameters = settings.protocols().apply(engine).getSSLParameters();
         if (!settings.trustsAnybody()) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }

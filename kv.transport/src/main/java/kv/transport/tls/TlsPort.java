@@ -34,7 +34,7 @@ public record TlsPort(
     public void secure(
             Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
         channel.pipeline().addLast(new FirstRecord(takesPlain,
-                hello -> context.accept(asksClients, applicationProtocols, hello),
-                new HandshakeCheck(endpoint, checksAddresses, refused)));
+                hello -> context.accept(asksClients, applicationProtocols, new ClientHello(hello)),
+                new HandshakeCheck(endpoint, checksAddresses, context.refusals(), refused)));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 
@@ -26,6 +27,12 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
     /// or SHA-1, and those with RSA key exchange, which has no forward secrecy.
     private static final Pattern WEAK = Pattern.compile("TLS_(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_"
             + "(RC4_128_SHA|3DES_EDE_CBC_SHA|AES_(128|256)_(CBC_SHA(256)?|GCM_SHA(256|384)))");
+
+    /// The signatures of a handshake: those of Go, which have SHA-256 or better.
+    private static final List<String> SIGNATURES = List.of(
+            "ecdsa_secp256r1_sha256", "ecdsa_secp384r1_sha384", "ecdsa_secp521r1_sha512", "ed25519",
+            "rsa_pss_rsae_sha256", "rsa_pss_rsae_sha384", "rsa_pss_rsae_sha512",
+            "rsa_pkcs1_sha256", "rsa_pkcs1_sha384", "rsa_pkcs1_sha512");
 
     /// Starts Java's TLS, so it is called only if suites are named.
     private static Set<String> supported() {
@@ -101,9 +108,18 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
         return whole;
     }
 
-    /// Applies the versions and cipher suites to a connection. The suites of TLS 1.3 are not
-    /// configurable, as in etcd.
-    void apply(SSLParameters parameters) {
+    /// Applies the versions, cipher suites and signature algorithms to a connection with Java's
+    /// TLS. The suites of TLS 1.3 are not configurable, as in etcd. Algorithms that the process has
+    /// turned off stay off.
+    ///
+    /// @param engine already in the mode of a client or a server
+    /// @return the engine
+    public SSLEngine apply(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        String[] enabled = parameters.getSignatureSchemes();
+        parameters.setSignatureSchemes(SIGNATURES.stream()
+                .filter(name -> enabled == null || List.of(enabled).contains(name))
+                .toArray(String[]::new));
         parameters.setProtocols(versions.toArray(String[]::new));
         if (!cipherSuites.isEmpty()) {
             Set<String> suites = Arrays.stream(parameters.getCipherSuites())
@@ -112,5 +128,7 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
             suites.addAll(cipherSuites);
             parameters.setCipherSuites(suites.toArray(String[]::new));
         }
+        engine.setSSLParameters(parameters);
+        return engine;
     }
 }

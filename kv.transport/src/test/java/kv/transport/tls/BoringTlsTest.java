@@ -15,7 +15,10 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -88,13 +91,14 @@ class BoringTlsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, boringssl",
-        "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384, java"})
-    void offersTheConfiguredSuiteAndVersion(String suite, String provider) throws IOException {
+        "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384"})
+    void offersTheConfiguredSuiteAndVersion(String suite) throws IOException {
         TlsSettings narrow = settings("server", TlsProtocols.of("", "TLS1.2", List.of(suite)));
         try (TestPort port = port(narrow, TlsProvider.AUTO, false)) {
             TlsContext client = member(TlsProvider.JAVA);
-            assertEquals("java to " + provider, MemberCall.ask(port, client, HOST).join());
+            assertEquals("java to java", MemberCall.ask(port, client, HOST).join());
+            assertEquals("java to java",
+                    MemberCall.ask(port, member(TlsProvider.AUTO), HOST).join());
             assertEquals(suite, tls(dial(port, client, HOST)).engine().getSession()
                     .getCipherSuite());
         }
@@ -107,8 +111,56 @@ class BoringTlsTest {
             TlsContext old = javaMember(TlsProtocols.of("", "TLS1.2", List.of()));
             assertEquals("remote error: tls: handshake failure", refusal(port, old, HOST));
             TlsContext recent = javaMember(TlsProtocols.of("TLS1.3", "", List.of()));
-            assertEquals("java to java", MemberCall.ask(port, recent, HOST).join());
+            assertEquals("java to boringssl", MemberCall.ask(port, recent, HOST).join());
         }
+    }
+
+    @Test
+    void findsTls13OnlyInAWholeHello() throws IOException {
+        var channel = new EmbeddedChannel(
+                member(TlsProvider.AUTO).connectNatively(HOST, 1).orElseThrow());
+        ByteBuf hello = channel.readOutbound();
+        for (int bytes = 0; bytes <= hello.readableBytes(); bytes++) {
+            assertEquals(bytes == hello.readableBytes(),
+                    new ClientHello(hello.slice(0, bytes)).offersTls13());
+        }
+        hello.release();
+        channel.finishAndReleaseAll();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JAVA, java to java", "BORINGSSL, boringssl to boringssl"})
+    void limitsTheChainOfEachSide(TlsProvider provider, String served) throws IOException {
+        lengthen("member", 7);
+        lengthen("server", 9);
+        try (TestPort port = port(authority.settings("server"), provider, true)) {
+            assertEquals(served, MemberCall.ask(port, member(provider), HOST).join());
+            lengthen("member", 1);
+            assertTrue(refusal(port, member(provider), HOST).startsWith("remote error"));
+        }
+        lengthen("server", 1);
+        try (TestPort port = port(authority.settings("server"), provider, false)) {
+            assertTrue(refusal(port, member(provider), HOST).matches(".*chain.*10.*"));
+        }
+        authority.issue("server", "server", HOST);
+        authority.issue("member", "member");
+        authority.revoke(lengthen("member", 7));
+        try (TestPort port = port(authority.settings("server"), provider, true)) {
+            assertEquals("remote error: tls: bad certificate",
+                    refusal(port, member(provider), HOST));
+        }
+    }
+
+    /// Adds certificates that the chain does not need, and returns the last. They have the name of
+    /// the authority, because no others are sent.
+    private X509Certificate lengthen(String name, int certificates) throws IOException {
+        X509Certificate last = null;
+        for (int i = 0; i < certificates; i++) {
+            last = authority.issue("unneeded", "authority of " + directory.getFileName());
+            Files.write(authority.file(name + ".pem"),
+                    Files.readAllBytes(authority.file("unneeded.pem")), StandardOpenOption.APPEND);
+        }
+        return last;
     }
 
     private TlsContext javaMember(TlsProtocols protocols) throws IOException {

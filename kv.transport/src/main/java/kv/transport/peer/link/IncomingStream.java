@@ -209,7 +209,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
     }
 
     private StreamLog log() {
-        return new StreamLog(peer.self(), peer.id(), kind, "reader");
+        return new StreamLog(peer.self(), peer.id(), kind, "reader", peer.links().refusals());
     }
 
     private void drop() {

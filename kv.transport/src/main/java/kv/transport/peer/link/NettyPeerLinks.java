@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import kv.api.pb.raftpb.Message;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.net.RefusalLog;
 import kv.transport.netty.EventLoops;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
@@ -52,7 +53,8 @@ public final class NettyPeerLinks implements PeerLinks {
         this.loops = loops;
         this.metrics = metrics;
         this.snapshotCounts = new SnapshotCounts.Table(metrics);
-        this.shared = new PeerContext.Shared(events, dialer, new PeerClient(dialer), linkBytes);
+        this.shared = new PeerContext.Shared(events, dialer, new PeerClient(dialer), linkBytes,
+                new RefusalLog(System.getLogger(NettyPeerLinks.class.getName())));
     }
 
     /// The handlers of the peer port for streams, posts and snapshots.
@@ -61,6 +63,10 @@ public final class NettyPeerLinks implements PeerLinks {
         return List.of(new StreamHandler(this, self, check, shared.events()),
                 new PostHandler(self, check, shared.events(), metrics),
                 new SnapshotHandler(this, self, check, shared.events(), snapshotCounts));
+    }
+
+    RefusalLog refusals() {
+        return shared.refusals();
     }
 
     /// Whether messages to the member `id` can be sent: it is a known member, or an unknown sender

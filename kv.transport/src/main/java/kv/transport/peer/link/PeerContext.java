@@ -2,6 +2,7 @@ package kv.transport.peer.link;
 
 import io.netty.channel.EventLoop;
 import kv.api.pb.raftpb.Message;
+import kv.net.RefusalLog;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.client.Dialer;
@@ -31,7 +32,9 @@ record PeerContext(
     /// @param dialer opens connections
     /// @param client sends requests
     /// @param linkBytes size of the received messages of one stream that may wait to be processed
-    record Shared(PeerEvents events, Dialer dialer, PeerClient client, long linkBytes) {
+    /// @param refusals sums the refusals of requests, by this member and by peers
+    record Shared(PeerEvents events, Dialer dialer, PeerClient client, long linkBytes,
+            RefusalLog refusals) {
 
         /// The limit of a queue of messages to send. A leader sends no more than `linkBytes` ahead,
         /// so only forwarded proposals fill it.

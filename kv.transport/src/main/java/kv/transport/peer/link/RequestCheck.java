@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.net.RefusalLog;
 import kv.net.Url;
 import kv.transport.http.PlainText;
 import kv.transport.peer.PeerIdentity;
@@ -76,8 +77,11 @@ final class RequestCheck {
 
     private Optional<String> refused(HttpExchange exchange, String text) {
         refusals.increment();
-        LOG.log(System.Logger.Level.WARNING, "refused a peer's request from " + exchange.peer()
-                + " for " + exchange.path() + ": " + text);
+        String from = "refused a peer's request from ";
+        if (links.refusals().isNew(from + RefusalLog.host(exchange.peer()) + ": " + text)) {
+            LOG.log(System.Logger.Level.WARNING,
+                    from + exchange.peer() + " for " + exchange.path() + ": " + text);
+        }
         return Optional.of(text);
     }
 

@@ -62,7 +62,7 @@ final class StreamHandler implements HttpHandler {
     private void answer(HttpExchange exchange, StreamKind kind, long dialer) {
         RemotePeer peer = links.member(dialer);
         String expected = exchange.header(PeerIdentity.RAFT_TO).orElse("");
-        var log = new StreamLog(self, dialer, kind, "writer");
+        var log = new StreamLog(self, dialer, kind, "writer", links.refusals());
         if (events.removed(dialer)) {
             refuseAndCount(exchange, 410, "removed member");
         } else if (peer == null) {

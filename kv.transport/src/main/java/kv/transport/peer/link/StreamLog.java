@@ -3,6 +3,7 @@ package kv.transport.peer.link;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import kv.net.RefusalLog;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.codec.StreamKind;
 
@@ -10,7 +11,7 @@ import kv.transport.peer.codec.StreamKind;
 /// Their messages and fields must stay etcd's.
 ///
 /// @param side `reader` or `writer`
-record StreamLog(PeerIdentity self, long peer, StreamKind kind, String side) {
+record StreamLog(PeerIdentity self, long peer, StreamKind kind, String side, RefusalLog refusals) {
 
     private static final System.Logger LOG = System.getLogger(StreamLog.class.getName());
 
@@ -24,13 +25,19 @@ record StreamLog(PeerIdentity self, long peer, StreamKind kind, String side) {
 
     /// The peer belongs to another cluster.
     void otherCluster() {
-        warn("request sent was ignored by remote peer due to cluster ID mismatch",
+        refused("request sent was ignored by remote peer due to cluster ID mismatch",
                 "error", RequestCheck.OTHER_CLUSTER);
     }
 
     /// The peer expects a member with another id at this member's address.
     void otherMember(String expected) {
-        warn("ignored streaming request; ID mismatch", "remote-peer-id-header", expected);
+        refused("ignored streaming request; ID mismatch", "remote-peer-id-header", expected);
+    }
+
+    private void refused(String message, String name, String value) {
+        if (refusals.isNew(message + ": peer " + Long.toHexString(peer))) {
+            warn(message, name, value);
+        }
     }
 
     private void warn(String message, String name, String value) {

@@ -1,7 +1,10 @@
 package kv.transport.peer.link;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
@@ -54,6 +57,9 @@ class StreamLogTest {
         try (var one = TestMember.open(1); var two = new TestMember(2, 42, "http://127.0.0.1:0")) {
             one.connect(two);
             await(".*error=cluster ID mismatch.");
+            TestMember.await("further refusals", () ->
+                    two.metrics.count("kvd_network_peer_requests_refused_total", Map.of()) >= 6);
+            assertEquals(1, records.stream().filter(text -> text.contains("mismatch")).count());
         }
     }
 

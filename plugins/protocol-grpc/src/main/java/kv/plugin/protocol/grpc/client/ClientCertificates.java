@@ -84,14 +84,15 @@ final class ClientCertificates extends SslContext {
 
     @Override
     public SSLEngine newEngine(ByteBufAllocator alloc) {
-        return now().newEngine(alloc);
+        return TlsProtocols.STANDARD.apply(now().newEngine(alloc));
     }
 
     @Override
     public SSLEngine newEngine(ByteBufAllocator alloc, String peerHost, int peerPort) {
         // gRPC leaves the port on a host that is not valid for java.net.URI, such as `a_b`.
         HostPort peer = HostPort.parse(peerHost).orElse(new HostPort(peerHost, peerPort));
-        return TlsNames.indicate(now().newEngine(alloc, peer.host(), peer.port()));
+        return TlsNames.indicate(
+                TlsProtocols.STANDARD.apply(now().newEngine(alloc, peer.host(), peer.port())));
     }
 
     @Override

@@ -1,0 +1,73 @@
+package kv.net;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Sums the refusals that repeat, because a refused peer tries again many times a second. The
+/// caller logs the first of a kind, and this class the number of the others, once a minute. A kind
+/// is new again after a minute without it. Any thread.
+public final class RefusalLog {
+
+    /// The other side chooses addresses and reasons, so further kinds are summed as one.
+    static final int MAX_KINDS = 100;
+
+    private final Consumer<String> warn;
+    private final Executor afterAMinute;
+    /// The repetitions of each kind that are not logged yet. While there is a kind, a report is
+    /// scheduled. This object's lock guards both fields.
+    private final Map<String, Long> repeats = new LinkedHashMap<>();
+    private long others;
+
+    /// @param log gets the sums
+    public RefusalLog(System.Logger log) {
+        this(line -> log.log(System.Logger.Level.WARNING, line),
+                CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
+    }
+
+    RefusalLog(Consumer<String> warn, Executor afterAMinute) {
+        this.warn = warn;
+        this.afterAMinute = afterAMinute;
+    }
+
+    /// An address without its port, which differs with each connection.
+    public static String host(String address) {
+        return address.replaceFirst(":\\d+$", "");
+    }
+
+    /// Counts a refusal, and returns whether the caller must log it.
+    ///
+    /// @param kind who was refused and why, as the beginning of the line with the sum
+    public synchronized boolean isNew(String kind) {
+        if (repeats.computeIfPresent(kind, (_, count) -> count + 1) != null) {
+            return false;
+        }
+        if (repeats.size() == MAX_KINDS) {
+            others++;
+            return false;
+        }
+        if (repeats.isEmpty()) {
+            afterAMinute.execute(this::report);
+        }
+        repeats.put(kind, 0L);
+        return true;
+    }
+
+    private synchronized void report() {
+        repeats.values().removeIf(count -> count == 0);
+        repeats.forEach((kind, count) ->
+                warn.accept(kind + " (" + count + " more in the last minute)"));
+        repeats.replaceAll((_, _) -> 0L);
+        if (others > 0) {
+            warn.accept("refusals of other addresses or for other reasons were not logged ("
+                    + others + " in the last minute)");
+            others = 0;
+        }
+        if (!repeats.isEmpty()) {
+            afterAMinute.execute(this::report);
+        }
+    }
+}
