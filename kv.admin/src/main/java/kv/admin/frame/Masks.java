@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Keys whose values a page must not show until the user reveals one. This protects against glances
 /// at the screen; what a user may read is decided by the cluster. Immutable.
@@ -12,11 +13,16 @@ import java.util.stream.Collectors;
 /// @param patterns one for each kind of key
 public record Masks(List<Pattern> patterns) {
 
-    /// Creates masks from texts in which `*` stands for any characters.
+    /// Creates masks from texts in which `*` stands for any characters. A text also counts without
+    /// the spaces around it, so that the list `a, b` does not leave `b` unmasked.
     public static Masks of(List<String> texts) {
-        return new Masks(texts.stream().map(text -> Pattern.compile(
-                Arrays.stream(text.split("\\*", -1)).map(Pattern::quote)
-                        .collect(Collectors.joining(".*")), Pattern.DOTALL)).toList());
+        return new Masks(texts.stream().flatMap(text -> Stream.of(text, text.strip())).distinct()
+                .map(Masks::pattern).toList());
+    }
+
+    private static Pattern pattern(String text) {
+        return Pattern.compile(Arrays.stream(text.split("\\*", -1)).map(Pattern::quote)
+                .collect(Collectors.joining(".*")), Pattern.DOTALL);
     }
 
     /// Whether the values of a key are hidden.
