@@ -222,6 +222,8 @@ public final class MemberServices {
         var calls = new LocalCalls(state.id(),
                 new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::changed,
                 FileThreads.parallel("kvd-local-call"));
+        gate.traffic().export(world.metrics());
+        gate.limits().export(world.metrics());
         calls.add(LocalCall.members(state.cluster()::possibleMembers));
         calls.add(LocalCall.forRoot("clients", (_, _) -> gate.traffic().clients(watch.count())));
         calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slow()));

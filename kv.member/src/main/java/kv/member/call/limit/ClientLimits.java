@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.limit.Allowance.Spared;
 import kv.member.call.traffic.Source;
 import kv.member.loop.Clock;
@@ -33,6 +35,8 @@ public final class ClientLimits {
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
     private volatile Map<String, Allowance> users = Map.of();
     private volatile Map<String, Allowance> addresses = Map.of();
+    /// Keeps the metric from falling when a limit is replaced. Guarded by this object's lock.
+    private long refusalsOfFormerLimits;
 
     /// A call, as far as limits depend on it.
     public interface Use {
@@ -62,9 +66,25 @@ public final class ClientLimits {
     }
 
     /// Replaces all limits.
-    void use(Collection<Allowance> all) {
+    synchronized void use(Collection<Allowance> all) {
+        long refusals = refusals();
         users = byName(all, Subject.Kind.USER);
         addresses = byName(all, Subject.Kind.ADDRESS);
+        refusalsOfFormerLimits += Math.max(0, refusals - refusals());
+    }
+
+    private synchronized long refusals() {
+        return refusalsOfFormerLimits + Stream.of(users, addresses)
+                .flatMap(byName -> byName.values().stream()).mapToLong(Allowance::refused).sum();
+    }
+
+    /// Registers the metrics.
+    public void export(MetricRegistry metrics) {
+        metrics.gauge("kvd_client_limits", "The users and addresses that have a limit.", Map.of(),
+                () -> users.size() + addresses.size());
+        metrics.counter("kvd_client_limit_refusals_total",
+                "Calls that were refused for the limit of their user or address.", Map.of(),
+                this::refusals);
     }
 
     private static Map<String, Allowance> byName(Collection<Allowance> all, Subject.Kind kind) {

@@ -45,6 +45,20 @@ public final class Counts {
         prefixes.clear();
     }
 
+    double load() {
+        return addresses.tallies().mapToDouble(Tally::load).sum();
+    }
+
+    double loadOfHeaviestAddress() {
+        return addresses.tallies().mapToDouble(Tally::load).max().orElse(0);
+    }
+
+    /// Callers without a login are no user.
+    double loadOfHeaviestUser() {
+        return users.tallies().filter(tally -> !tally.source().user().isEmpty())
+                .mapToDouble(Tally::load).max().orElse(0);
+    }
+
     JsonObject json() {
         var json = new JsonObject();
         json.add("users", users.json());

@@ -3,6 +3,7 @@ package kv.member.call.traffic;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /// The tallies of the names with the most load, by the algorithm of Misra and Gries. Not
 /// thread-safe.
@@ -88,9 +89,13 @@ final class HeavyHitters {
         error = 0;
     }
 
+    Stream<Tally> tallies() {
+        return Arrays.stream(tallies, 0, size);
+    }
+
     JsonObject json() {
         var rows = new JsonArray();
-        Arrays.stream(tallies, 0, size).forEach(tally -> rows.add(tally.json()));
+        tallies().forEach(tally -> rows.add(tally.json()));
         var json = new JsonObject();
         json.addProperty("error", error);
         json.add("rows", rows);

@@ -60,6 +60,11 @@ final class Tally {
         peer = latest.peer();
     }
 
+    /// Requests plus KiB.
+    double load() {
+        return requests + (double) (receivedBytes + sentBytes) / BYTES_PER_LOAD;
+    }
+
     /// The source of the latest request.
     Source source() {
         return new Source(user, peer, prefix == null

@@ -2,12 +2,15 @@ package kv.member.call.traffic;
 
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import kv.api.method.ElectionMethods;
 import kv.api.method.LockMethods;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
 
 /// The requests of the last 10 to 20 seconds, and the slow ones. Any thread.
@@ -54,14 +57,39 @@ public final class Traffic {
     /// @param watchers those that exist now
     public JsonObject clients(Counts watchers) {
         long nowNs = clock.nowNs();
-        var all = new Counts();
-        shards.forEach(shard -> shard.addTo(all, nowNs));
-        long ageNs = nowNs - originNs;
         var json = new JsonObject();
-        json.addProperty("period_ns", Math.min(ageNs, PERIOD_NS + ageNs % PERIOD_NS));
-        json.add("requests", all.json());
+        json.addProperty("period_ns", countedNs(nowNs));
+        json.add("requests", all(nowNs).json());
         json.add("watchers", watchers.json());
         return json;
+    }
+
+    private Counts all(long nowNs) {
+        var all = new Counts();
+        shards.forEach(shard -> shard.addTo(all, nowNs));
+        return all;
+    }
+
+    private long countedNs(long nowNs) {
+        long ageNs = nowNs - originNs;
+        return Math.min(ageNs, PERIOD_NS + ageNs % PERIOD_NS);
+    }
+
+    /// Registers the metrics. They name no client, because they can be read without a login.
+    public void export(MetricRegistry metrics) {
+        metrics.gauge("kvd_client_load", "Requests plus KiB a second of all clients, in the last 10"
+                + " to 20 seconds.", Map.of(), () -> perSecond(Counts::load));
+        String help = "The part of kvd_client_load of the heaviest user or address.";
+        metrics.gauge("kvd_heaviest_client_load", help, Map.of("kind", "user"),
+                () -> perSecond(Counts::loadOfHeaviestUser));
+        metrics.gauge("kvd_heaviest_client_load", help, Map.of("kind", "address"),
+                () -> perSecond(Counts::loadOfHeaviestAddress));
+    }
+
+    private double perSecond(ToDoubleFunction<Counts> load) {
+        long nowNs = clock.nowNs();
+        return load.applyAsDouble(all(nowNs)) * TimeUnit.SECONDS.toNanos(1)
+                / Math.max(1, countedNs(nowNs));
     }
 
     /// Drops the numbers so far.
