@@ -41,6 +41,8 @@ backup:
 
 # An existing service account, such as one with a role for the bucket. Empty: the default one.
 serviceAccountName: ""
+# Whether the members get its token, which they need to admit service accounts. See docs/issuers.md.
+automountServiceAccountToken: false
 
 # More flags, such as --auto-compaction-retention=1h.
 extraArgs: []

@@ -30,7 +30,7 @@ spec:
       {{- with .Values.serviceAccountName }}
       serviceAccountName: {{ quote . }}
       {{- end }}
-      automountServiceAccountToken: false
+      automountServiceAccountToken: {{ default false .Values.automountServiceAccountToken }}
       # A service named etcd would add ETCD_* variables.
       enableServiceLinks: false
       imagePullSecrets: {{- toYaml .Values.imagePullSecrets | nindent 8 }}

@@ -90,6 +90,13 @@ class ChartIT {
     }
 
     @Test
+    void mountsTheTokenOfTheAccountOnlyIfAsked() throws IOException {
+        String mounts = "automountServiceAccountToken=true";
+        assertFalse(Release.render("image=kvd").statefulSet().toString().contains(mounts));
+        assertTrue(Release.render("image=kvd," + mounts).statefulSet().toString().contains(mounts));
+    }
+
+    @Test
     void aChangeOfTheClusterStateRestartsNoPod() throws IOException {
         assertEquals(Release.render("image=kvd").statefulSet(),
                 Release.render("image=kvd,clusterState=existing").statefulSet());

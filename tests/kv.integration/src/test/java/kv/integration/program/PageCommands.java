@@ -144,6 +144,11 @@ public final class PageCommands implements AutoCloseable {
                 .map(Step::line).toList());
     }
 
+    /// Fails if a command under this heading was not run.
+    public void requireAllRun(String heading) {
+        assertEquals(List.of(), List.copyOf(sections.get(heading)));
+    }
+
     /// Kills the commands that still run.
     @Override
     public void close() {

@@ -28,18 +28,22 @@ import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.TlsFile;
 
-/// Fetches the keys of an issuer by OpenID Connect Discovery. Calls block.
+/// Fetches the keys of an issuer by OpenID Connect Discovery, or from a given URL. Calls block.
 ///
 /// Fetches are rare, so nothing is kept between them: no thread, no connection, and not the content
 /// of the files, which Kubernetes replaces. Redirects are not followed.
 ///
 /// @param discovery the URL of the discovery document
+/// @param keys the URL of the keys; empty for that in the discovery document
 /// @param caFile the authorities to trust; empty for those of the system
 /// @param tokenFile contains a bearer token for both requests
-record IssuerClient(String issuer, URI discovery, Optional<Path> caFile, Optional<Path> tokenFile) {
+record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<Path> caFile,
+        Optional<Path> tokenFile) {
 
     static final int MAX_DOCUMENT_BYTES = 1 << 20;
 
+    /// kube-apiserver serves its keys only with the type of RFC 7517, and other issuers as JSON.
+    private static final String TYPES = "application/json, application/jwk-set+json";
     private static final int TIMEOUT_MS = 10_000;
     /// A token without a key id is verified with each key.
     private static final int MAX_KEYS = 100;
@@ -64,7 +68,7 @@ record IssuerClient(String issuer, URI discovery, Optional<Path> caFile, Optiona
         try (EventLoops loops = EventLoops.open(1)) {
             var client = new PeerClient(
                     new Dialer(loops, TIMEOUT_MS, () -> tls).throughSystemProxies());
-            URI url = keysUrl(get(client, discovery));
+            URI url = keys.isPresent() ? keys.get() : keysUrl(get(client, discovery));
             if (!(get(client, url).get("keys") instanceof List<?> listed)
                     || listed.size() > MAX_KEYS) {
                 throw new IOException(url + " has no list of at most " + MAX_KEYS + " keys");
@@ -124,7 +128,7 @@ record IssuerClient(String issuer, URI discovery, Optional<Path> caFile, Optiona
     }
 
     private Map<String, String> headers() throws IOException {
-        Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json"));
+        Map<String, String> headers = new HashMap<>(Map.of("Accept", TYPES));
         if (tokenFile.isPresent()) {
             headers.put("Authorization", "Bearer " + token(tokenFile.get()));
         }

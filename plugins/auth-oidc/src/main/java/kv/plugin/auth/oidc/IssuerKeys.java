@@ -18,8 +18,9 @@ import kv.api.spi.plugin.PluginLog;
 /// The keys of the issuer. They are fetched again when they are old, so that a withdrawn key ends,
 /// and when none fits a token, so that a new key works. Any thread.
 ///
-/// Fetches run one at a time and with a pause, whatever tokens arrive. While they fail, the last
-/// keys stay in use, and at most one check waits for the next attempt.
+/// Fetches run one at a time and with a pause, whatever tokens arrive. A fetch that fails is
+/// repeated after the pause until one succeeds. Meanwhile the last keys stay in use, and at most
+/// one check waits for the next attempt.
 final class IssuerKeys {
 
     static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -30,10 +31,12 @@ final class IssuerKeys {
 
     private final Callable<List<JWK>> source;
     private final Executor executor;
+    private final Executor afterPause;
     private final InstantSource clock;
     private final PluginLog log;
     private volatile Fetch last = new Fetch(List.of(), Instant.EPOCH, Optional.empty());
     private CompletableFuture<Fetch> running = CompletableFuture.completedFuture(last);
+    private boolean closed;
 
     /// @param keys those of the last fetch that succeeded
     /// @param failure why this one did not
@@ -41,9 +44,12 @@ final class IssuerKeys {
     }
 
     /// @param source fetches the keys, and blocks for a limited time
-    IssuerKeys(Callable<List<JWK>> source, Executor executor, InstantSource clock, PluginLog log) {
+    /// @param afterPause runs a task when the [#PAUSE] has passed
+    IssuerKeys(Callable<List<JWK>> source, Executor executor, Executor afterPause,
+            InstantSource clock, PluginLog log) {
         this.source = source;
         this.executor = executor;
+        this.afterPause = afterPause;
         this.clock = clock;
         this.log = log;
     }
@@ -94,6 +100,18 @@ final class IssuerKeys {
         return running;
     }
 
+    /// Another fetch since the failed one has its own repetition.
+    private synchronized void repeat(Fetch failed) {
+        if (!closed && last == failed && running.isDone()) {
+            running = CompletableFuture.supplyAsync(this::fetch, executor);
+        }
+    }
+
+    /// Ends the repetitions.
+    synchronized void close() {
+        closed = true;
+    }
+
     private Fetch fetch() {
         Fetch before = last;
         try {
@@ -104,9 +122,13 @@ final class IssuerKeys {
             }
         } catch (Exception e) {
             String failure = e instanceof IOException ? e.getMessage() : e.toString();
-            last = new Fetch(before.keys(), clock.instant(), Optional.of(failure));
-            log.warn("failed to fetch the keys of the issuer",
-                    "error", failure, "keys-in-use", before.keys().size());
+            var failed = new Fetch(before.keys(), clock.instant(), Optional.of(failure));
+            last = failed;
+            afterPause.execute(() -> repeat(failed));
+            if (!failed.failure().equals(before.failure())) {
+                log.warn("failed to fetch the keys of the issuer",
+                        "error", failure, "keys-in-use", before.keys().size());
+            }
         }
         return last;
     }

@@ -57,6 +57,11 @@ record OidcAuthenticator(String issuer, List<String> algorithms, IssuerKeys keys
                 : new Verdict.Invalid("it is not a token of " + issuer), executor);
     }
 
+    @Override
+    public void close() {
+        keys.close();
+    }
+
     private Verdict judge(String text) {
         SignedJWT token;
         JWTClaimsSet claims;

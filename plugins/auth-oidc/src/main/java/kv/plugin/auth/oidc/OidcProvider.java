@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.authentication.AuthenticatorProvider;
@@ -38,6 +40,9 @@ public final class OidcProvider implements AuthenticatorProvider {
     private static final Setting<Optional<URI>> DISCOVERY_URL = Setting.of("discovery-url",
             "whole URL of the discovery document, if it is not below the issuer",
             OidcProvider::https).optional();
+    private static final Setting<Optional<URI>> KEYS_URL = Setting.of("keys-url",
+            "URL of the issuer's keys, which are then fetched without discovery",
+            OidcProvider::https).optional();
     private static final Setting<Optional<Path>> CA_FILE = Setting.<Path>of("ca-file",
             "authorities of the issuer's certificate, instead of the system's", Path::of)
             .optional();
@@ -57,23 +62,30 @@ public final class OidcProvider implements AuthenticatorProvider {
     @Override
     public List<Setting<?>> settings() {
         return List.of(ISSUER, AUDIENCES, USERNAME_CLAIM, USERNAME_PREFIX, REQUIRED_CLAIMS,
-                ALGORITHMS, CLOCK_SKEW, DISCOVERY_URL, CA_FILE, TOKEN_FILE);
+                ALGORITHMS, CLOCK_SKEW, DISCOVERY_URL, KEYS_URL, CA_FILE, TOKEN_FILE);
     }
 
     @Override
     public Authenticator create(PluginContext context) {
-        return create(context, FileThreads.serial("kvd-oidc"), InstantSource.system());
+        return create(context, FileThreads.serial("kvd-oidc"),
+                CompletableFuture.delayedExecutor(IssuerKeys.PAUSE.toSeconds(), TimeUnit.SECONDS),
+                InstantSource.system());
     }
 
     /// @param fetches runs the fetches of keys, which read files
-    static Authenticator create(PluginContext context, Executor fetches, InstantSource clock) {
+    /// @param afterPause starts the repetition of a fetch that has failed
+    static Authenticator create(
+            PluginContext context, Executor fetches, Executor afterPause, InstantSource clock) {
+        if (context.setting(KEYS_URL).isPresent() && context.setting(DISCOVERY_URL).isPresent()) {
+            throw new IllegalArgumentException("set only one of keys-url and discovery-url");
+        }
         String issuer = context.setting(ISSUER);
         URI discovery = context.setting(DISCOVERY_URL).orElseGet(() ->
                 https(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration"));
-        var client = new IssuerClient(
-                issuer, discovery, context.setting(CA_FILE), context.setting(TOKEN_FILE));
+        var client = new IssuerClient(issuer, discovery, context.setting(KEYS_URL),
+                context.setting(CA_FILE), context.setting(TOKEN_FILE));
         client.checkFiles();
-        var keys = new IssuerKeys(client::fetchKeys, fetches, clock, context.log());
+        var keys = new IssuerKeys(client::fetchKeys, fetches, afterPause, clock, context.log());
         keys.prefetch();
         var claims = new ClaimRules(context.setting(AUDIENCES), context.setting(USERNAME_CLAIM),
                 context.setting(USERNAME_PREFIX), context.setting(REQUIRED_CLAIMS).orElse(Map.of()),

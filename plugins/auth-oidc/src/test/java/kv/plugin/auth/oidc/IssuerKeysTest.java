@@ -30,7 +30,7 @@ class IssuerKeysTest {
                 throw new IOException("down");
             }
             return List.of(published.removeFirst());
-        }, fetches::add, () -> now, (_, _, _) -> { });
+        }, fetches::add, _ -> { }, () -> now, (_, _, _) -> { });
         for (int i = 0; i < 2; i++) {
             keys.prefetch();
             fetches.remove().run();

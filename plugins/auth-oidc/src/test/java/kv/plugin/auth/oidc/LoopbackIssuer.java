@@ -22,7 +22,8 @@ import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.OwnCertificate;
 import kv.transport.tls.file.TlsFile;
 
-/// An issuer with TLS on a free port. A path without a document gets the status 503.
+/// An issuer with TLS on a free port. A path without a document gets the status 503. Like
+/// kube-apiserver, it has no keys for a client that does not accept their type.
 final class LoopbackIssuer implements AutoCloseable {
 
     static final String DISCOVERY = "/.well-known/openid-configuration";
@@ -63,7 +64,10 @@ final class LoopbackIssuer implements AutoCloseable {
                                 .lines().takeWhile(line -> !line.isEmpty()).toList();
                 requests.add(head);
                 String body = documents.getOrDefault(head.getFirst().split(" ")[1], "");
-                socket.getOutputStream().write(("HTTP/1.1 " + (body.isEmpty() ? 503 : 200)
+                boolean unwanted = head.getFirst().contains("/keys") && head.stream()
+                        .noneMatch(line -> line.matches("Accept: .*application/jwk-set\\+json.*"));
+                int status = unwanted ? 406 : body.isEmpty() ? 503 : 200;
+                socket.getOutputStream().write(("HTTP/1.1 " + status
                         + " -\r\nConnection: close\r\nContent-Length: " + body.length()
                         + "\r\n\r\n" + body).getBytes(UTF_8));
             } catch (IOException | RuntimeException _) {

@@ -26,6 +26,7 @@ import com.nimbusds.jose.util.Base64URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ class OidcTest {
     private static ECKey next;
 
     private final Map<String, String> settings = new HashMap<>();
+    private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
     private LoopbackIssuer issuer;
     private Instant now = Instant.ofEpochSecond(START);
     private Authenticator plugin;
@@ -78,7 +80,8 @@ class OidcTest {
     }
 
     private void start() {
-        plugin = OidcProvider.create(new GivenSettings(settings), Runnable::run, () -> now);
+        plugin = OidcProvider.create(
+                new GivenSettings(settings), Runnable::run, timers::add, () -> now);
     }
 
     /// @param changes names and values; null removes a claim
@@ -220,6 +223,42 @@ class OidcTest {
     }
 
     @Test
+    void dropsAWithdrawnKeySoonAfterAFailedFetch() throws Exception {
+        start();
+        issuer.documents.remove("/keys");
+        now = now.plus(IssuerKeys.MAX_AGE);
+        assertEquals(ANN, check(token()));
+        timers.remove().run();
+        issuer.publish(next);
+        timers.remove().run();
+        assertRefused("no key", token());
+        assertEquals(0, timers.size());
+    }
+
+    @Test
+    void repeatsOnlyTheLastFailedFetchAndNoneAfterTheEnd() throws Exception {
+        issuer.documents.clear();
+        start();
+        now = now.plus(IssuerKeys.PAUSE);
+        assertNoVerdict("status 503", token());
+        timers.remove().run();
+        plugin.close();
+        timers.remove().run();
+        assertEquals(2, issuer.requests.size());
+        assertEquals(0, timers.size());
+    }
+
+    @Test
+    void needsNoDiscoveryWithTheUrlOfTheKeys() throws JOSEException {
+        issuer.documents.remove(LoopbackIssuer.DISCOVERY);
+        settings.put("keys-url", issuer.url + "/keys");
+        start();
+        assertEquals(ANN, check(token()));
+        settings.put("discovery-url", issuer.url);
+        assertThrows(IllegalArgumentException.class, this::start);
+    }
+
+    @Test
     void takesKeysOnlyFromTheIssuer() throws Exception {
         issuer.describe(issuer.url + "/other", issuer.url + "/keys");
         start();
@@ -264,6 +303,7 @@ class OidcTest {
     void refusesUnsafeSettings() {
         Map.of("issuer", issuer.url.replace("https", "http"), "algorithms", "RS256,HS256",
                 "audiences", "", "username-prefix", "", "required-claims", "team",
+                "keys-url", issuer.url.replace("https", "http"),
                 "ca-file", directory + "/missing", "token-file", directory + "/missing")
                 .forEach((key, text) -> {
                     Map<String, String> wrong = new HashMap<>(settings);

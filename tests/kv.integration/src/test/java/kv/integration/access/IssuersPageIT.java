@@ -1,0 +1,171 @@
+package kv.integration.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Member;
+import kv.harness.Outcome;
+import kv.harness.Ports;
+import kv.harness.Running;
+import kv.integration.program.KubeApiServer;
+import kv.integration.program.PageCommands;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs docs/issuers.md with the real issuers.
+@Tag("long")
+class IssuersPageIT {
+
+    private static final String KUBERNETES = "Service accounts of Kubernetes";
+    private static final String VAULT = "Identity tokens of Vault";
+    private static final String KEYS_URL =
+            "--plugin-option oidc.keys-url=https://kubernetes.default.svc/openid/v1/jwks";
+
+    private final Ports ports = new Ports();
+    @TempDir
+    private Path temp;
+    private PageCommands page;
+    private Command etcdctl;
+    /// A proxy that does not exist. Only loopback is reached without it, so no other host is.
+    private URI deadProxy;
+
+    @BeforeEach
+    void openPage() throws IOException {
+        URI client = ports.reserveUrl();
+        deadProxy = ports.reserveUrl();
+        etcdctl = Command.of(ExternalProgram.require("etcdctl", "etcd-client"),
+                "--endpoints", client, "--command-timeout=60s", "--dial-timeout=60s");
+        page = new PageCommands("docs/issuers.md", temp).set("HOME", temp)
+                .set("HTTPS_PROXY", deadProxy).set("NO_PROXY", "127.0.0.1")
+                .set("ETCD_LISTEN_CLIENT_URLS", client).set("ETCD_ADVERTISE_CLIENT_URLS", client)
+                .set("ETCD_LISTEN_PEER_URLS", ports.reserveUrl()).set("ETCD_BCRYPT_COST", 4)
+                .set("ETCDCTL_ENDPOINTS", client).set("ETCDCTL_COMMAND_TIMEOUT", "60s")
+                .set("ETCDCTL_DIAL_TIMEOUT", "60s").set("ROOT", "--user root:secret");
+    }
+
+    @AfterEach
+    void close() {
+        page.close();
+        ports.close();
+    }
+
+    @Test
+    @Tag("kubernetes")
+    void aServiceAccountOfAClusterWithAPublicIssuerReads() throws IOException {
+        readAsServiceAccount(https(), "https://issuer.invalid/cluster");
+    }
+
+    @Test
+    @Tag("kubernetes")
+    @Tag("not-in-ci")
+    void discoveryFindsTheKeysIfTheApiServerIsTheIssuer() throws IOException {
+        URI api = https();
+        page.replace(KEYS_URL, "");
+        readAsServiceAccount(api, api.toString());
+    }
+
+    private void readAsServiceAccount(URI url, String issuer) throws IOException {
+        try (Member store = Member.kvd(temp.resolve("store")).launch();
+                var api = new KubeApiServer(temp.resolve("api"), url, issuer, store.clientUrl())) {
+            api.awaitReady();
+            page.set("KUBECONFIG", api.config())
+                    .replace("https://kubernetes.default.svc.cluster.local", issuer)
+                    .replace("https://kubernetes.default.svc", url)
+                    .replace("/var/run/secrets/kubernetes.io/serviceaccount", mountAccount(api));
+            page.run(KUBERNETES);
+            startMember(KUBERNETES);
+            run(KUBERNETES, 4);
+            page.requireAllRun(KUBERNETES);
+            assertRefused(api.kubectl().succeed("create", "token", "shop"));
+            assertRefused(api.kubectl().succeed("create", "token", "kvd", "--audience", "kvd"));
+        }
+    }
+
+    /// Writes what a kubelet mounts, for an account without any role of its own.
+    private Path mountAccount(KubeApiServer api) throws IOException {
+        Path folder = Files.createDirectory(temp.resolve("account"));
+        Files.copy(api.authority(), folder.resolve("ca.crt"));
+        api.kubectl().succeed("create", "serviceaccount", "kvd");
+        Files.writeString(folder.resolve("token"), api.kubectl().succeed("create", "token", "kvd"));
+        return folder;
+    }
+
+    @Test
+    @Tag("vault")
+    void anEntityOfVaultReadsAlsoAfterARotation() throws IOException {
+        URI url = https();
+        Path authority = temp.resolve("vault-ca.pem");
+        Command vault = Command.of(
+                        ExternalProgram.require("vault", "vault, which Debian lacks: conda-forge"))
+                .unset(".*").set("HOME", temp).set("HTTPS_PROXY", deadProxy)
+                .set("HTTP_PROXY", deadProxy);
+        try (Running server = vault.start("server", "-dev-tls", "-dev-tls-cert-dir=" + temp,
+                "-dev-listen-address=" + url.getAuthority(), "-dev-root-token-id=admin",
+                "-dev-no-store-token")) {
+            server.awaitLine("Development mode should NOT be used");
+            page.set("VAULT_ADDR", url).set("VAULT_CACERT", authority).set("VAULT_TOKEN", "admin")
+                    .replace("https://vault.example.com:8200", url);
+            run(VAULT, 4);
+            startMember(VAULT);
+            Command admin = vault.set("VAULT_ADDR", url).set("VAULT_CACERT", authority)
+                    .set("VAULT_TOKEN", "admin");
+            String ann = logInAsAnn(admin);
+            page.set("VAULT_TOKEN", ann);
+            run(VAULT, 3);
+            page.requireAllRun(VAULT);
+            admin.succeed("write", "-f", "identity/oidc/key/kvd/rotate");
+            assertEquals("app/greeting\nhello\n", read(admin.set("VAULT_TOKEN", ann)
+                    .succeed("read", "-field=token", "identity/oidc/token/kvd")).succeeded());
+        }
+    }
+
+    /// Returns her token for Vault.
+    private static String logInAsAnn(Command admin) throws IOException {
+        admin.succeed("auth", "enable", "userpass");
+        admin.succeed("write", "auth/userpass/users/ann", "password=secret", "policies=kvd");
+        String token = admin.succeed(
+                "write", "-field=token", "auth/userpass/login/ann", "password=secret");
+        String entity = admin.set("VAULT_TOKEN", token)
+                .succeed("read", "-field=entity_id", "auth/token/lookup-self");
+        admin.succeed("write", "identity/entity/id/" + entity, "name=ann");
+        return token;
+    }
+
+    /// Starts the page's member, and gives it what the page assumes.
+    private void startMember(String section) throws IOException {
+        page.start(section).awaitReady().awaitLine("fetched the keys of the issuer");
+        etcdctl.succeed("put", "app/greeting", "hello");
+        etcdctl.succeed("role", "add", "app");
+        etcdctl.succeed("role", "grant-permission", "app", "read", "app/", "--prefix");
+        etcdctl.succeed("user", "add", "root:secret");
+        etcdctl.succeed("auth", "enable");
+    }
+
+    private void run(String section, int commands) throws IOException {
+        for (int i = 0; i < commands; i++) {
+            page.run(section);
+        }
+    }
+
+    private Outcome read(String token) throws IOException {
+        return etcdctl.run("--user", "oidc", "--password", token.strip(), "get", "app/greeting");
+    }
+
+    private void assertRefused(String token) throws IOException {
+        String output = read(token).output();
+        assertTrue(output.contains("authentication failed"), output);
+    }
+
+    private URI https() throws IOException {
+        return URI.create("https://127.0.0.1:" + ports.reserve());
+    }
+}

@@ -1,0 +1,84 @@
+package kv.integration.program;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kv.harness.Certificate;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Running;
+
+/// A kube-apiserver on loopback, with Kubernetes' default roles. Tests that use it have the tag
+/// `kubernetes`.
+public final class KubeApiServer implements AutoCloseable {
+
+    private static final String CONFIG = """
+            apiVersion: v1
+            kind: Config
+            current-context: test
+            contexts: [{name: test, context: {cluster: test, user: admin}}]
+            clusters: [{name: test, cluster: {server: "%s", certificate-authority: ca.crt}}]
+            users: [{name: admin, user: {token: admin}}]
+            """;
+
+    private final Path directory;
+    private final Command kubectl;
+    private final Running process;
+
+    /// Starts the server without waiting for it.
+    ///
+    /// @param directory is created for its files
+    /// @param url on which it listens
+    /// @param issuer the claim `iss` of its tokens; its discovery document has the keys below it
+    /// @param store the client URL of a kvd or etcd
+    public KubeApiServer(Path directory, URI url, String issuer, URI store) throws IOException {
+        this.directory = directory;
+        Path program = ExternalProgram.require(
+                "kube-apiserver", "kubernetes-server, which Debian lacks: conda-forge");
+        kubectl = Command.of(ExternalProgram.require("kubectl", "kubernetes-client, 1.24 or later"))
+                .unset(".*").set("HOME", directory).set("KUBECONFIG", config());
+        Certificate own = Certificate.authority(authority(), Certificate.Algorithm.RSA)
+                .issue("server.crt", "/CN=server", "IP:127.0.0.1");
+        Files.writeString(config(), CONFIG.formatted(url));
+        Files.writeString(directory.resolve("users.csv"), "admin,admin,1,system:masters\n");
+        process = Command.of(program, "--etcd-servers=" + store, "--secure-port=" + url.getPort(),
+                        "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",
+                        "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.0.0.0/24",
+                        "--tls-cert-file=" + own.file(), "--tls-private-key-file=" + own.key(),
+                        "--token-auth-file=users.csv", "--authorization-mode=RBAC",
+                        "--watch-cache=false", "--service-account-issuer=" + issuer,
+                        "--service-account-jwks-uri=" + issuer + "/openid/v1/jwks",
+                        "--service-account-key-file=" + own.key(),
+                        "--service-account-signing-key-file=" + own.key())
+                .in(directory).unset(".*").start();
+    }
+
+    /// Waits until the default roles and namespaces exist.
+    public void awaitReady() throws IOException {
+        process.awaitLine("Serving securely");
+        process.await("kube-apiserver is ready", () ->
+                kubectl.run("get", "--raw", "/readyz").exitCode() == 0
+                && kubectl.run("get", "--raw", "/api/v1/namespaces/default").exitCode() == 0);
+    }
+
+    /// The file for `KUBECONFIG`, with an administrator.
+    public Path config() {
+        return directory.resolve("config");
+    }
+
+    /// The authority of the server's certificate.
+    public Path authority() {
+        return directory.resolve("ca.crt");
+    }
+
+    /// kubectl as the administrator.
+    public Command kubectl() {
+        return kubectl;
+    }
+
+    @Override
+    public void close() {
+        process.kill();
+    }
+}
