@@ -28,11 +28,13 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
     private static final Pattern WEAK = Pattern.compile("TLS_(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_"
             + "(RC4_128_SHA|3DES_EDE_CBC_SHA|AES_(128|256)_(CBC_SHA(256)?|GCM_SHA(256|384)))");
 
-    /// The signatures of a handshake: those of Go, which have SHA-256 or better.
+    /// The signatures of a handshake: those of Go, which have SHA-256 or better, and after them
+    /// equally strong ones for the own keys that only Java can use.
     private static final List<String> SIGNATURES = List.of(
             "ecdsa_secp256r1_sha256", "ecdsa_secp384r1_sha384", "ecdsa_secp521r1_sha512", "ed25519",
             "rsa_pss_rsae_sha256", "rsa_pss_rsae_sha384", "rsa_pss_rsae_sha512",
-            "rsa_pkcs1_sha256", "rsa_pkcs1_sha384", "rsa_pkcs1_sha512");
+            "rsa_pkcs1_sha256", "rsa_pkcs1_sha384", "rsa_pkcs1_sha512",
+            "ed448", "rsa_pss_pss_sha256", "rsa_pss_pss_sha384", "rsa_pss_pss_sha512");
 
     /// Starts Java's TLS, so it is called only if suites are named.
     private static Set<String> supported() {

@@ -34,8 +34,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HandshakeRulesTest {
 
     private static final int CERTIFICATE_REQUEST = 13;
-    /// The codes of ECDSA, Ed25519, RSA-PSS and RSA with SHA-256 or better (RFC 8446 §4.2.3).
-    private static final String SIGNATURES = "0403050306030807080408050806040105010601";
+    /// The codes of ECDSA, EdDSA, RSA-PSS and RSA with SHA-256 or better (RFC 8446 §4.2.3).
+    private static final String SIGNATURES =
+            "0403050306030807080408050806040105010601" + "08080809080a080b";
 
     @Parameter
     private TlsProvider provider;
