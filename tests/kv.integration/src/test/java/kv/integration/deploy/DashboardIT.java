@@ -18,7 +18,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,26 +55,21 @@ class DashboardIT {
     void everyQueryHasANumber() throws IOException {
         JsonObject dashboard = JsonParser.parseString(Files.readString(
                 ContainerSpec.JLINK.resolve("deploy/dashboard.json"))).getAsJsonObject();
-        List<String> waiting = new ArrayList<>(objects(dashboard, "panels").stream()
+        List<String> queries = objects(dashboard, "panels").stream()
                 .filter(panel -> !text(panel, "type").equals("row"))
                 .flatMap(panel -> objects(panel, "targets").stream())
-                .map(target -> text(target, "expr")).toList());
-        assertFalse(waiting.isEmpty());
+                .map(target -> text(target, "expr")).toList();
+        assertFalse(queries.isEmpty());
         try (Member member = Member.kvd(temp.resolve("data"));
                 Running prometheus = startPrometheus(member)) {
             member.start("--backup-url=" + Files.createDirectory(temp.resolve("backup")).toUri());
             prometheus.awaitLine("Server is ready to receive web requests");
-            try {
-                prometheus.await("each query has a number", () -> {
+            for (String query : queries) {
+                prometheus.await("there is a number for " + query, () -> {
                     member.rpc().put("a", "1");
                     assertThrows(StatusRuntimeException.class, () -> member.rpc().put("", "1"));
-                    while (!waiting.isEmpty() && hasNumber(waiting.getFirst())) {
-                        waiting.removeFirst();
-                    }
-                    return waiting.isEmpty();
+                    return hasNumber(query);
                 });
-            } catch (IOException late) {
-                throw new AssertionError("no number for " + waiting.getFirst(), late);
             }
             assertEquals(List.of("[\"kvd\"]", "[\"test\"]"),
                     objects(dashboard.getAsJsonObject("templating"), "list").stream()
