@@ -160,18 +160,19 @@ final class MemberCommand {
         try {
             return Long.parseUnsignedLong(text, RADIX);
         } catch (NumberFormatException e) {
-            List<Long> ids = named(kvsh, text);
+            String invalid =
+                    before + "strconv.ParseUint: parsing \"" + text + "\": invalid syntax" + after;
+            List<Long> ids = named(kvsh, text, invalid);
             if (ids.size() > 1) {
                 // This happens while a member is replaced by one with the same name.
                 throw Kvsh.badArguments("several members have the name " + text + ": give an id of"
                         + " member list");
             }
-            return ids.stream().findFirst().orElseThrow(() -> Kvsh.badArguments(before
-                    + "strconv.ParseUint: parsing \"" + text + "\": invalid syntax" + after));
+            return ids.stream().findFirst().orElseThrow(() -> Kvsh.badArguments(invalid));
         }
     }
 
-    private static List<Long> named(Kvsh kvsh, String name) {
+    private static List<Long> named(Kvsh kvsh, String name, String invalid) {
         try {
             return kvsh.connection().<ClusterService, MemberListResponse>call(ClusterService.class,
                     (service, call, reply) -> service.memberList(
@@ -179,8 +180,8 @@ final class MemberCommand {
                     .getMembersList().stream().filter(member -> member.getName().equals(name))
                     .map(Member::getID).toList();
         } catch (KvException | CommandFailure e) {
-            // The error about the id says more.
-            return List.of();
+            throw Kvsh.badArguments(
+                    invalid + "; the names of the members could not be read: " + e.getMessage());
         }
     }
 }

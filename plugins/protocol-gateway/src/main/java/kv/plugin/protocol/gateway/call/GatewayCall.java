@@ -74,7 +74,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
             refuse(refusal);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "a call of " + exchange.path() + " failed", e);
-            refuse(new KvException(StatusCode.UNKNOWN, "internal error: " + e.getMessage()));
+            refuse(new KvException(StatusCode.UNKNOWN, "internal error: see the server's log"));
         }
     }
 

@@ -261,7 +261,8 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         } else {
             LOG.log(System.Logger.Level.ERROR,
                     "a call of " + method.route().method().fullName() + " failed", thrown);
-            end(new CallStatus(StatusCode.UNKNOWN, "internal error: " + thrown.getMessage(), 0));
+            // The caller's rights are not known here, and the text may name files or keys.
+            end(new CallStatus(StatusCode.UNKNOWN, "internal error: see the server's log", 0));
         }
         abandoned();
     }
