@@ -1,8 +1,8 @@
 package kv.shell.session;
 
 import java.time.Duration;
-import kv.api.text.GoDuration;
 import kv.api.service.ClientCall;
+import kv.api.text.GoDuration;
 
 /// The value of `--command-timeout`.
 ///

@@ -69,7 +69,8 @@ record Use(String name, String line, Probe running, Probe working) {
                     && run.printed().contains("first"), changed("k", printed("second"))),
             of("limit set", "user {name} --requests=1"), of("limit list", ""),
             of("limit lift", "user {name}"), of("snapshot order", ""),
-            of("snapshot status", "db"), of("snapshot restore", "db"), of("manual", "{folder}/.pages"));
+            of("snapshot status", "db"), of("snapshot restore", "db"),
+            of("manual", "{folder}/.pages"));
 
     static final List<Use> ALL = Stream.concat(SHARED.stream(), OWN.stream()).toList();
 
