@@ -2,16 +2,15 @@ package kv.simulation.backup;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
-import kv.member.loop.Clock;
 import kv.simulation.world.World;
 
-/// The target that all members of a run share. Every few seconds it changes to another
+/// Makes the requests of all members fail or take long. Every few seconds it changes to another
 /// [Condition]. Confined to the simulation's thread.
 public final class FailingTarget {
 
@@ -20,10 +19,9 @@ public final class FailingTarget {
 
     private final World world;
     private final SplittableRandom random;
-    private final MapTarget stored = new MapTarget(new TreeMap<>());
-    private final RetentionChecker retention;
     private Condition condition = Condition.WORKS;
     private boolean faults = true;
+    private long slowUntilNs;
 
     private enum Condition {
         WORKS,
@@ -37,11 +35,9 @@ public final class FailingTarget {
         UNRELIABLE
     }
 
-    /// @param retentionMs the retention of the members
-    public FailingTarget(World world, long retentionMs) {
+    FailingTarget(World world) {
         this.world = world;
         this.random = world.random().split();
-        this.retention = new RetentionChecker(world, stored, retentionMs);
         world.timeline().after(random.nextLong(SLOW_NS), this::change);
     }
 
@@ -50,29 +46,33 @@ public final class FailingTarget {
             condition = random.nextBoolean() ? Condition.WORKS
                     : Condition.values()[random.nextInt(Condition.values().length)];
             world.trace().add("the backup's target is " + condition);
-            world.timeline().after(random.nextLong(SLOW_NS), this::change);
         }
+        world.timeline().after(random.nextLong(SLOW_NS), this::change);
     }
 
-    /// Makes the target work from now on.
-    public void endFaults() {
-        faults = false;
+    /// Makes the target work from now on, or lets it fail again.
+    public void allowFaults(boolean allowed) {
+        faults = allowed;
         condition = Condition.WORKS;
-    }
-
-    /// What is stored.
-    public MapTarget stored() {
-        return stored;
     }
 
     /// The time that the next job takes.
     public long delayNs() {
-        return random.nextLong(condition == Condition.SLOW ? SLOW_NS : FAST_NS);
+        long delayNs = random.nextLong(condition == Condition.SLOW ? SLOW_NS : FAST_NS);
+        if (delayNs >= FAST_NS) {
+            slowUntilNs = Math.max(slowUntilNs, world.timeline().nowNs() + delayNs);
+        }
+        return delayNs;
     }
 
-    /// The target as a member with this clock reaches it.
-    public BackupTarget connect(Clock clock) {
-        return new Connection(clock);
+    /// When the last slow job ends.
+    long slowUntilNs() {
+        return slowUntilNs;
+    }
+
+    /// Puts the failures before a target.
+    BackupTarget before(BackupTarget target) {
+        return new Connection(target);
     }
 
     private void call() throws IOException {
@@ -87,12 +87,10 @@ public final class FailingTarget {
 
     private final class Connection implements BackupTarget {
 
-        private final Clock clock;
-        /// A member acts on a time that its clock has shown, even if it was set back since.
-        private long latestMs;
+        private final BackupTarget target;
 
-        Connection(Clock clock) {
-            this.clock = clock;
+        Connection(BackupTarget target) {
+            this.target = target;
         }
 
         @Override
@@ -110,28 +108,29 @@ public final class FailingTarget {
         }
 
         private void store(String name, byte[] bytes) {
-            world.trace().add("the backup gets " + name);
-            stored.objects().put(name, bytes);
+            try {
+                target.write(name, bytes);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override
         public InputStream read(String name) throws IOException {
             call();
-            return stored.read(name);
+            return target.read(name);
         }
 
         @Override
         public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
-            latestMs = Math.max(latestMs, clock.unixMs());
             call();
-            return stored.list(prefix, after, limit);
+            return target.list(prefix, after, limit);
         }
 
         @Override
         public void delete(String name) throws IOException {
             call();
-            world.trace().add("the backup loses " + name);
-            retention.delete(name, Math.max(latestMs, clock.unixMs()));
+            target.delete(name);
         }
     }
 }

@@ -38,10 +38,10 @@ public final class Restored {
     /// Applies the entries after a snapshot up to a revision, or to the end.
     public static ReadView view(Archive archive, History history, Piece snapshot, long revision)
             throws IOException {
-        MvccOptions options =
-                MvccOptions.defaults(new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)))
-                        .withValueCacheBytes(1 << 16);
-        StorageEngine engine = load(archive, snapshot);
+        MvccOptions options = options();
+        var bytes = new ByteArrayOutputStream();
+        archive.readSnapshot(snapshot, bytes);
+        StorageEngine engine = load(bytes.toByteArray(), snapshot.last());
         Replay replay = new Replay(engine, options);
         EntryChain chain = archive.entriesAfter(history, snapshot);
         while (replay.revision() < revision) {
@@ -58,16 +58,24 @@ public final class Restored {
         return MvccStore.open(engine, options, Headers.REVISION_ONLY).view();
     }
 
-    private static StorageEngine load(Archive archive, Piece snapshot) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        archive.readSnapshot(snapshot, bytes);
+    /// Opens a snapshot file that has the entries up to an index.
+    static ReadView view(byte[] file, long index) throws IOException {
+        return MvccStore.open(load(file, index), options(), Headers.REVISION_ONLY).view();
+    }
+
+    private static MvccOptions options() {
+        return MvccOptions.defaults(new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1)))
+                .withValueCacheBytes(1 << 16);
+    }
+
+    private static StorageEngine load(byte[] bytes, long index) throws IOException {
         SimulatedDisk disk = new SimulatedDisk(0);
         try (StoreFile file = disk.open(FILE, OpenMode.CREATE_NEW)) {
-            file.write(ByteBuffer.wrap(bytes.toByteArray()), 0);
+            file.write(ByteBuffer.wrap(bytes), 0);
         }
         StorageEngine engine = new CrashingHeap(0).open(Path.of("/"), StorageOptions.small());
         try (BoltFile file = BoltFile.open(disk, FILE)) {
-            Replay.load(file, engine, snapshot.last(), _ -> { });
+            Replay.load(file, engine, index, _ -> { });
         }
         return engine;
     }

@@ -61,6 +61,19 @@ public final class CommittedLog {
                     .setKey(ByteString.copyFromUtf8("k" + i))
                     .setValue(ByteString.copyFromUtf8("restored " + i))).build());
         }
+        begin(members);
+    }
+
+    /// Called when the cluster starts from the state that an earlier one had after an entry.
+    ///
+    /// @param bump what the restore adds to the revision
+    public void restored(List<MemberRow> members, CommittedLog earlier, long index, long bump) {
+        long revision = earlier.revisionAfter(index);
+        model.restore(earlier.model.all(revision).values(), revision + bump);
+        begin(members);
+    }
+
+    private void begin(List<MemberRow> members) {
         for (MemberRow member : members) {
             rows.add(new Row(1, EntryKind.CONF_CHANGE.ordinal(), ConfChanges.founding(member), 1,
                     model.revision(), model.rights().state()));

@@ -102,6 +102,12 @@ public final class Model {
         return found;
     }
 
+    /// Begins with these keys, which have no leases, and without their history.
+    void restore(Collection<Version> restored, long atRevision) {
+        restored.forEach(this::change);
+        revision = atRevision;
+    }
+
     /// Applies a committed command.
     ///
     /// @return false if the command sets a value that was set before. This is an error, because

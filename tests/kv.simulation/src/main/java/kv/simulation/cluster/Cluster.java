@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -16,7 +17,9 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.raft.model.RaftConfig;
 import kv.server.flags.Flags;
-import kv.simulation.backup.FailingTarget;
+import kv.simulation.backup.Generation;
+import kv.simulation.backup.Site;
+import kv.simulation.checker.CommittedLog;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
@@ -34,7 +37,8 @@ final class Cluster {
     private static final int WITH_PAST = 4;
     /// Keeps the whole log of a run, so that a late member could replay the past.
     private static final int ALL_ENTRIES = 1_000_000;
-    private static final long RETENTION_MS = 10_000;
+    private static final List<String> BACKUP_FLAGS = List.of("--backup-url=simulated:/",
+            "--backup-max-lag=2s", "--backup-snapshot-interval=5s", "--backup-retention=10s");
 
     private final World world;
     private final Settings settings;
@@ -42,7 +46,8 @@ final class Cluster {
     private final Checkers checkers;
     private final PlantedBug plant;
     private final LogCorruption corruption;
-    private final Optional<FailingTarget> target;
+    private final List<String> commonFlags;
+    private final Optional<Generation> generation;
     private final int snapshotCount;
     private final int catchUpEntries;
     private final List<Machine> machines = new ArrayList<>();
@@ -53,7 +58,16 @@ final class Cluster {
     }
 
     Cluster(World world, Settings settings) {
+        this(world, settings, settings.backup() ? BACKUP_FLAGS : List.of(),
+                log -> new Generation(0, new Site(world), log, Optional.empty()));
+    }
+
+    /// @param commonFlags what all members get besides the usual flags
+    /// @param writer describes the cluster with this log, if it has a backup
+    Cluster(World world, Settings settings, List<String> commonFlags,
+            Function<CommittedLog, Generation> writer) {
         this.world = world;
+        this.commonFlags = commonFlags;
         this.settings = settings;
         snapshotCount = 10 + world.random().nextInt(200);
         // With little memory, members that were down replay the log instead of getting a snapshot.
@@ -64,10 +78,10 @@ final class Cluster {
         int spread = world.random().nextInt(UNEVEN) == 0 ? MachineClock.SPREAD : 0;
         checkers = Checkers.of(world, spread, settings.memory().bytes(Share.DATA));
         corruption = new LogCorruption(this);
-        target = settings.backup()
-                ? Optional.of(new FailingTarget(world, RETENTION_MS)) : Optional.empty();
+        generation = settings.backup()
+                ? Optional.of(writer.apply(checkers.committedLog())) : Optional.empty();
         Machine.Shared shared = new Machine.Shared(network, checkers, plant,
-                limits(world.random().split()), corruption, spread, target, settings.memory());
+                limits(world.random().split()), corruption, spread, generation, settings.memory());
         for (int number = 0; number < count; number++) {
             machines.add(new Machine(world, number, shared));
         }
@@ -134,8 +148,8 @@ final class Cluster {
         return corruption;
     }
 
-    Optional<FailingTarget> target() {
-        return target;
+    Optional<Generation> generation() {
+        return generation;
     }
 
     List<Machine> machines() {
@@ -153,8 +167,12 @@ final class Cluster {
 
     /// Makes the next start of a machine use `--force-new-cluster`.
     void force(Machine machine) {
-        machine.configure(configuration(
-                machine.number(), founders(), "new", "--force-new-cluster"));
+        addFlags(machine, "--force-new-cluster");
+    }
+
+    /// Gives the next start of a founder these flags, instead of those that were added before.
+    void addFlags(Machine machine, String... flags) {
+        machine.configure(configuration(machine.number(), founders(), "new", flags));
     }
 
     private ServerConfig configuration(
@@ -166,16 +184,13 @@ final class Cluster {
                 "--snapshot-count", Integer.toString(snapshotCount),
                 "--snapshot-catchup-entries",
                 Integer.toString(hasPast ? ALL_ENTRIES : catchUpEntries)));
+        flags.addAll(commonFlags);
         flags.addAll(List.of(more));
         flags.addAll(plant.flags());
         if (settings.smallMemory()) {
             // A compaction takes as long as the writing of many keys, as in a large store.
             flags.addAll(
                     List.of("--compaction-batch-limit=16", "--compaction-sleep-interval=20ms"));
-        }
-        if (settings.backup()) {
-            flags.addAll(List.of("--backup-url=simulated:/", "--backup-max-lag=2s",
-                    "--backup-snapshot-interval=5s", "--backup-retention=" + RETENTION_MS + "ms"));
         }
         return switch (Flags.read(flags, Map.of())) {
             case Flags.Request.Run run -> run.config();

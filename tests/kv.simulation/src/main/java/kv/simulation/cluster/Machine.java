@@ -1,5 +1,8 @@
 package kv.simulation.cluster;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,15 +21,19 @@ import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
 import kv.member.backup.BackupWriter;
+import kv.member.backup.archive.RestoreMark;
 import kv.member.call.Trace;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.BackupConfig;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.storage.DirectoryEngines;
 import kv.member.storage.Engines;
-import kv.simulation.backup.FailingTarget;
+import kv.simulation.backup.Generation;
+import kv.simulation.backup.Operator;
+import kv.simulation.backup.Site;
 import kv.simulation.checker.MemberObserver;
 import kv.simulation.disk.PowerLoss;
 import kv.simulation.disk.SimulatedDisk;
@@ -37,6 +44,8 @@ import kv.simulation.world.NetworkHost;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
 import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.schema.MemberRow;
@@ -47,6 +56,8 @@ import kv.transport.peer.client.PeerRequest;
 /// A machine with a disk, and the member that runs on it while it has power. After a crash, the
 /// member starts again from the same disk.
 final class Machine implements NetworkHost, Clock {
+
+    private static final Path SNAPSHOT_FILE = Path.of("/backup.db");
 
     private final World world;
     private final int number;
@@ -69,11 +80,11 @@ final class Machine implements NetworkHost, Clock {
     /// @param limits internal limits of all members
     /// @param corruption corrupts logs
     /// @param clockSpread maximum deviation of the clocks, per mille
-    /// @param target where the members write their backup
+    /// @param generation the cluster as the writer of a backup, if it has one
     /// @param memory the memory of each member
     record Shared(SimulatedNetwork network, Checkers checkers, PlantedBug plant,
             InternalLimits limits, LogCorruption corruption, int clockSpread,
-            Optional<FailingTarget> target, MemoryPlan memory) {
+            Optional<Generation> generation, MemoryPlan memory) {
     }
 
     /// A running member.
@@ -129,10 +140,25 @@ final class Machine implements NetworkHost, Clock {
 
     /// Restores a backup onto the empty disk, as `kvd snapshot restore` does.
     void restore(Backup backup) {
-        Path file = Path.of("/backup.db");
-        backup.writeTo(disk, file);
-        new Restore(disk, heap, new Restore.Plan(file, config.member().dataDirectory(),
-                Optional.empty(), bootstrap, true, 0)).run(loaded -> { });
+        backup.writeTo(disk, SNAPSHOT_FILE);
+        restoreFile(0);
+    }
+
+    /// Puts a restored moment onto the empty disk, as `kvd backup restore --data-dir` does.
+    void restore(Operator.State state, long bump) {
+        try (StoreFile file = disk.open(SNAPSHOT_FILE, OpenMode.CREATE_NEW)) {
+            file.write(ByteBuffer.wrap(state.file()), 0);
+            restoreFile(bump);
+            new RestoreMark(state.history(), state.index())
+                    .write(disk, config.member().dataDirectory());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private void restoreFile(long bump) {
+        new Restore(disk, heap, new Restore.Plan(SNAPSHOT_FILE, config.member().dataDirectory(),
+                Optional.empty(), bootstrap, true, bump)).run(loaded -> { });
     }
 
     boolean provisioned() {
@@ -257,7 +283,7 @@ final class Machine implements NetworkHost, Clock {
         for (int i = 0; i < threads.length; i++) {
             threads[i] = created.get(i);
         }
-        Optional<BackupWriter> backup = shared.target().map(target -> backUp(member, target));
+        Optional<BackupWriter> backup = shared.generation().map(own -> backUp(member, own));
         backup.ifPresent(writer -> created.add(thread(List.of(writer))));
         running = new Running(member, observer, created, loop, new PeerRequestHandler(member),
                 backup, new CompletableFuture<>());
@@ -284,9 +310,14 @@ final class Machine implements NetworkHost, Clock {
         shared.checkers().memory().opened(number, member);
     }
 
-    private BackupWriter backUp(Member member, FailingTarget target) {
-        return member.backUpTo(target.connect(this),
-                job -> world.timeline().after(target.delayNs(), mine(() -> turn(job))),
+    BackupConfig backupConfig() {
+        return config.storage().backup().orElseThrow();
+    }
+
+    private BackupWriter backUp(Member member, Generation generation) {
+        Site site = generation.site();
+        return member.backUpTo(site.connect(generation, backupConfig(), this),
+                job -> world.timeline().after(site.failures().delayNs(), mine(() -> turn(job))),
                 () -> running.threads().getLast().wake());
     }
 

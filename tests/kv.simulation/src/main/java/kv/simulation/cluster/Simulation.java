@@ -16,7 +16,6 @@ import kv.member.Member;
 import kv.member.call.OwnCall;
 import kv.member.consensus.RaftEvent;
 import kv.simulation.backup.BackupChecker;
-import kv.simulation.backup.FailingTarget;
 import kv.simulation.backup.MapTarget;
 import kv.simulation.checker.Report;
 import kv.simulation.world.Invariants;
@@ -71,8 +70,8 @@ public final class Simulation {
         faults = new FaultInjector(cluster, settings.spares() > 0 && !replaces);
         faults.restartMachines();
         impatient = new ImpatientClient(cluster);
-        backups = cluster.target().map(target ->
-                new BackupChecker(world, cluster.checkers().committedLog(), target.stored()));
+        backups = cluster.generation().map(own ->
+                new BackupChecker(world, own.log(), own.site().stored()));
     }
 
     /// Runs a seed to its end.
@@ -99,7 +98,7 @@ public final class Simulation {
     public Report run() {
         runFor(TimeUnit.SECONDS.toNanos(cluster.settings().seconds()));
         faults.end();
-        cluster.target().ifPresent(FailingTarget::endFaults);
+        cluster.generation().ifPresent(own -> own.site().failures().allowFaults(false));
         runFor(CALM_NS);
         clients.forEach(KeyClient::stop);
         filler.ifPresent(FillingClient::stop);
@@ -139,7 +138,7 @@ public final class Simulation {
 
     /// The backup that the members have written.
     MapTarget backup() {
-        return cluster.target().orElseThrow().stored();
+        return cluster.generation().orElseThrow().site().stored();
     }
 
     private Report report() {

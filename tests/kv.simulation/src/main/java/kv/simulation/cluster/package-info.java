@@ -6,6 +6,7 @@
 /// [LogCorruption] for corrupt logs and [MachineClock] for clock errors). The clients are
 /// [KeyClient], [LeaseClient], [WatchClient] and [Administrator]. [Main] is the command line. A
 /// planted bug ([PlantedBug][kv.simulation.plant.PlantedBug]) shows that the checkers detect it.
+/// [DisasterSimulation] is a run of several clusters with one backup.
 ///
 /// The rules are in the package `checker`, time and network in `world`. The package `member`
 /// crashes a single member at every disk write.

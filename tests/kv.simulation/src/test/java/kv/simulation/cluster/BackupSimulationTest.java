@@ -5,21 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
+import kv.simulation.backup.HealthChecker;
 import kv.simulation.backup.Restored;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Simulated clusters with faults write a backup to a failing target. Restores to random revisions
-/// must equal the model. `-Dkvd.seed=N` runs only one seed, `-Dkvd.backup.seeds=N` the seeds 1 to
-/// N.
+/// must equal the model, and so must what a leader reports as healthy amid damage and disasters.
+/// `-Dkvd.seed=N` runs only one seed, `-Dkvd.backup.seeds=N` the seeds 1 to N.
 class BackupSimulationTest {
 
     static LongStream seeds() {
@@ -33,6 +36,14 @@ class BackupSimulationTest {
     @MethodSource("seeds")
     void restoresEqualTheModel(long seed) {
         assertTrue(Simulation.run(seed, Settings.of(seed).withBackup()).entries() > 0);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void whatIsReportedAsHealthyCanBeRestored(long seed, @TempDir Path directory) {
+        HealthChecker.Counts counts = DisasterSimulation.run(seed, directory);
+        assertTrue(counts.byDefault() + counts.byHistory() > 0, counts::toString);
     }
 
     @Test

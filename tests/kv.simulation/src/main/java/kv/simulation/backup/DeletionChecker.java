@@ -1,0 +1,61 @@
+package kv.simulation.backup;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+
+/// Checks a single deletion by a member. It knows which objects are cut, and reads none.
+///
+/// - A cluster deletes only in its own histories, and in those from which it was restored.
+/// - Every moment within the retention that could be restored before can be restored after it.
+/// - The end of a history goes only if it has expired, and another history of the cluster has an
+///   intact snapshot.
+///
+/// @param deleter the cluster of the member
+/// @param cutoffMs the oldest time within the retention, by the member's clock
+record DeletionChecker(Site site, Generation deleter, long cutoffMs) {
+
+    void delete(StoredPiece piece) {
+        require(deleter.comesFrom(site.owner(piece.history())), piece,
+                "its history is of a cluster from which the member's does not come");
+        List<StoredPiece> before = intactPieces(piece.history());
+        site.remove(piece.name());
+        BitSet lost = restorable(before);
+        int end = lost.length() - 1;
+        lost.andNot(restorable(intactPieces(piece.history())));
+        // The state at the cutoff is that of the newest piece before it, or a later one.
+        long neededFrom = before.stream().filter(one -> one.timeMs() <= cutoffMs)
+                .mapToLong(StoredPiece::last).max().orElse(0);
+        boolean expired = neededFrom >= end && site.intactSnapshots().stream().anyMatch(other ->
+                !other.history().equals(piece.history()) && site.owner(other.history()) == deleter);
+        boolean unneeded = lost.isEmpty() || lost.length() <= Math.min(neededFrom, end);
+        require(expired || unneeded, piece, "the entries up to "
+                + (lost.length() - 1) + " can no longer be restored, but the retention needs those"
+                + " from " + Math.min(neededFrom, end) + " to " + end);
+    }
+
+    private List<StoredPiece> intactPieces(String history) {
+        return site.pieces().stream()
+                .filter(piece -> piece.history().equals(history) && site.isIntact(piece))
+                .sorted(Comparator.comparingLong(StoredPiece::first)).toList();
+    }
+
+    /// The indexes whose state follows from a snapshot and the entries after it.
+    private static BitSet restorable(List<StoredPiece> pieces) {
+        BitSet indexes = new BitSet();
+        pieces.stream().filter(StoredPiece::isSnapshot)
+                .forEach(snapshot -> indexes.set((int) snapshot.last()));
+        for (StoredPiece log : pieces) {
+            int from = indexes.nextSetBit((int) log.first() - 1);
+            if (!log.isSnapshot() && 0 <= from && from <= log.last()) {
+                indexes.set(from, (int) log.last() + 1);
+            }
+        }
+        return indexes;
+    }
+
+    private void require(boolean holds, StoredPiece piece, String consequence) {
+        site.world().invariants().require(holds, "retention", () -> piece.name()
+                + " is deleted with the cutoff " + cutoffMs + ": " + consequence);
+    }
+}

@@ -1,0 +1,114 @@
+package kv.simulation.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.backup.StoredObject;
+import kv.member.loop.Clock;
+
+/// The requests of one running member that reach the [Site]. It checks that the member stores
+/// nothing in clear beside an encrypted backup, and has each deletion checked. Confined to the
+/// simulation's thread.
+final class MemberTarget implements BackupTarget {
+
+    private static final byte[] ENCRYPTED = "KVDENC01".getBytes(StandardCharsets.US_ASCII);
+
+    private final Generation generation;
+    private final Site site;
+    private final long retentionMs;
+    private final Clock clock;
+    /// What the member has read since its last write, and when it first did.
+    private final Map<StoredPiece, Long> readAtMs = new HashMap<>();
+    private final List<Promise> promises = new ArrayList<>();
+    /// A member acts on a time that its clock has shown, even if it was set back since.
+    private long latestMs;
+    /// Whether its last list of the catalog had an intact object.
+    private boolean sawIntact;
+
+    /// The retention of the writer whose piece this member has continued.
+    private record Promise(String history, long retentionMs, long sinceMs) {
+    }
+
+    MemberTarget(Generation generation, long retentionMs, Clock clock) {
+        this.generation = generation;
+        this.site = generation.site();
+        this.retentionMs = retentionMs;
+        this.clock = clock;
+    }
+
+    Generation generation() {
+        return generation;
+    }
+
+    private long nowMs() {
+        latestMs = Math.max(latestMs, clock.unixMs());
+        return latestMs;
+    }
+
+    @Override
+    public void write(String name, Content content) throws IOException {
+        byte[] bytes = MapTarget.bytes(content);
+        // A member that finds nothing cannot know of a key, and others may continue its history.
+        if (!isEncrypted(bytes) && site.noteClear()) {
+            site.world().invariants().require(!sawIntact, "encryption", () -> name + " is stored"
+                    + " in clear, although the member has listed an encrypted backup");
+        }
+        noteEarlierWriter(StoredPiece.of(name));
+        site.store(name, bytes, this);
+    }
+
+    private void noteEarlierWriter(StoredPiece written) {
+        if (written.isSnapshot()) {
+            return;
+        }
+        readAtMs.keySet().stream().filter(read -> read.history().equals(written.history())
+                        && !read.isSnapshot() && read.last() == written.first() - 1)
+                .max(Comparator.comparingLong(StoredPiece::timeMs))
+                .filter(read -> site.writer(read.name()) != this).ifPresent(read -> {
+                    promises.removeIf(promise -> promise.history().equals(read.history()));
+                    promises.add(new Promise(read.history(),
+                            site.writer(read.name()).retentionMs, readAtMs.get(read)));
+                });
+        readAtMs.clear();
+    }
+
+    private static boolean isEncrypted(byte[] bytes) {
+        return Arrays.equals(Arrays.copyOf(bytes, ENCRYPTED.length), ENCRYPTED);
+    }
+
+    @Override
+    public InputStream read(String name) throws IOException {
+        InputStream in = site.stored().read(name);
+        readAtMs.putIfAbsent(StoredPiece.of(name), clock.unixMs());
+        return in;
+    }
+
+    @Override
+    public List<StoredObject> list(String prefix, String after, int limit) {
+        nowMs();
+        List<StoredObject> found = site.stored().list(prefix, after, limit);
+        if (prefix.equals("histories/")) {
+            sawIntact = found.stream().anyMatch(one -> site.isIntact(StoredPiece.of(one.name())));
+        }
+        return found;
+    }
+
+    @Override
+    public void delete(String name) {
+        site.world().trace().add("the backup loses " + name);
+        StoredPiece piece = StoredPiece.of(name);
+        long nowMs = nowMs();
+        // A shorter retention applies when the earlier one has passed.
+        long keptMs = promises.stream().filter(promise -> promise.history().equals(piece.history())
+                        && nowMs < promise.sinceMs() + promise.retentionMs())
+                .mapToLong(Promise::retentionMs).reduce(retentionMs, Math::max);
+        new DeletionChecker(site, generation, nowMs - keptMs).delete(piece);
+    }
+}

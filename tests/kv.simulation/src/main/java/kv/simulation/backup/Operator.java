@@ -1,0 +1,154 @@
+package kv.simulation.backup;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.client.ClientProvider;
+import kv.api.spi.storage.StorageProvider;
+import kv.daemon.backup.BackupProgram;
+import kv.daemon.backup.Providers;
+import kv.member.config.PluginConfig;
+import kv.server.plugin.backup.BackupKey;
+import kv.server.plugin.backup.Encryption;
+import kv.simulation.engine.CrashingHeap;
+import kv.store.mvcc.ReadView;
+
+/// Runs the command `kvd backup restore`, and compares each result with the model of the cluster
+/// that has written its history. No simulated time passes. Confined to the simulation's thread.
+public final class Operator {
+
+    private static final Pattern RESULT = Pattern.compile(
+            "restored index (\\d+), revision (\\d+)\\R.* --history (\\S+) ");
+
+    private final Site site;
+    private final Path file;
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final BackupProgram program = new BackupProgram(new Plugins(),
+            new PrintStream(out, true, StandardCharsets.UTF_8),
+            new PrintStream(err, true, StandardCharsets.UTF_8));
+    private MapTarget source;
+
+    /// A restored moment.
+    ///
+    /// @param generation the cluster that had it
+    /// @param file the snapshot file
+    public record State(
+            Generation generation, String history, long index, long revision, byte[] file) {
+
+        @Override
+        public String toString() {
+            return "revision " + revision + " at index " + index + " of history " + history;
+        }
+    }
+
+    /// The end of the command.
+    ///
+    /// @param state empty if it has failed
+    /// @param remarks its warnings and errors
+    public record Outcome(Optional<State> state, String remarks) {
+
+        @Override
+        public String toString() {
+            return state.map(State::toString).orElse("nothing") + " (" + remarks.strip() + ")";
+        }
+    }
+
+    /// @param directory a real one, for the files of the command
+    public Operator(Site site, Path directory) {
+        this.site = site;
+        this.file = directory.resolve("restored.db");
+    }
+
+    /// Restores from these objects into a snapshot file.
+    public Outcome restore(
+            NavigableMap<String, byte[]> objects, Optional<Path> keyFile, String... flags) {
+        // The threads that read ahead may outlast the command.
+        source = new MapTarget(new TreeMap<>(objects));
+        out.reset();
+        err.reset();
+        List<String> arguments = new ArrayList<>(List.of("restore", "simulated:/",
+                "--snapshot-file", file.toString(), "--bump-revision", "0"));
+        keyFile.ifPresent(keys -> arguments.add("--backup-key-file=" + keys));
+        arguments.addAll(List.of(flags));
+        boolean succeeded = program.run(arguments) == 0;
+        String remarks = err.toString(StandardCharsets.UTF_8);
+        site.world().invariants().require(succeeded || remarks.contains("Error: "), "restore",
+                () -> arguments + " fails without a reason: " + remarks);
+        Optional<State> state = succeeded ? Optional.of(result()) : Optional.empty();
+        if (!arguments.contains("--history")) {
+            state.ifPresent(this::requireNoRival);
+        }
+        return new Outcome(state, remarks);
+    }
+
+    /// Only the operator can choose a cluster that was founded empty after a disaster.
+    private void requireNoRival(State state) {
+        Optional<StoredPiece> rival = source.objects().keySet().stream().map(StoredPiece::of)
+                .filter(piece -> piece.isSnapshot() && state.generation().source().isEmpty()
+                        && site.owner(piece.history()).number() < state.generation().number())
+                .findFirst();
+        site.world().invariants().require(rival.isEmpty(), "default restore", () -> "it gives "
+                + state + ", of a cluster that was founded empty after " + rival.get().name());
+    }
+
+    private State result() {
+        Matcher printed = RESULT.matcher(out.toString(StandardCharsets.UTF_8));
+        site.world().invariants().require(printed.find(), "restore",
+                () -> "it prints " + out.toString(StandardCharsets.UTF_8));
+        try {
+            var state = new State(site.owner(printed.group(3)), printed.group(3),
+                    Long.parseLong(printed.group(1)), Long.parseLong(printed.group(2)),
+                    Files.readAllBytes(file));
+            Files.delete(file);
+            ReadView view = Restored.view(state.file(), state.index());
+            site.world().invariants().require(view.revision() == state.revision()
+                    && view.revision() == state.generation().log().revisionAfter(state.index()),
+                    "restore", () -> state + " has revision " + view.revision());
+            state.generation().log().inspect("the restore of " + state, view);
+            return state;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The ids of the histories of a cluster that have a snapshot among these objects, the
+    /// furthest first.
+    public List<String> histories(NavigableMap<String, byte[]> objects, Generation generation) {
+        return objects.keySet().stream().map(StoredPiece::of)
+                .filter(piece -> piece.isSnapshot() && site.owner(piece.history()) == generation)
+                .sorted((one, other) -> Long.compare(other.last(), one.last()))
+                .map(StoredPiece::history).distinct().toList();
+    }
+
+    private final class Plugins implements Providers {
+
+        @Override
+        public StorageProvider storage(String engine, PluginConfig plugins) {
+            return new CrashingHeap(0);
+        }
+
+        @Override
+        public BackupTarget backupTarget(URI url, Optional<Path> keyFile, PluginConfig plugins) {
+            return new Encryption(source, keyFile.map(BackupKey::readAll).orElse(List.of()));
+        }
+
+        @Override
+        public ClientProvider client() {
+            throw new UnsupportedOperationException("a restore needs no member");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package kv.simulation.backup;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import kv.simulation.backup.Operator.Outcome;
+import kv.simulation.backup.Operator.State;
+
+/// Restores random times of one cluster. If that succeeds, the result has no later write. Unless it
+/// warns, it lacks no write that a leader had applied before. Both hold up to the largest error of
+/// a clock. Confined to the simulation's thread.
+public final class TimeChecker {
+
+    /// The members count a write as timed if they know its time to a second.
+    private static final long PRECISION_MS = 1_500;
+    private static final long MAX_AFTER_ENTRY_MS = 5_000;
+
+    private final Generation generation;
+    private final Operator operator;
+    private final SplittableRandom random;
+    /// The true date at which each entry was first applied by any member, and by a leader.
+    private final List<Long> committedMs = new ArrayList<>();
+    private final List<Long> appliedMs = new ArrayList<>();
+    private long errorMs;
+
+    /// Knows no entry yet.
+    public TimeChecker(Generation generation, Operator operator) {
+        this.generation = generation;
+        this.operator = operator;
+        this.random = generation.site().world().random().split();
+    }
+
+    /// Called after each step, for each running member.
+    ///
+    /// @param dateMs the true date
+    /// @param ownMs the date by the member's clock
+    /// @param appliedIndex 0 unless it leads
+    public void look(long dateMs, long ownMs, long appliedIndex) {
+        errorMs = Math.max(errorMs, Math.abs(ownMs - dateMs) + 1);
+        while (committedMs.size() < generation.log().lastIndex()) {
+            committedMs.add(dateMs);
+        }
+        while (appliedMs.size() < appliedIndex) {
+            appliedMs.add(dateMs);
+        }
+    }
+
+    /// Restores a time shortly after a random entry, from a random history.
+    public void check(Optional<Path> keyFile) {
+        var objects = generation.site().stored().objects();
+        List<String> histories = operator.histories(objects, generation);
+        if (histories.isEmpty()) {
+            return;
+        }
+        long timeMs = appliedMs.get(random.nextInt(appliedMs.size() / 2, appliedMs.size()))
+                + random.nextLong(MAX_AFTER_ENTRY_MS);
+        Outcome outcome = operator.restore(objects, keyFile, "--history",
+                histories.get(random.nextInt(histories.size())),
+                "--to-time", Instant.ofEpochMilli(timeMs).toString());
+        outcome.state().ifPresent(state -> {
+            long earliest = outcome.remarks().contains("warning: the backup has nothing between")
+                    ? 0 : revisionAt(appliedMs, timeMs - errorMs - PRECISION_MS);
+            require(state, timeMs, earliest, revisionAt(committedMs, timeMs + errorMs));
+        });
+    }
+
+    private long revisionAt(List<Long> datesMs, long timeMs) {
+        long index = datesMs.stream().filter(dateMs -> dateMs <= timeMs).count();
+        return index == 0 ? 0 : generation.log().revisionAfter(index);
+    }
+
+    private void require(State state, long timeMs, long earliest, long latest) {
+        generation.site().world().invariants().require(
+                earliest <= state.revision() && state.revision() <= latest, "restore to a time",
+                () -> timeMs + " gives " + state + ", but the revision then was from " + earliest
+                        + " to " + latest);
+    }
+}

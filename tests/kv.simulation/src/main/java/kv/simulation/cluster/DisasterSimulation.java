@@ -1,0 +1,188 @@
+package kv.simulation.cluster;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import kv.member.Member;
+import kv.member.backup.BackupMetrics;
+import kv.simulation.backup.Damage;
+import kv.simulation.backup.Generation;
+import kv.simulation.backup.HealthChecker;
+import kv.simulation.backup.KeyFiles;
+import kv.simulation.backup.Operator;
+import kv.simulation.backup.Site;
+import kv.simulation.backup.TimeChecker;
+import kv.simulation.plant.PlantedBug;
+import kv.simulation.world.Invariants;
+import kv.simulation.world.World;
+
+/// Three clusters that write to one backup, one after the other. Each suffers [BackupFaults] and
+/// then loses all its disks; the next starts empty, or is restored. At the end the faults stop, and
+/// the backup must become healthy by itself.
+///
+/// The same seed reproduces the same run exactly.
+final class DisasterSimulation {
+
+    private static final int GENERATIONS = 3;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TIMEOUT_NS = 120 * SECOND_NS;
+    /// Longer than the error of any clock, by which the restore orders histories.
+    private static final long MIN_OUTAGE_MS = TimeUnit.MINUTES.toMillis(5);
+    private static final long MAX_OUTAGE_MS = TimeUnit.HOURS.toMillis(3);
+    private static final long BUMP = 1_000;
+
+    private final World world;
+    private final SplittableRandom random;
+    private final Site site;
+    private final KeyFiles keys;
+    private final Operator operator;
+    private final HealthChecker health;
+    private final BackupFaults faults;
+    private final List<Generation> generations = new ArrayList<>();
+    private Cluster cluster;
+    private SparseClient client;
+    private TimeChecker times;
+
+    private DisasterSimulation(long seed, Path directory) {
+        world = World.of(seed);
+        random = world.random().split();
+        site = new Site(world);
+        keys = random.nextBoolean() ? KeyFiles.in(directory) : KeyFiles.NONE;
+        operator = new Operator(site, directory);
+        Damage damage = new Damage(site);
+        health = new HealthChecker(site, damage, operator, keys);
+        faults = new BackupFaults(world, damage, health, keys);
+    }
+
+    /// Runs a seed to its end.
+    ///
+    /// @param directory a real one, for key files and restores
+    /// @throws AssertionError if a rule was violated, with the trace
+    static HealthChecker.Counts run(long seed, Path directory) {
+        var simulation = new DisasterSimulation(seed, directory);
+        try {
+            simulation.run();
+            return simulation.health.counts();
+        } catch (Invariants.Violation violation) {
+            throw new AssertionError("seed " + seed + ": " + violation.getMessage() + "\nTrace:\n"
+                    + String.join("\n", simulation.world.trace().tail())
+                    + "\nTo repeat it: mvn test -pl tests/kv.simulation -am"
+                    + " -Dtest=BackupSimulationTest -Dsurefire.failIfNoSpecifiedTests=false"
+                    + " -Dkvd.test.excluded= -Dkvd.seed=" + seed, violation);
+        }
+    }
+
+    private void run() {
+        begin(Optional.empty());
+        suffer();
+        while (generations.size() < GENERATIONS) {
+            world.trace().add("all disks are lost");
+            client.stop();
+            cluster.machines().forEach(Machine::retire);
+            faults.pass(cluster,
+                    random.nextBoolean() ? MIN_OUTAGE_MS : random.nextLong(MIN_OUTAGE_MS,
+                            MAX_OUTAGE_MS));
+            Optional<Operator.State> restored = restore();
+            begin(random.nextBoolean() ? restored : Optional.empty());
+            suffer();
+        }
+        recover();
+    }
+
+    /// The default, or else the end of the newest cluster that can be restored.
+    private Optional<Operator.State> restore() {
+        var objects = site.stored().objects();
+        return operator.restore(objects, keys.all()).state().or(() -> generations.reversed()
+                .stream().skip(random.nextInt(generations.size()))
+                .flatMap(generation -> operator.histories(objects, generation).stream())
+                .flatMap(history -> operator.restore(objects, keys.all(), "--history", history)
+                        .state().stream())
+                .findFirst());
+    }
+
+    private void begin(Optional<Operator.State> restored) {
+        int number = generations.size();
+        String token = "token-" + (random.nextBoolean() ? 0 : number);
+        world.trace().add("a cluster with " + token + " starts from "
+                + restored.map(Operator.State::toString).orElse("empty disks"));
+        var settings = new Settings(random.nextInt(4) == 0 ? 1 : 3, 0, 0, false,
+                () -> PlantedBug.NONE, List.of(), false, true, false);
+        cluster = new Cluster(world, settings, List.of("--initial-cluster-token=" + token,
+                "--backup-url=simulated:/", "--backup-snapshot-interval=20s"),
+                log -> new Generation(number, site, log, restored.map(Operator.State::generation)));
+        generations.add(cluster.generation().orElseThrow());
+        restored.ifPresent(state -> {
+            // The bump of a snapshot file counts from 0 if it has never had a key.
+            long bump = random.nextBoolean() && state.revision() > 1 ? BUMP : 0;
+            generations.getLast().log().restored(cluster.machines().getFirst().founders(),
+                    state.generation().log(), state.index(), bump);
+            cluster.machines().forEach(machine -> machine.restore(state, bump));
+        });
+        times = new TimeChecker(generations.getLast(), operator);
+        client = new SparseClient(cluster, "g" + number);
+        cluster.machines().forEach(machine -> faults.start(cluster, machine, number == 0));
+    }
+
+    /// Faults come in bursts, between which leaders lose their excuses.
+    private void suffer() {
+        for (int bursts = 1 + random.nextInt(3); bursts > 0; bursts--) {
+            site.failures().allowFaults(random.nextBoolean());
+            for (int left = 1 + random.nextInt(5); left > 0; left--) {
+                runFor(random.nextLong(8 * SECOND_NS));
+                faults.inject(cluster);
+            }
+            site.failures().allowFaults(false);
+            runFor(random.nextLong(35 * SECOND_NS));
+            times.check(keys.all());
+            times.check(keys.all());
+        }
+    }
+
+    /// A member without the key cannot write, so it is mended.
+    private void recover() {
+        world.trace().add("faults end");
+        client.stop();
+        long sinceNs = world.timeline().nowNs();
+        for (Machine machine : cluster.up()) {
+            if (machine.backupConfig().keyFile().isEmpty() && keys.all().isPresent()) {
+                machine.crash("stops");
+            }
+        }
+        cluster.machines().forEach(machine -> faults.start(cluster, machine, true));
+        while (cluster.up().stream().map(DisasterSimulation::metrics).noneMatch(member ->
+                member.revision() == generations.getLast().log().model().revision()
+                        && health.isSure(member, sinceNs))) {
+            world.invariants().require(world.timeline().nowNs() < sinceNs + TIMEOUT_NS,
+                    "convergence", () -> "the faults have ended, but the backup is not healthy: "
+                            + cluster.up().stream().map(one -> metrics(one).report()).toList());
+            runFor(SECOND_NS);
+        }
+    }
+
+    private static BackupMetrics metrics(Machine machine) {
+        return machine.running().backup().orElseThrow().metrics();
+    }
+
+    private void runFor(long ns) {
+        long endNs = world.timeline().nowNs() + ns;
+        while (world.timeline().nowNs() < endNs) {
+            world.timeline().step();
+            world.invariants().rethrow();
+            for (Machine machine : cluster.machines()) {
+                if (machine.up()) {
+                    look(machine);
+                }
+            }
+        }
+    }
+
+    private void look(Machine machine) {
+        Member member = machine.running().member();
+        times.look(faults.dateMs(), machine.unixMs(), member.loops().raft().view().leads()
+                ? member.state().store().view().appliedIndex() : 0);
+        health.look(generations.getLast(), metrics(machine), machine.backupConfig());
+    }
+}

@@ -1,0 +1,86 @@
+package kv.simulation.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.service.KvService;
+import kv.api.service.Services;
+
+/// A client that writes about once a second, and is sometimes idle for long. The next snapshot of a
+/// busy cluster would hide damage that its leader has overlooked.
+final class SparseClient {
+
+    private static final int KEYS = 6;
+    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(50);
+    private static final int WRITES_UNTIL_IDLE = 30;
+    private static final int LARGE_BYTES = 6_000;
+
+    private final Cluster cluster;
+    private final String name;
+    private final SplittableRandom random;
+    private final Caller caller;
+    private long requests;
+    private boolean stopped;
+
+    /// @param name part of each value; unique in a run
+    SparseClient(Cluster cluster, String name) {
+        this.cluster = cluster;
+        this.name = name;
+        this.random = cluster.world().random().split();
+        this.caller = new Caller(cluster);
+        cluster.world().timeline().after(PAUSE_NS, this::next);
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    private void next() {
+        if (stopped) {
+            return;
+        }
+        Machine machine = cluster.anyUp(random);
+        if (machine != null) {
+            write(machine, ByteString.copyFromUtf8("k" + random.nextInt(KEYS)));
+        }
+        cluster.world().timeline().after(
+                random.nextLong(random.nextInt(WRITES_UNTIL_IDLE) == 0 ? IDLE_NS : PAUSE_NS),
+                this::next);
+    }
+
+    private void write(Machine machine, ByteString key) {
+        int kind = random.nextInt(10);
+        if (kind == 0) {
+            var request = CompactionRequest.newBuilder()
+                    .setRevision(cluster.checkers().committedLog().model().revision()).build();
+            caller.<CompactionResponse>call(machine,
+                    (services, call, reply) -> kv(services).compact(call, request, reply), any());
+        } else if (kind == 1) {
+            var request = DeleteRangeRequest.newBuilder().setKey(key).build();
+            caller.<DeleteRangeResponse>call(machine, (services, call, reply) ->
+                    kv(services).deleteRange(call, request, reply), any());
+        } else {
+            var request = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(
+                    name + "." + ++requests + "-".repeat(kind == 2 ? LARGE_BYTES : 0))).build();
+            caller.<PutResponse>call(machine,
+                    (services, call, reply) -> kv(services).put(call, request, reply), any());
+        }
+    }
+
+    private static KvService kv(Services services) {
+        return services.find(KvService.class).orElseThrow();
+    }
+
+    /// The committed log tells what has taken effect.
+    private static <M extends MessageLite> Caller.Outcome<M> any() {
+        return Caller.Outcome.of(_ -> { }, () -> { });
+    }
+}
