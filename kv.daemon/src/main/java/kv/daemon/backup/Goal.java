@@ -194,7 +194,8 @@ record Goal(Scale scale, long value) {
         return histories.stream().takeWhile(one -> one != history)
                 .filter(one -> !one.snapshots().isEmpty()).reduce((_, later) -> later)
                 .map(one -> RestorePoint.unreachable(damage, one, one.spans().getLast().to()))
-                .orElseGet(() -> SnapshotFailure.because(damage + ". Next: see kvd backup list."));
+                .orElseGet(() -> SnapshotFailure.because(damage + ". Next: see kvd backup list"
+                        + (histories.size() > 1 ? ", and choose with --history." : ".")));
     }
 
     private void requireNoGap(History history) {

@@ -295,6 +295,12 @@ class BackupProgramTest {
     }
 
     @Test
+    void namesTheFlagThatAvoidsAHistoryWithoutSnapshots() throws IOException {
+        Files.delete(later("0", 1, Lineage.Kind.GAP, "a").snapshot(2));
+        assertHas(restoreFile(1), "history 0 is missing", "choose with --history");
+    }
+
+    @Test
     void verifyFindsTheLostSnapshotOfAnEarlierHistory() throws IOException {
         Files.delete(later("b", 1, Lineage.Kind.GAP, "a").snapshot(2));
         later("c", 2, Lineage.Kind.GAP, "b");

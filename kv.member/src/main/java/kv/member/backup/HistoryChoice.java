@@ -101,7 +101,8 @@ final class HistoryChoice {
             return Optional.of("it is of another cluster");
         }
         boolean proven = own != Fingerprint.UNKNOWN && own == last.fingerprint();
-        if (proven || seemsOwn(candidate)) {
+        // Without its log the end of a history is not known, so it must not expire as a parent.
+        if (last.kind() != Piece.Kind.SNAPSHOT && (proven || seemsOwn(candidate))) {
             parents.add(last);
         }
         if (!proven) {

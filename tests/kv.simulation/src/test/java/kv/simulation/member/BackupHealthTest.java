@@ -212,6 +212,7 @@ class BackupHealthTest {
         member.encrypted = false;
         electAgain();
         assertMended();
+        assertEquals("", writer().notes().lineage().parent());
     }
 
     @Test
