@@ -38,6 +38,8 @@ public final class HealthChecker {
     private final Operator operator;
     private final KeyFiles keys;
     private final Map<BackupMetrics, Reporter> reporters = new IdentityHashMap<>();
+    /// The successor of a deposed leader may write with a key that this one lacks.
+    private Reporter lastElected;
     private long delayedUntilNs;
     private int byDefault;
     private int byHistory;
@@ -126,6 +128,9 @@ public final class HealthChecker {
             reporters.put(member, reporter);
         }
         reporter.ageUnknown = ageUnknown;
+        if (ageUnknown && reporter.electedNs == world.timeline().nowNs()) {
+            lastElected = reporter;
+        }
         return reporter;
     }
 
@@ -141,8 +146,9 @@ public final class HealthChecker {
         if (failure.isPresent()) {
             reporter.excuses = excuses(reporter);
             excused++;
+            boolean allKeys = reporter.readNs == 0 || reporter != lastElected;
             restore(damage.undoneSince(reporter.electedNs, reporter.readNs),
-                    reporter.readNs == 0 && keyFile.isPresent() ? keys.all() : keyFile, claim)
+                    allKeys && keyFile.isPresent() ? keys.all() : keyFile, claim)
                     .ifPresent(again -> world.invariants().violated("health: revision "
                             + claim.revision() + " is reported as restorable, but " + failure.get()
                             + "\nWithout recent damage, " + again, null));
