@@ -98,6 +98,11 @@ public final class WatchSession implements AutoCloseable {
         }
     }
 
+    /// Whether a server has responded.
+    public synchronized boolean served() {
+        return served;
+    }
+
     /// Ends [#await()], from any thread.
     public void end() {
         end.complete(null);

@@ -18,6 +18,8 @@ import kv.shell.session.WatchSession;
 /// Watches the changes of many keys for some time or until Ctrl-C.
 final class LiveChanges implements AutoCloseable {
 
+    private static final Duration LOOK = Duration.ofMillis(10);
+
     private final Pauses pauses;
     private final WatchSession session;
 
@@ -39,6 +41,20 @@ final class LiveChanges implements AutoCloseable {
                 pauses.fail(e);
             }
         });
+    }
+
+    /// Waits for the server's first response, or for Ctrl-C. Silence must not pass for a time
+    /// without changes.
+    void awaitStart(Duration limit) {
+        long startNs = System.nanoTime();
+        while (!session.served()) {
+            if (System.nanoTime() - startNs > limit.toNanos()) {
+                throw new CommandFailure(ExitCode.ERROR, "context deadline exceeded");
+            }
+            if (!pauses.await(LOOK)) {
+                return;
+            }
+        }
     }
 
     /// Lets changes arrive for some time.

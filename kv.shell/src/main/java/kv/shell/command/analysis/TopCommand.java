@@ -75,10 +75,12 @@ public final class TopCommand implements Callable<Integer> {
         }
         ByteString prefix = Prefixes.of(kvsh, "top", arguments);
         ChangeCounts counts = new ChangeCounts(COUNTERS);
-        long startNs = System.nanoTime();
+        long startNs;
         try (LiveChanges changes = new LiveChanges(kvsh.connection(), prefix, events ->
                 events.forEach(event -> counts.add(name(event.getKv().getKey(), prefix))));
                 Progress progress = kvsh.progress()) {
+            changes.awaitStart(kvsh.connection().timeout().limit());
+            startNs = System.nanoTime();
             long passedNs = 0;
             while (passedNs < time.toNanos() && changes.await(
                     Duration.ofNanos(Math.min(STEP_NS, time.toNanos() - passedNs)))) {

@@ -79,10 +79,13 @@ class LostDisksIT {
     @ExtendWith(OwnNetwork.class)
     void theManualAndTheChartBringTheWritesBack(@TempDir Path temp) throws IOException {
         directory = temp;
-        try (Node _ = node = new Node(temp);
-                S3Server _ = s3 = new S3Server(temp.resolve("s3"), Node.ADDRESS)) {
+        try (var machine = new Node(temp);
+                var server = new S3Server(temp.resolve("s3"), Node.ADDRESS)) {
+            node = machine;
+            s3 = server;
             install();
-            try (SteadyWriter _ = writer = new SteadyWriter(temp.resolve("client"))) {
+            try (var client = new SteadyWriter(temp.resolve("client"))) {
+                writer = client;
                 writeAndLoseDisks();
                 startAll();
                 assertEquals(Set.of(), writer.keys(cluster.pod(0)));
