@@ -24,8 +24,7 @@ import kv.member.log.Log;
 ///
 /// @param writer this member, with the lineage of its history
 /// @param nowMs the time by its clock
-/// @param read whether snapshots were intact. After a success only the damaged ones are left, so a
-///     target that refuses deletions is not read again at each attempt
+/// @param read whether snapshots were intact. Of earlier rounds only the damaged ones count
 record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean> read) {
 
     private static final Log LOG = Log.of(Retention.class);
@@ -39,6 +38,7 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
 
     /// @param own the history that this member writes
     void apply(List<History> catalog, History own) throws IOException {
+        read.values().removeIf(intact -> intact);
         if (own.snapshots().isEmpty()) {
             return;
         }
@@ -51,13 +51,12 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
             long retentionMs = Math.max(writer.retentionMs(), ancestor.retentionMs());
             if (endMs(ancestor.history()) >= cutoffMs(line, retentionMs)
                     || !intact(own.snapshots().getLast())) {
-                break;
+                return;
             }
             new Removal(archive, archive::delete).all(ancestor.history());
             LOG.info("deleted an expired history of the backup",
                     "history", ancestor.history().id());
         }
-        read.values().removeIf(intact -> intact);
     }
 
     /// The line ends before a history that cannot be read, and before one that was still written
