@@ -48,7 +48,7 @@ public final class PatientTarget implements BackupTarget {
             } catch (NoSuchFileException | AccessDeniedException | UnreadableObject lasting) {
                 throw lasting;
             } catch (IOException failed) {
-                if (!reached || closed
+                if (!reached || closed || failed.getCause() instanceof AccessDeniedException
                         || TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - beginNs) >= PATIENCE_MS) {
                     throw failed;
                 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,13 @@ class PatientTargetTest implements Clock, BackupTarget {
         assertEquals(10, TimeUnit.MILLISECONDS.toMinutes(nowMs));
     }
 
+    @Test
+    void doesNotWaitForTheRightToReadAFile() throws IOException {
+        patient.list("");
+        assertThrows(IOException.class, () -> patient.read("private"));
+        assertEquals(0, nowMs);
+    }
+
     private void reach() throws IOException {
         if (nowMs < absentUntilMs) {
             throw new IOException("status 503");
@@ -58,6 +66,9 @@ class PatientTargetTest implements Clock, BackupTarget {
     @Override
     public InputStream read(String name) throws IOException {
         reach();
+        if (name.equals("private")) {
+            throw new IOException("this user may not read it", new AccessDeniedException(name));
+        }
         if (!name.equals("a")) {
             throw new NoSuchFileException(name);
         }
