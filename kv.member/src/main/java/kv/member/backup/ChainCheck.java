@@ -63,6 +63,8 @@ final class ChainCheck {
     /// @param endIndex what was stored before both were listed
     CompletableFuture<Void> check(History history, History recent, long endIndex) {
         if (history.snapshots().isEmpty() || notes.isBroken(history.snapshots().getLast())) {
+            notes.checked().filter(lost -> !notes.isBroken(lost))
+                    .ifPresent(lost -> fail(lost, "the target has lost all snapshots"));
             known = true;
             restorable = false;
             return completedFuture(null);

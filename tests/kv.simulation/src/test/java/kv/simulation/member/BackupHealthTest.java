@@ -82,6 +82,14 @@ class BackupHealthTest {
         assertMended();
     }
 
+    @Test
+    void theLossOfTheOnlySnapshotIsAGap() throws Exception {
+        start();
+        stored.delete(newest().snapshots().getLast().name());
+        member.pass(Duration.ofMinutes(10));
+        assertMended();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void thePassFindsACutPiece(boolean snapshot) throws Exception {
