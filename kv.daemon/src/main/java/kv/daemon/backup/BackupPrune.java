@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -65,30 +66,39 @@ final class BackupPrune implements Callable<Integer> {
     }
 
     private List<Piece> plan(Archive archive, Optional<Long> keptFromMs) throws IOException {
-        List<History> catalog = archive.catalog();
-        History history = source.select(catalog).getFirst();
-        List<Piece> pieces = new ArrayList<>();
-        var removal = new Removal(archive, pieces::add);
-        if (keptFromMs.isEmpty()) {
-            out.println("history " + history.id() + " keeps nothing");
-            if (catalog.stream().noneMatch(one -> !one.snapshots().isEmpty()
-                    && one.id().compareTo(history.id()) > 0)) {
-                err.println("warning: no later history can be restored; if a cluster writes to"
-                        + " this one, it has no backup until it has stored a new snapshot");
-            }
-            removal.all(history);
-        } else {
-            Piece base = history.snapshotAtTime(keptFromMs.get()).orElseThrow(() ->
-                    SnapshotFailure.because("history " + history.id() + " has no snapshot before"
-                            + " that time. Next: see kvd backup list."));
-            archive.readSnapshot(base,
-                    new ProgressLines(err, "checked").counting(OutputStream.nullOutputStream()));
-            out.println("history " + history.id() + " keeps the moments from " + base.end());
-            removal.before(history, base, keptFromMs.get());
-        }
+        List<Piece> pieces =
+                keptFromMs.isEmpty() ? allPieces(archive) : piecesBefore(archive, keptFromMs.get());
         long snapshots = pieces.stream().filter(one -> one.kind() == Piece.Kind.SNAPSHOT).count();
         out.println("  to delete: snapshots: " + snapshots + ", pieces of the log: "
                 + (pieces.size() - snapshots));
+        return pieces;
+    }
+
+    /// Has the order of a [Removal], but also the hours that the catalog no longer names.
+    private List<Piece> allPieces(Archive archive) throws IOException {
+        List<History> all = archive.histories();
+        History history = source.select(all).getFirst();
+        out.println("history " + history.id() + " keeps nothing");
+        if (all.stream().noneMatch(one -> !one.snapshots().isEmpty()
+                && one.id().compareTo(history.id()) > 0)) {
+            err.println("warning: no later history can be restored; if a cluster writes to"
+                    + " this one, it has no backup until it has stored a new snapshot");
+        }
+        return history.pieces()
+                .sorted(Comparator.comparing(one -> one.kind() == Piece.Kind.FIRST_LOG_OF_HOUR))
+                .toList();
+    }
+
+    private List<Piece> piecesBefore(Archive archive, long keptFromMs) throws IOException {
+        History history = source.select(archive.catalog()).getFirst();
+        Piece base = history.snapshotAtTime(keptFromMs).orElseThrow(() ->
+                SnapshotFailure.because("history " + history.id() + " has no snapshot before"
+                        + " that time. Next: see kvd backup list."));
+        archive.readSnapshot(base,
+                new ProgressLines(err, "checked").counting(OutputStream.nullOutputStream()));
+        out.println("history " + history.id() + " keeps the moments from " + base.end());
+        List<Piece> pieces = new ArrayList<>();
+        new Removal(archive, pieces::add).before(history, base, keptFromMs);
         return pieces;
     }
 }

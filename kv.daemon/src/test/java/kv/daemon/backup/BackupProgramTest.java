@@ -372,6 +372,18 @@ class BackupProgramTest {
         assertHas(run(1, "list"), "there is no backup");
     }
 
+    /// A leader adds such pieces until it notices that its history is pruned.
+    @Test
+    void prunesAnHourWhoseFirstPieceIsGone() throws IOException {
+        run(0, "prune", "--history=a", "--yes");
+        Path piece = history.directory().resolve(
+                new Piece("a", Piece.Kind.LOG, 41, 42, 43, BEGIN_MS + 42_000, 7).name());
+        Files.createDirectories(piece.getParent());
+        Files.createFile(piece);
+        assertHas(run(0, "prune", "--history=a", "--yes"), "pieces of the log: 1");
+        assertHas(run(1, "list"), "there is no backup");
+    }
+
     private String restoreOnce(int exitCode, String directory, String... flags) {
         return run(exitCode, "restore", Stream.concat(Stream.of(flags),
                 Stream.of("--once", "--data-dir=" + temp.resolve(directory)))
