@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
@@ -66,6 +67,8 @@ class JobsTest {
     private final Jobs jobs = new Jobs(this::print, new Session(connection, Map.of()));
     private final CountDownLatch firstEnd = new CountDownLatch(1);
     private final Semaphore renewals = new Semaphore(0);
+    /// The number of renewals that will fail. Transactions fail until one has succeeded.
+    private final AtomicInteger outage = new AtomicInteger(-1);
 
     private void print(String line) {
         printed.add(line);
@@ -132,6 +135,23 @@ class JobsTest {
     }
 
     @Test
+    void holdsALockAfterWaitingThroughAnOutageLongerThanItsTtl() throws InterruptedException {
+        outage.set(3);
+        jobs.start(List.of("lock", "a"));
+        awaitLine("held");
+        jobs.stop("1");
+        assertEquals("[1] ended: lock a", List.copyOf(printed).getLast());
+    }
+
+    @Test
+    void endsAHolderAfterItsTtlWithoutARenewal() throws InterruptedException {
+        jobs.start(List.of("lock", "a"));
+        awaitLine("held");
+        outage.set(Integer.MAX_VALUE);
+        awaitLine("Error: session expired");
+    }
+
+    @Test
     void endsAnObserverWithoutAnError() throws InterruptedException {
         jobs.start(List.of("elect", "-l", "e"));
         awaitLine("observing");
@@ -163,13 +183,23 @@ class JobsTest {
                             observe((ClientCall) arguments[0], (ReplyStream<?>) arguments[2]);
                             return null;
                         }
-                        ((Reply<MessageLite>) arguments[2]).complete(ANSWERS.get(method.getName()));
+                        answer(method.getName(), (Reply<MessageLite>) arguments[2]);
                         return null;
                     }));
         }
 
+        private void answer(String method, Reply<MessageLite> reply) {
+            if (method.equals("txn") && outage.get() >= 0) {
+                reply.fail(new KvException(StatusCode.UNAVAILABLE, "down"));
+            } else {
+                reply.complete(ANSWERS.get(method));
+            }
+        }
+
         private Object renew(ReplyStream<MessageLite> answers) {
-            answers.next(LeaseKeepAliveResponse.newBuilder().setTTL(1).build());
+            if (outage.getAndDecrement() <= 0) {
+                answers.next(LeaseKeepAliveResponse.newBuilder().setTTL(1).build());
+            }
             answers.complete();
             renewals.release();
             return Proxy.newProxyInstance(RequestSink.class.getClassLoader(),

@@ -35,6 +35,9 @@ final class LeaseSession implements AutoCloseable {
     private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     private final Interrupt interrupt;
     private volatile long renewedNs = System.nanoTime();
+    /// Whether the command holds its key. Before that, it can outwait an outage of any length: a
+    /// new leader extends the lease, and the queue finds out whether the key is left.
+    private volatile boolean holding;
     /// Whether the command has ended.
     private volatile boolean over;
 
@@ -71,7 +74,7 @@ final class LeaseSession implements AutoCloseable {
                     LeaseKeepAliveRequest.newBuilder().setID(id).build(), ttl.dividedBy(SHARE)));
         } catch (KvException | CommandFailure failed) {
             connection.forgetToken(); // it may have expired
-            if (System.nanoTime() - renewedNs >= ttl.toNanos()) {
+            if (holding && System.nanoTime() - renewedNs >= ttl.toNanos()) {
                 interrupted.complete(false);
             }
             renewAfter(Outage.RETRY_MS);
@@ -92,10 +95,11 @@ final class LeaseSession implements AutoCloseable {
         return interrupt.pressed();
     }
 
-    /// Waits until the user presses Ctrl-C.
+    /// Holds the command's key until the user presses Ctrl-C.
     ///
     /// @param expired the error message if the lease expires first
     void awaitInterrupt(String expired) {
+        holding = true;
         if (!interrupted.join()) {
             throw new CommandFailure(ExitCode.ERROR, expired);
         }
