@@ -224,20 +224,20 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="bad"}', values: 600x120}
-      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="good"}', values: 600x120}
-      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="idle"}', values: 600x120}
-      - {series: 'kvd_backup_checked_timestamp_seconds{job="kvd", zone="bad"}', values: 1x120}
-      - {series: 'kvd_backup_checked_timestamp_seconds{job="kvd", zone="good"}', values: 0+60x120}
-      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="bad"}', values: 1x120}
-      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="good"}', values: 0+60x120}
-      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="idle"}', values: 1x120}
-      - {series: 'kvd_backup_revision{job="kvd", zone="bad"}', values: 1+1x120}
-      - {series: 'kvd_backup_revision{job="kvd", zone="good"}', values: 1+1x120}
-      - {series: 'kvd_backup_revision{job="kvd", zone="idle"}', values: 1x120}
+      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="bad"}', values: 600x240}
+      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="good"}', values: 600x240}
+      - {series: 'kvd_backup_snapshot_interval_seconds{job="kvd", zone="idle"}', values: 600x240}
+      - {series: 'kvd_backup_checked_timestamp_seconds{job="kvd", zone="bad"}', values: 1x240}
+      - {series: 'kvd_backup_checked_timestamp_seconds{job="kvd", zone="good"}', values: 0+60x240}
+      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="bad"}', values: 1x240}
+      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="good"}', values: 0+60x240}
+      - {series: 'kvd_backup_snapshot_timestamp_seconds{job="kvd", zone="idle"}', values: 1x240}
+      - {series: 'kvd_backup_revision{job="kvd", zone="bad"}', values: 1+1x240}
+      - {series: 'kvd_backup_revision{job="kvd", zone="good"}', values: 1+1x240}
+      - {series: 'kvd_backup_revision{job="kvd", zone="idle"}', values: 1x240}
     alert_rule_test:
       - alertname: KvdBackupNotChecked
-        eval_time: 90m
+        eval_time: 210m
         exp_alerts:
           - exp_labels: {job: kvd, zone: bad, severity: warning}
             exp_annotations:

@@ -116,12 +116,12 @@ groups:
           summary: A step of the backup keeps failing. kvsh status and the leader's log tell why.
 
       - alert: KvdBackupNotChecked
-        # The leader reads the backup twice in each interval.
+        # The leader reads the backup twice in each interval, and needs over an hour for a day's log.
         expr: >-
           time() - max without (instance, pod) (
           max_over_time(kvd_backup_checked_timestamp_seconds{job="kvd"}[5m]))
           > 2 * max without (instance, pod) (kvd_backup_snapshot_interval_seconds)
-        for: 1h
+        for: 3h
         labels: {severity: warning}
         annotations:
           summary: The backup was not read back for two snapshot intervals. Run kvd backup verify.

@@ -1,8 +1,10 @@
 package kv.member.backup.archive;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tells what the retention has deleted from what is lost. Blocks.
 public record Expiry(Archive archive) {
@@ -17,14 +19,18 @@ public record Expiry(Archive archive) {
                         && !oldest.get().equals(listed.snapshots().getFirst());
     }
 
-    /// Whether the writer of a later history may delete this one, by the retentions of both.
+    /// Whether the writer of a history that comes from this one may delete it, by the retentions of
+    /// both.
     public boolean isDue(History history, List<History> all) throws IOException {
         Ancestry ancestry = new Ancestry(archive, all);
         long ownMs = ancestry.writer(history).map(Origin::retentionMs).orElse(0L);
+        Set<String> line = new HashSet<>(Set.of(history.id()));
         for (History later : all) {
-            if (later.id().compareTo(history.id()) > 0 && ancestry.writer(later).filter(writer ->
-                    newestMs(later) - newestMs(history) >= Math.max(ownMs, writer.retentionMs()))
-                    .isPresent()) {
+            Optional<Origin> heir = ancestry.writer(later)
+                    .filter(writer -> line.contains(writer.notes().lineage().parent()));
+            heir.ifPresent(_ -> line.add(later.id()));
+            long ageMs = newestMs(later) - newestMs(history);
+            if (heir.filter(writer -> ageMs >= Math.max(ownMs, writer.retentionMs())).isPresent()) {
                 return true;
             }
         }

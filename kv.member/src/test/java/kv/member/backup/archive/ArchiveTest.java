@@ -71,12 +71,14 @@ class ArchiveTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10000, true", "100000, false"})
-    void allSnapshotsOfAHistoryExpireOnlyAfterTheRetention(long retentionMs, boolean expired)
-            throws IOException {
+    @CsvSource({"h, 10000, true", "h, 100000, false", "other, 10000, false"})
+    void allSnapshotsOfAHistoryExpireOnlyAfterTheRetentionOfAChild(
+            String parent, long retentionMs, boolean expired) throws IOException {
         Piece only = samples.snapshot(3);
         History listed = history();
-        new Samples(archive, "later", Samples.origin(retentionMs), "b", 1000).snapshot(50);
+        var notes = new Notes(new Lineage(Lineage.Kind.GAP, parent, 3, 0), Optional.empty(), 0, 0);
+        new Samples(archive, "later", samples.origin().with(retentionMs, notes), "b", 1000)
+                .snapshot(50);
         archive.delete(only);
         assertEquals(expired, new Expiry(archive).hasTaken(listed, 3));
     }
