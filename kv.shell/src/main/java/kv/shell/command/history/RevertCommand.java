@@ -3,6 +3,8 @@ package kv.shell.command.history;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -89,6 +91,9 @@ public final class RevertCommand implements Callable<Integer> {
                 confirm(revert, again);
             }
             return run(revert, again);
+        } catch (KvException failure) {
+            throw failure.status() != StatusCode.CANCELED ? failure
+                    : new CommandFailure(ExitCode.INTERRUPTED, failure.getMessage());
         }
     }
 

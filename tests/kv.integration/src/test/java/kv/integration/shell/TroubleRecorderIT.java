@@ -24,6 +24,8 @@ class TroubleRecorderIT {
     /// A command that runs for so many seconds during the trouble does not end by itself. etcdctl
     /// gives up a silent connection after 16.
     private static final int SECONDS = 20;
+    /// `make-mirror` prints its first line after 30 seconds.
+    private static final int SECONDS_TO_PRINT = 35;
     private static final int AT_A_TIME = 3;
 
     @TempDir
@@ -41,7 +43,8 @@ class TroubleRecorderIT {
                 return recorded.stream().filter(line -> line.startsWith(trouble + "\t")).toList();
             }
             try (var round = new TroubleRound(trouble, etcd, folder)) {
-                Map<Use, String> results = round.run(Use.SHARED, TroubleRecorderIT::await);
+                int seconds = trouble == Trouble.CLOSED_OUTPUT ? SECONDS_TO_PRINT : SECONDS;
+                Map<Use, String> results = round.run(Use.SHARED, runs -> await(runs, seconds));
                 return Use.SHARED.stream()
                         .map(use -> trouble + "\t" + use.name() + "\t" + results.get(use).strip())
                         .toList();
@@ -53,8 +56,8 @@ class TroubleRecorderIT {
         assertEquals(Files.readAllLines(TroubleRecord.ETCDCTL), lines);
     }
 
-    private static void await(Map<Use, Attempt> runs) {
-        for (int i = 0; i < SECONDS && !runs.values().stream().allMatch(Attempt::ended); i++) {
+    private static void await(Map<Use, Attempt> runs, int seconds) {
+        for (int i = 0; i < seconds && !runs.values().stream().allMatch(Attempt::ended); i++) {
             Await.pause(1_000);
         }
     }
