@@ -47,14 +47,11 @@ final class LiveChanges implements AutoCloseable {
     /// without changes.
     void awaitStart(Duration limit) {
         long startNs = System.nanoTime();
-        while (!session.served()) {
+        do {
             if (System.nanoTime() - startNs > limit.toNanos()) {
                 throw new CommandFailure(ExitCode.ERROR, "context deadline exceeded");
             }
-            if (!pauses.await(LOOK)) {
-                return;
-            }
-        }
+        } while (!session.served() && pauses.await(LOOK));
     }
 
     /// Lets changes arrive for some time.
