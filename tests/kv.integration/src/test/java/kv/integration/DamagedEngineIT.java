@@ -24,7 +24,7 @@ class DamagedEngineIT {
     private static final int VALUE_BYTES = 100_000;
 
     @ParameterizedTest
-    @CsvSource({"rocksdb, sst", "mapdb, journal-1"})
+    @CsvSource({"rocksdb, blob", "mapdb, journal-1"})
     void isReportedAndNotServed(String engine, String ending, @TempDir Path directory)
             throws IOException {
         String flag = "--storage-engine=" + engine;

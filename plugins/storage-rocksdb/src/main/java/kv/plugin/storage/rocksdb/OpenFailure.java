@@ -39,7 +39,7 @@ final class OpenFailure {
     /// Finds the damaged table files, because RocksDB's message may only name the manifest.
     private static String damagedTables(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            List<String> damaged = files.filter(file -> file.toString().endsWith(".sst"))
+            List<String> damaged = files.filter(DataFiles::isTable)
                     .filter(file -> !readable(file))
                     .map(file -> file.getFileName().toString()).sorted().toList();
             return damaged.isEmpty() ? "" : " (damaged: " + String.join(", ", damaged) + ")";
@@ -50,7 +50,7 @@ final class OpenFailure {
 
     private static boolean readable(Path file) {
         try {
-            TableFiles.verify(file);
+            DataFiles.verifyTable(file);
             return true;
         } catch (RocksDBException damaged) {
             return false;

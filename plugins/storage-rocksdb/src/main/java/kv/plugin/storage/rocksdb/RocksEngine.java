@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.EngineGate;
@@ -29,7 +30,6 @@ import org.rocksdb.WriteOptions;
 /// - After a failure every call throws it again.
 final class RocksEngine implements StorageEngine {
 
-    private final Path directory;
     private final RocksSettings settings;
     private final RocksReads reads;
     private final int[] familyIds = new int[Table.values().length];
@@ -38,14 +38,16 @@ final class RocksEngine implements StorageEngine {
     private final ReadOptions cached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final EngineGate gate = new EngineGate("RocksDB");
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
-    private final Defragmentation defragmentation = new Defragmentation();
+    private final Defragmentation defragmentation;
+    /// Held during a defragmentation or a cleaning.
+    private final Semaphore rewriting = new Semaphore(1, true);
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
     RocksEngine(
             Path directory, RocksSettings settings, RocksDB db,
             List<ColumnFamilyHandle> families) {
-        this.directory = directory;
+        this.defragmentation = new Defragmentation(directory);
         this.settings = settings;
         this.reads = new RocksReads(db, families, new CacheOdds());
         for (Table table : Table.values()) {
@@ -53,6 +55,7 @@ final class RocksEngine implements StorageEngine {
         }
         byte[] stored = reads.get(families.getFirst(), read, BatchBytes.POINT_KEY);
         point = stored == null ? CommitPoint.NONE : BatchBytes.decode(stored);
+        perform(reads.files()::requireWhole);
     }
 
     @Override
@@ -87,9 +90,30 @@ final class RocksEngine implements StorageEngine {
             flush();
             if (!settings.readOnly()) {
                 SmallFiles.merge(reads.db(), reads.family(Table.KEY));
+                cleanIfDue();
             }
         });
         return point;
+    }
+
+    private void cleanIfDue() throws RocksDBException {
+        if (cleaning().due() && rewriting.tryAcquire()) {
+            Thread.ofPlatform().name("kvd-rocksdb-clean").daemon().start(this::clean);
+        }
+    }
+
+    private void clean() {
+        try {
+            rewrite(cleaning()::runWhileDue);
+        } catch (StorageException | IllegalStateException e) {
+            // The engine has failed or is closed, which the next call reports.
+        } finally {
+            rewriting.release();
+        }
+    }
+
+    private BlobCleaning cleaning() {
+        return new BlobCleaning(reads.files(), defragmentation);
     }
 
     @Override
@@ -140,11 +164,12 @@ final class RocksEngine implements StorageEngine {
         return snapshot;
     }
 
-    /// The size of the table files and memory tables. The size in use is RocksDB's estimate.
+    /// The size of the files and memory tables. The size in use is RocksDB's estimate.
     @Override
     public Sizes sizes() {
         long memory = property("rocksdb.cur-size-all-mem-tables");
-        long total = property("rocksdb.total-sst-files-size") + memory;
+        long total = property("rocksdb.total-sst-files-size")
+                + property("rocksdb.total-blob-file-size") + memory;
         long inUse = property("rocksdb.estimate-live-data-size") + memory;
         return new Sizes(total, Math.min(inUse, total));
     }
@@ -159,16 +184,29 @@ final class RocksEngine implements StorageEngine {
     @Override
     public void defragment() {
         requireWritable();
+        rewriting.acquireUninterruptibly();
+        try {
+            rewrite(() -> {
+                defragmentation.requireSpace(property("rocksdb.total-sst-files-size"));
+                for (ColumnFamilyHandle family : reads.families()) {
+                    defragmentation.run(reads.db(), family);
+                }
+                defragmentation.requireSpace(cleaning().stepSpaceBytes());
+                cleaning().runCompletely();
+            });
+        } finally {
+            rewriting.release();
+        }
+    }
+
+    /// Like [#perform], for compactions that [#close] may cancel.
+    private void rewrite(NativeCall compactions) {
         Lock passage = enter();
         try {
-            Defragmentation.requireSpace(
-                    directory, property("rocksdb.total-sst-files-size"));
-            for (ColumnFamilyHandle family : reads.families()) {
-                defragmentation.run(reads.db(), family);
-            }
+            compactions.run();
         } catch (RocksDBException e) {
             if (!defragmentation.cancelled()) {
-                failure = broken(e);
+                failure = reads.broken(e);
                 throw failure;
             }
         } finally {
@@ -181,10 +219,10 @@ final class RocksEngine implements StorageEngine {
         verify((done, total) -> true);
     }
 
-    /// Takes one step for each table file, and counts bytes.
+    /// Takes one step for each file, and counts bytes.
     @Override
     public void verify(Progress progress) {
-        perform(() -> TableFiles.verify(reads.db(), progress));
+        perform(() -> reads.files().verify(progress));
     }
 
     /// Flushes all changes before closing, so that the next start has nothing to replay.
@@ -202,7 +240,7 @@ final class RocksEngine implements StorageEngine {
                 flush();
             }
         } catch (RocksDBException e) {
-            failure = broken(e);
+            failure = reads.broken(e);
         } finally {
             reads.families().forEach(ColumnFamilyHandle::close);
             reads.db().close();
@@ -250,7 +288,7 @@ final class RocksEngine implements StorageEngine {
         try {
             call.run();
         } catch (RocksDBException e) {
-            failure = broken(e);
+            failure = reads.broken(e);
             throw failure;
         } finally {
             passage.unlock();
@@ -262,15 +300,10 @@ final class RocksEngine implements StorageEngine {
         try {
             return reads.db().getAggregatedLongProperty(name);
         } catch (RocksDBException e) {
-            throw broken(e);
+            throw reads.broken(e);
         } finally {
             passage.unlock();
         }
-    }
-
-    private StorageException broken(RocksDBException e) {
-        return new StorageException(
-                "RocksDB in " + directory + " failed: " + e.getMessage(), e);
     }
 
     /// A call to RocksDB's native library.

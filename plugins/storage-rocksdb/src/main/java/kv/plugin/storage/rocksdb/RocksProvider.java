@@ -84,7 +84,7 @@ public final class RocksProvider implements StorageProvider {
     /// Whether the database was never created, or a crash has interrupted its creation. RocksDB
     /// cannot open it read-only then.
     private static boolean isUnfinished(Path directory) {
-        if (hasTableFiles(directory)) {
+        if (hasDataFiles(directory)) {
             return false;
         }
         if (!Files.exists(directory.resolve(CURRENT))) {
@@ -101,14 +101,14 @@ public final class RocksProvider implements StorageProvider {
     /// Rejects a directory that has files but not the file `CURRENT`. RocksDB would treat it as new
     /// and create an empty database next to the old files.
     private static void requireWhole(Path directory) {
-        if (!Files.exists(directory.resolve(CURRENT)) && hasTableFiles(directory)) {
+        if (!Files.exists(directory.resolve(CURRENT)) && hasDataFiles(directory)) {
             throw new StorageException(OpenFailure.headless(directory), null);
         }
     }
 
-    private static boolean hasTableFiles(Path directory) {
+    private static boolean hasDataFiles(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.anyMatch(file -> file.toString().endsWith(".sst"));
+            return files.anyMatch(DataFiles::hasRows);
         } catch (IOException e) {
             throw new StorageException("cannot list " + directory + ": " + e.getMessage(), e);
         }

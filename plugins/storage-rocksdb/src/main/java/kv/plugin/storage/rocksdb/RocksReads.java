@@ -30,6 +30,10 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds)
         return families.get(1 + table.ordinal());
     }
 
+    DataFiles files() {
+        return new DataFiles(db, family(Table.KEY));
+    }
+
     byte[] get(ColumnFamilyHandle family, ReadOptions options, byte[] key) {
         try {
             return db.get(family, options, key);
@@ -113,7 +117,7 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds)
 
     StorageException broken(RocksDBException e) {
         return new StorageException(
-                "RocksDB in " + db.getName() + " failed: " + e.getMessage(), e);
+                "RocksDB in " + db.getName() + " failed: " + files().explain(e), e);
     }
 
     private void visit(Table table, byte[] from, ReadOptions options, RowVisitor visitor) {

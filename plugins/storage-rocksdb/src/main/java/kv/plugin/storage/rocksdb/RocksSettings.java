@@ -45,6 +45,11 @@ final class RocksSettings implements AutoCloseable {
     private static final double DELETIONS_SHARE = 0.5;
     /// So high that all blocks of a file are looked up, even if few of them are in the cache.
     private static final String UNCACHE_AGGRESSIVENESS = "1000000";
+    /// Smaller values share a block, in which they compress better and are cached.
+    private static final int BLOB_BYTES = BLOCK_BYTES / 2;
+    /// Number of flushed files that may wait for a compaction before writes are slowed. They pile
+    /// up during a step of [BlobCleaning], but hardly overlap, and so cost reads little.
+    private static final int WAITING_FILES = 64;
 
     private final Cache cache;
     private final DBOptions database;
@@ -52,6 +57,7 @@ final class RocksSettings implements AutoCloseable {
             TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                     NEIGHBOURS, DELETIONS, DELETIONS_SHARE);
     private final ColumnFamilyOptions family;
+    private final ColumnFamilyOptions keyFamily;
     private final boolean readOnly;
 
     RocksSettings(StorageOptions options, boolean readOnly) {
@@ -61,6 +67,7 @@ final class RocksSettings implements AutoCloseable {
                 .setCreateIfMissing(!readOnly)
                 .setCreateMissingColumnFamilies(!readOnly);
         family = family(options, cache, deletions);
+        keyFamily = withBlobs(family(options, cache, deletions));
     }
 
     boolean readOnly() {
@@ -78,13 +85,14 @@ final class RocksSettings implements AutoCloseable {
         families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
         for (Table table : Table.values()) {
             byte[] name = table.bucket().getBytes(StandardCharsets.UTF_8);
-            families.add(new ColumnFamilyDescriptor(name, family));
+            families.add(new ColumnFamilyDescriptor(name, table == Table.KEY ? keyFamily : family));
         }
         return families;
     }
 
     @Override
     public void close() {
+        keyFamily.close();
         family.close();
         deletions.close();
         database.close();
@@ -129,6 +137,20 @@ final class RocksSettings implements AutoCloseable {
                         // There is no Bloom filter, because the key index only refers to rows that
                         // exist.
                         .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash));
+    }
+
+    /// Puts large values into blob files, so that compactions move only references to them. They
+    /// are cached by the operating system, compressed, and not by RocksDB.
+    private static ColumnFamilyOptions withBlobs(ColumnFamilyOptions family) {
+        return family.setEnableBlobFiles(true)
+                .setMinBlobSize(BLOB_BYTES)
+                .setBlobFileSize(TABLE_FILE_BYTES)
+                .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
+                // A few deletions may free much space, so they do not wait for further flushes. A
+                // file without deletions overlaps no other, and is moved without being rewritten.
+                .setLevel0FileNumCompactionTrigger(1)
+                .setLevel0SlowdownWritesTrigger(WAITING_FILES)
+                .setLevel0StopWritesTrigger(2 * WAITING_FILES);
     }
 
     /// Returns column family options with the two settings for which their class has no method: the

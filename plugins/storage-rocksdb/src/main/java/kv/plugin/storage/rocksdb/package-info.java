@@ -5,6 +5,7 @@
 /// [kv.plugin.storage.rocksdb.RocksReads] contains the reads of the engine and its snapshots;
 /// [kv.plugin.storage.rocksdb.BatchBytes] encodes a commit into a buffer that is passed with one
 /// JNI call, and [kv.plugin.storage.rocksdb.LargeBatch] passes one with large values;
+/// [kv.plugin.storage.rocksdb.BlobCleaning] frees the space of deleted large values;
 /// [kv.plugin.storage.rocksdb.RocksSettings] contains the tuning parameters with their reasons.
 ///
 /// Durability: without RocksDB's own log a commit lives in its memory tables until they are

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CacheSizeTest {
 
-    private static final int ROWS = 200;
-    private static final int VALUE_BYTES = 20_000;
+    private static final int ROWS = 2000;
+    private static final int VALUE_BYTES = 2000;
     private static final long DATA_BYTES = ROWS * VALUE_BYTES;
 
     private final Random random = new Random(1);
@@ -53,12 +53,12 @@ class CacheSizeTest {
             byte[] value = new byte[VALUE_BYTES];
             random.nextBytes(value);
             engine.commit(RecordedBatch.after(engine.lastCommit())
-                    .put(Table.KEY, new byte[] {(byte) row}, value));
+                    .put(Table.KEY, new byte[] {(byte) (row >> 8), (byte) row}, value));
         }
         engine.sync();
         engine.defragment();
         for (int row = 0; row < ROWS; row++) {
-            engine.get(Table.KEY, new byte[] {(byte) row});
+            engine.get(Table.KEY, new byte[] {(byte) (row >> 8), (byte) row});
         }
     }
 }
