@@ -58,7 +58,7 @@ public final class IndexFile {
             if (files.exists(path)) {
                 SavedIndex saved =
                         SavedIndex.read(new CheckedFile(files, path), engine, owner(engine), plan);
-                origin = saved.origin();
+                origin = Optional.of(saved.origin());
                 startCostBytes = saved.later().costBytes();
                 LOG.info("loaded the saved key index",
                         "path", path, "later-rows", saved.later().rows());

@@ -4,19 +4,38 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 
-/// The hashes that the ten newest completed compactions have computed. They are not stored, so a
-/// restart loses them. Any thread; the lock of the instance guards the list.
+/// The ten newest hashes and digests that compactions have computed. They are not stored, so a
+/// restart loses them. Any thread; the lock of the instance guards the lists.
 public final class CompactionHashes {
 
     private static final int MAX = 10;
 
     private final ArrayDeque<KvHash> hashes = new ArrayDeque<>();
+    private final ArrayDeque<Digest> digests = new ArrayDeque<>();
 
     synchronized void add(KvHash hash) {
-        if (hashes.size() == MAX) {
-            hashes.removeFirst();
+        add(hashes, hash);
+    }
+
+    synchronized void add(Digest digest) {
+        add(digests, digest);
+    }
+
+    private static <T> void add(ArrayDeque<T> list, T newest) {
+        if (list.size() == MAX) {
+            list.removeFirst();
         }
-        hashes.addLast(hash);
+        list.addLast(newest);
+    }
+
+    /// All digests, the newest first.
+    public synchronized List<Digest> digests() {
+        return List.copyOf(digests.reversed());
+    }
+
+    /// The digest of the compaction at this revision.
+    public synchronized Optional<Digest> digest(long compactRevision) {
+        return digests.stream().filter(one -> one.compactRevision() == compactRevision).findFirst();
     }
 
     /// All hashes, the newest first.

@@ -1,50 +1,61 @@
 package kv.store.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
+import kv.store.range.Interval;
 import kv.store.rows.EngineBatch;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
 
-/// Deletes the rows that a compaction has made unreachable from the storage engine. Scans every row
-/// up to the compact revision, one batch in each step, computes the hash of the rows and deletes
-/// those that are no longer reachable. Created by kvd-apply, run by kvd-engine.
+/// Deletes the rows that a compaction has made unreachable from the storage engine. Created by
+/// kvd-apply, and run by kvd-engine in short steps:
 ///
-/// Rows are deleted in ascending order, and the last deletion is committed together with the mark
-/// that the pass is finished. After a crash the whole pass therefore runs again.
+/// 1. Only if etcd's hash is ordered, it reads all rows up to the compact revision.
+/// 2. It deletes the tombstones that the previous compaction has kept. The index lacks them.
+/// 3. It finds the other rows in the key index, and deletes them in ascending order. If their keys
+///    do not fit into memory, this is repeated for the higher ones.
+///
+/// So a put is deleted before its tombstone, and no crash brings a key back. The last deletion is
+/// committed with the mark that the pass is finished; without the mark, a start repeats the pass.
 public final class CompactionPass {
+
+    /// Sorting more keys at once would hold up the commits.
+    private static final int MAX_SORTED_ROWS = 4 << 20;
 
     private final Order order;
     private final KeyIndex index;
+    private final long indexFloor;
     /// The published tree that the current step reads.
     private IndexRoot tree;
-    private final ReachableRows kept;
-    /// Null before the first step.
+    /// Null before the first step, and without a hash.
     private KvHasher hasher;
-    private byte[] next = RevisionKey.of(0, 0);
+    /// Where the first and the second stage continue; null when they have ended.
+    private byte[] nextHashed;
+    private byte[] nextTombstone;
+    private LowestRows dead;
+    private IndexWalk walk;
     private int deletedRows;
     private long allDeletedRows;
     private OptionalLong pauseEndNs = OptionalLong.empty();
     private volatile boolean hurries;
+    private volatile boolean finished;
 
     /// A compaction to run.
     ///
     /// @param revision the compact revision
     /// @param previous the previous compact revision, -1 for none
-    /// @param hashed whether the hash is kept: only if the previous compaction was finished, so
-    ///        that the pass sees every row written since
+    /// @param acceptedAt the store's revision when it accepted the compaction; empty if that was
+    ///     before its start, which leaves the compaction without a digest
     /// @param batchSequence number of the batch after whose commit the engine contains all
     ///     rows up to the revision
-    /// @param finished completed after the last deletions are committed
-    public record Order(long revision, long previous, boolean hashed, long batchSequence,
-            CompletableFuture<Void> finished) {
+    public record Order(long revision, long previous, OptionalLong acceptedAt, long batchSequence) {
     }
 
     /// A finished pass.
@@ -52,26 +63,38 @@ public final class CompactionPass {
     /// @param revision the compact revision
     /// @param deletedRows number of deleted rows
     /// @param hash of the rows up to the revision, as etcd's log shows it
-    public record Summary(long revision, long deletedRows, int hash) {
+    public record Summary(long revision, long deletedRows, OptionalInt hash) {
     }
 
-    /// @param order the compaction to run
-    /// @param index has published the compact revision
-    public CompactionPass(Order order, KeyIndex index) {
+    /// @param index has published the compaction, and keeps its versions until the pass is finished
+    /// @param hashed whether to compute etcd's hash
+    /// @param memoryBytes the memory that the pass may take
+    public CompactionPass(Order order, KeyIndex index, boolean hashed, long memoryBytes) {
         this.order = order;
         this.index = index;
-        kept = new ReachableRows(() -> tree, order.revision(), true);
+        indexFloor = index.floor();
+        nextHashed = hashed ? RevisionKey.of(0, 0) : null;
+        nextTombstone = order.previous() < 0 ? null : RevisionKey.of(order.previous(), 0);
+        // A growing array exists twice for a moment.
+        search(new LowestRows(Math.clamp(memoryBytes / (2 * Long.BYTES), 2, MAX_SORTED_ROWS)));
+    }
+
+    private void search(LowestRows rows) {
+        dead = rows;
+        walk = new IndexWalk(
+                indexFloor, order.revision(), order.acceptedAt().orElse(0), rows::offer);
     }
 
     Summary summary() {
-        return new Summary(order.revision(), allDeletedRows, hasher.value());
+        return new Summary(order.revision(), allDeletedRows,
+                hasher == null ? OptionalInt.empty() : OptionalInt.of(hasher.value()));
     }
 
     long batchSequence() {
         return order.batchSequence();
     }
 
-    /// Number of rows that the last batch has deleted.
+    /// Number of rows that the last step has deleted.
     int deletedRows() {
         return deletedRows;
     }
@@ -88,53 +111,83 @@ public final class CompactionPass {
     ///
     /// @return whether the pass is finished
     boolean turn(StorageEngine engine, int batchRows, CompactionHashes hashes) {
-        if (hasher == null) {
-            hasher = new KvHasher(engine, kept, order.previous());
+        deletedRows = 0;
+        if (nextHashed != null) {
+            hash(engine, batchRows);
         }
-        Batch batch = new Batch(batchRows);
-        engine.scan(Table.KEY, next, RevisionKey.of(order.revision() + 1, 0), batch::row);
-        deletedRows = batch.deletions.size();
-        allDeletedRows += deletedRows;
-        boolean last = batch.rows < batchRows;
-        byte[][] mark = !last ? null : new byte[][] {
-            MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION), MetaRows.revision(order.revision())
-        };
-        if (last || !batch.deletions.isEmpty()) {
-            engine.commit(EngineBatch.deleting(batch.deletions, mark, engine.lastCommit()));
+        if (nextHashed == null && nextTombstone != null) {
+            deleteTombstones(engine, batchRows);
         }
-        if (last) {
+        if (nextHashed == null && nextTombstone == null && walk.step(tree)
+                && deleteDead(engine, batchRows)) {
             finish(hashes);
+        }
+        return finished;
+    }
+
+    private void hash(StorageEngine engine, int batchRows) {
+        if (hasher == null) {
+            hasher = new KvHasher(engine,
+                    new ReachableRows(() -> tree, order.revision(), true), order.previous());
+        }
+        byte[] from = nextHashed;
+        nextHashed = null;
+        int[] rows = new int[1];
+        engine.scan(Table.KEY, from, RevisionKey.of(order.revision() + 1, 0), (key, value) -> {
+            hasher.row(key, value);
+            nextHashed = ++rows[0] < batchRows ? null : Interval.after(key);
+            return nextHashed == null;
+        });
+    }
+
+    private void deleteTombstones(StorageEngine engine, int batchRows) {
+        List<byte[]> keys = new ArrayList<>();
+        engine.scan(Table.KEY, nextTombstone, RevisionKey.of(order.previous() + 1, 0), (key, _) -> {
+            if (RevisionKey.tombstone(key)) {
+                keys.add(key);
+            }
+            return keys.size() < batchRows;
+        });
+        nextTombstone = keys.size() < batchRows ? null : keys.getLast();
+        delete(engine, keys, false);
+    }
+
+    /// @return whether these were the last rows
+    private boolean deleteDead(StorageEngine engine, int batchRows) {
+        List<byte[]> keys = dead.take(batchRows);
+        Optional<LowestRows> higher = dead.successor();
+        boolean last = dead.isEmpty() && higher.isEmpty();
+        delete(engine, keys, last);
+        if (dead.isEmpty()) {
+            higher.ifPresent(this::search);
         }
         return last;
     }
 
-    private void finish(CompactionHashes hashes) {
-        if (order.hashed()) {
-            hashes.add(new KvHash(hasher.value(), order.revision(), order.previous()));
+    private void delete(StorageEngine engine, List<byte[]> keys, boolean last) {
+        byte[][] mark = !last ? null : new byte[][] {
+            MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION), MetaRows.revision(order.revision())
+        };
+        if (last || !keys.isEmpty()) {
+            engine.commit(EngineBatch.deleting(keys, mark, engine.lastCommit()));
         }
-        order.finished().complete(null);
+        deletedRows += keys.size();
+        allDeletedRows += keys.size();
     }
 
-    /// Collects the rows that one step scans and deletes.
-    private final class Batch {
-
-        private final int limit;
-        private final List<byte[]> deletions = new ArrayList<>();
-        private int rows;
-
-        Batch(int limit) {
-            this.limit = limit;
+    private void finish(CompactionHashes hashes) {
+        if (hasher != null) {
+            hashes.add(new KvHash(hasher.value(), order.revision(), order.previous()));
         }
-
-        boolean row(byte[] key, byte[] value) {
-            if (!kept.contains(key, value)) {
-                deletions.add(key);
-            }
-            hasher.row(key, value);
-            rows++;
-            next = Arrays.copyOf(key, key.length + 1);
-            return rows < limit;
+        if (order.acceptedAt().isPresent()) {
+            hashes.add(walk.digest());
         }
+        finished = true;
+    }
+
+    /// Whether the last deletion is committed. Any thread.
+    public boolean finished() {
+        return finished;
     }
 
     /// Sets whether the pass omits its pauses, because writes wait for its end. Any thread.

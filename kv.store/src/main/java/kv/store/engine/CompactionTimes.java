@@ -33,6 +33,6 @@ public interface CompactionTimes {
     /// Called on kvd-apply after a step that removed history from the index.
     void pruned(long startNs);
 
-    /// Called on kvd-engine after a step that scanned a batch of rows and deleted `count` of them.
+    /// Called on kvd-engine after a step that has deleted `count` rows.
     void deleted(int count, long startNs);
 }

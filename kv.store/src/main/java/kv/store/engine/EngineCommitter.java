@@ -42,7 +42,7 @@ public final class EngineCommitter {
     private record SnapshotOrder(long batchSequence, Consumer<StorageSnapshot> receiver) {
     }
 
-    /// @param compactionBatchRows rows that a compaction step scans
+    /// @param compactionBatchRows rows that a compaction step hashes or deletes
     /// @param compactionTimes receives the duration of each compaction step
     public EngineCommitter(StorageEngine engine, PendingBatches batches, int compactionBatchRows,
             CompactionTimes compactionTimes) {

@@ -1,6 +1,7 @@
 package kv.store.index;
 
 import com.google.protobuf.ByteString;
+import java.util.zip.CRC32C;
 import kv.store.schema.KeyValueCodec;
 
 /// A version of a key: a put, or a deletion, which is called a tombstone.
@@ -13,13 +14,22 @@ import kv.store.schema.KeyValueCodec;
 /// @param lease id of the lease in the row, 0 for none
 /// @param rowBytes size of the stored row, so that the size of a response is known before its rows
 ///     are read; 0 for a tombstone
+/// @param checksum of the stored row, so that members compare their data without reading it; 0 for
+///     a tombstone
 public record Hit(byte[] key, long main, long sub, long version, long create, long lease,
-        int rowBytes) {
+        int rowBytes, int checksum) {
 
     /// Creates a version without a row that could be read: a tombstone, or an entry of an index
     /// that does not refer to rows.
     public Hit(byte[] key, long main, long sub, long version, long create, long lease) {
-        this(key, main, sub, version, create, lease, 0);
+        this(key, main, sub, version, create, lease, 0, 0);
+    }
+
+    /// Computes the checksum of a row's value.
+    public static int checksum(byte[] bytes, int offset, int length) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes, offset, length);
+        return (int) checksum.getValue();
     }
 
     /// Whether the key was deleted.

@@ -1,5 +1,7 @@
 package kv.store.index;
 
+import java.util.function.Consumer;
+
 /// Iterates over keys in ascending order, including keys that do not exist at the reader's
 /// revision. One thread.
 public final class IndexCursor {
@@ -47,6 +49,18 @@ public final class IndexCursor {
     /// null if there is none.
     public Hit newest(long revision) {
         return path.leaf.versionAt(order[place], revision, null);
+    }
+
+    /// Returns a copy of the current key.
+    public byte[] key() {
+        return path.leaf.key(order[place]);
+    }
+
+    /// Reads all versions of the current key, the newest first. They lack the key, and may include
+    /// compacted and unpublished ones.
+    public void forEachVersion(Consumer<Hit> action) {
+        Versions.forEach(path.leaf.bytes, path.leaf.newest(order[place]), action);
+        path.leaf.old(order[place]).forEach(action);
     }
 
     private void enter() {

@@ -11,7 +11,7 @@ public final class IndexFormat {
 
     /// Must be raised with every change of the saved bytes: of this class, of [LeafLayout],
     /// [Versions] or [OldVersions], or of what precedes them in the file.
-    public static final int VERSION = 4;
+    public static final int VERSION = 5;
 
     private static final int LEAF = 0;
     private static final int LEAF_WITH_OLD_VERSIONS = -1;
@@ -60,7 +60,7 @@ public final class IndexFormat {
 
     /// Reads an index. The bytes must be exactly those that [#write] has written.
     ///
-    /// @param compacted revision of the newest compaction; -1 if there was none
+    /// @param compacted revision of the newest finished compaction; -1 if there was none
     public static KeyIndex read(DataInput in, long compacted) throws IOException {
         return read(in, compacted, new Pages());
     }
@@ -80,19 +80,9 @@ public final class IndexFormat {
                 builder.addLeaf((Leaf) packed.children[child], packed.live[child]);
             }
         }
-        return builder.finish();
-    }
-
-    /// Whether a version is one that [#readTree] understands.
-    public static boolean isTree(long version) {
-        return version == 2 || version == 3;
-    }
-
-    /// Reads an index as earlier releases have saved it: all nodes, depth first.
-    public static KeyIndex readTree(DataInput in) throws IOException {
-        Pages pages = new Pages();
-        int live = in.readInt();
-        return new KeyIndex(node(in, pages), live, pages);
+        KeyIndex index = builder.finish();
+        index.setFloor(compacted);
+        return index;
     }
 
     private static Leaf leaf(DataInput in, boolean old) throws IOException {
@@ -101,26 +91,5 @@ public final class IndexFormat {
             leaf.setOld(slot, OldVersions.load(in));
         }
         return leaf;
-    }
-
-    private static Node node(DataInput in, Pages pages) throws IOException {
-        int size = in.readInt();
-        if (size <= LEAF) {
-            return pages.loaded(leaf(in, size == LEAF_WITH_OLD_VERSIONS));
-        }
-        // One by one, because each bound may be a copy of a very long prefix.
-        Bounds bounds = new Bounds();
-        for (int child = 1; child < size; child++) {
-            byte[] low = new byte[in.readInt()];
-            in.readFully(low);
-            bounds = bounds.with(child, child, new Bounds(low));
-        }
-        Node[] children = new Node[size];
-        int[] live = new int[size];
-        for (int child = 0; child < size; child++) {
-            live[child] = in.readInt();
-            children[child] = node(in, pages);
-        }
-        return new Branch(0, children, live, bounds);
     }
 }

@@ -195,6 +195,16 @@ public final class KeyIndex {
         return end;
     }
 
+    /// The newest compaction that the index knows; -1 for none. Some of the versions that it has
+    /// made unreadable may still be here.
+    public long floor() {
+        return floor;
+    }
+
+    void setFloor(long compacted) {
+        floor = compacted;
+    }
+
     Node root() {
         return root;
     }

@@ -26,9 +26,9 @@ import kv.store.schema.Varints;
 abstract sealed class LeafLayout permits Leaf {
 
     static final int SLOTS_PER_HINT = 16;
-
-    private static final VarHandle INT =
+    static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
     private static final AtomicIntegerFieldUpdater<LeafLayout> CHANGES =
             AtomicIntegerFieldUpdater.newUpdater(LeafLayout.class, "changes");
     private static final int HINTS_BYTES = Leaf.MAX_KEYS / SLOTS_PER_HINT * Integer.BYTES;

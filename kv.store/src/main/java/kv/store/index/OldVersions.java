@@ -4,6 +4,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /// The versions of a key that have left its [Leaf], because there were too many. They are in
 /// chunks, oldest first, so no array limits a history and no change copies one. Immutable.
@@ -66,6 +67,13 @@ final class OldVersions {
         Chunk chunk = chunks[found];
         return Versions.read(
                 chunk.bytes, Versions.newestAt(chunk.bytes, chunk.newest, revision), key);
+    }
+
+    /// Reads all versions without their key, the newest first.
+    void forEach(Consumer<Hit> action) {
+        for (int i = chunks.length - 1; i >= 0; i--) {
+            Versions.forEach(chunks[i].bytes, chunks[i].newest, action);
+        }
     }
 
     /// Returns the chunks that can be read after a compaction; this instance if all can.

@@ -1,5 +1,6 @@
 package kv.store.index;
 
+import java.util.function.Consumer;
 import kv.store.schema.BigEndian;
 import kv.store.schema.Varints;
 
@@ -15,10 +16,10 @@ import kv.store.schema.Varints;
 /// | number of older versions | [#PREVIOUS] |
 /// | version number, main revision minus create revision | [#UPDATED] |
 /// | sub revision | [#SUB] |
-/// | size of the row | [#ROW] |
+/// | size of the row, and its checksum in four bytes | [#ROW] |
 /// | lease, eight bytes | [#LEASE] |
 ///
-/// Numbers have variable length, so most first versions take eight bytes. The jumps form a skip
+/// Numbers have variable length, so most first versions take twelve bytes. The jumps form a skip
 /// list: finding the newest version at an old revision takes O(log n) steps for n versions.
 ///
 /// A key exists from a put to its tombstone. `put, put, delete, put` at revisions 5 to 8 is
@@ -31,7 +32,7 @@ import kv.store.schema.Varints;
 final class Versions {
 
     /// Maximum size of a version's record in bytes.
-    static final int MAX_BYTES = 1 + 8 * Varints.MAX + Long.BYTES;
+    static final int MAX_BYTES = 1 + 8 * Varints.MAX + Integer.BYTES + Long.BYTES;
 
     /// Stands for an offset if there is no version.
     static final int NONE = -1;
@@ -75,6 +76,8 @@ final class Versions {
         if (version.rowBytes() != 0) {
             flags |= ROW;
             end = Varints.write(to, end, version.rowBytes());
+            LeafLayout.INT.set(to, end, version.checksum());
+            end += Integer.BYTES;
         }
         if (version.lease() != 0) {
             flags |= LEASE;
@@ -107,12 +110,22 @@ final class Versions {
             next = Varints.end(from, next);
         }
         int rowBytes = 0;
+        int checksum = 0;
         if ((flags & ROW) != 0) {
             rowBytes = (int) Varints.read(from, next);
             next = Varints.end(from, next);
+            checksum = (int) LeafLayout.INT.get(from, next);
+            next += Integer.BYTES;
         }
         long lease = (flags & LEASE) != 0 ? BigEndian.get(from, next) : 0;
-        return new Hit(key, main, sub, version, create, lease, rowBytes);
+        return new Hit(key, main, sub, version, create, lease, rowBytes, checksum);
+    }
+
+    /// Reads a version and all older ones, without their key.
+    static void forEach(byte[] from, int newest, Consumer<Hit> action) {
+        for (int at = newest; at != NONE; at = previous(from, at)) {
+            action.accept(read(from, at, null));
+        }
     }
 
     /// The offset after a version's record.

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
@@ -74,8 +75,9 @@ final class Changes {
         long version = found == null ? 1 : found.version() + 1;
         long create = found == null ? main : found.create();
         KeyValueCodec.Stamp stamp = new KeyValueCodec.Stamp(create, main, version, lease);
-        int rowBytes = write(key, stamp, value, false);
-        add(new Hit(key, main, subs, version, create, lease, rowBytes),
+        Slice row = write(key, stamp, value, false);
+        int checksum = Hit.checksum(row.array(), row.offset(), row.length());
+        add(new Hit(key, main, subs, version, create, lease, row.length(), checksum),
                 found == null ? 0 : found.lease());
     }
 
@@ -115,8 +117,8 @@ final class Changes {
 
     /// Writes a row.
     ///
-    /// @return its size in bytes
-    private int write(
+    /// @return its value
+    private Slice write(
             byte[] key, KeyValueCodec.Stamp stamp, ByteString value, boolean tombstone) {
         if (subs > 0) {
             releaseMemory();
@@ -125,7 +127,7 @@ final class Changes {
         int size = KeyValueCodec.sizeOf(key, stamp, value.size());
         int room = batch.reserve(main, subs, tombstone, size);
         KeyValueCodec.write(batch.chunk(), room, key, stamp, value);
-        return size;
+        return new Slice(batch.chunk(), room, size);
     }
 
     /// Limits the memory of the changes so far. Called between two of them.

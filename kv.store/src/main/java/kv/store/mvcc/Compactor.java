@@ -1,16 +1,20 @@
 package kv.store.mvcc;
 
 import java.util.ArrayDeque;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import kv.store.engine.CompactionPass;
 import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
+import kv.store.memory.Share;
 import kv.store.watch.WatchFeed;
 
-/// Removes compacted history, one compaction after the other: first from the index, in short slices
-/// between apply batches, then from the engine with a [CompactionPass]. Confined to kvd-apply.
+/// Removes compacted history, one compaction after the other: first from the engine with a
+/// [CompactionPass], then from the index, in short slices between apply batches. So the index, and
+/// any saved copy of it, knows all rows that are still to be deleted. Confined to kvd-apply.
 ///
 /// A compaction begins when the previous one has finished, when its revision is published, and when
 /// no reader has pinned an older revision. For responses and watchers that need older history, it
@@ -26,17 +30,18 @@ final class Compactor {
     private final CompactionTimes times;
     private final ArrayDeque<Accepted> waiting = new ArrayDeque<>();
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
-    private Order current;
-    /// Null until the index is pruned.
+    private Accepted current;
+    /// Null when the rows are deleted.
     private CompactionPass pass;
     private volatile boolean unfinished;
     private byte[] next;
-    private long prunedBytes;
 
-    /// A compaction that has not begun.
+    /// A compaction that has not ended.
     ///
+    /// @param hashable whether the previous one had finished; otherwise etcd keeps no hash
     /// @param patientUntilNs the end of its wait for clients
-    private record Accepted(Order order, long patientUntilNs) {
+    private record Accepted(Order order, boolean hashable, long patientUntilNs,
+            CompletableFuture<Void> finished) {
     }
 
     /// @param times receives the duration of each step
@@ -48,23 +53,21 @@ final class Compactor {
 
     /// Queues an accepted compaction.
     ///
-    /// @param hashed whether the hash that this compaction computes is kept
-    /// @return a future completed when its deletions are committed
-    CompletableFuture<Void> add(long revision, long previous, boolean hashed) {
-        return add(revision, previous, hashed, state.batches.open().sequence());
+    /// @return a future completed when its history has left engine and index
+    CompletableFuture<Void> add(long revision, long previous) {
+        return add(new Order(revision, previous, OptionalLong.of(state.revision),
+                state.batches.open().sequence()), newest.isDone());
     }
 
     /// Queues a compaction that was accepted before a restart and not finished. All its rows are
     /// already in the engine.
     void resume(long revision, long previous) {
-        add(revision, previous, false, 0);
+        add(new Order(revision, previous, OptionalLong.empty(), 0), false);
     }
 
-    private CompletableFuture<Void> add(
-            long revision, long previous, boolean hashed, long batchSequence) {
+    private CompletableFuture<Void> add(Order order, boolean hashable) {
         newest = new CompletableFuture<>();
-        waiting.add(new Accepted(new Order(revision, previous, hashed, batchSequence, newest),
-                times.nowNs() + PATIENCE_NS));
+        waiting.add(new Accepted(order, hashable, times.nowNs() + PATIENCE_NS, newest));
         unfinished = true;
         return newest;
     }
@@ -73,11 +76,12 @@ final class Compactor {
     /// The futures of the others are completed at once, so no client may wait for them.
     void merge() {
         while (waiting.size() > 1) {
-            Order skipped = waiting.remove().order();
-            Order later = waiting.remove().order();
+            Accepted skipped = waiting.remove();
+            Accepted later = waiting.remove();
             skipped.finished().complete(null);
-            waiting.addFirst(new Accepted(new Order(later.revision(), skipped.previous(), false,
-                    later.batchSequence(), later.finished()), times.nowNs()));
+            Order both = new Order(later.order().revision(), skipped.order().previous(),
+                    later.order().acceptedAt(), later.order().batchSequence());
+            waiting.addFirst(new Accepted(both, false, times.nowNs(), later.finished()));
         }
     }
 
@@ -96,12 +100,6 @@ final class Compactor {
         return unfinished;
     }
 
-    /// The heap that the running compaction has freed. A restart would need it again, because the
-    /// engine still has the rows.
-    long prunedBytes() {
-        return Math.max(0, prunedBytes);
-    }
-
     /// Whether the next compaction has not begun.
     boolean waits() {
         return current == null && !waiting.isEmpty();
@@ -113,21 +111,31 @@ final class Compactor {
         if (current != null) {
             current.finished().complete(null);
         }
-        waiting.forEach(accepted -> accepted.order().finished().complete(null));
+        waiting.forEach(accepted -> accepted.finished().complete(null));
     }
 
-    /// Removes compacted history from some leaves of the index.
+    /// Begins a compaction, or removes its history from some leaves of the index.
     ///
     /// @param publishedRevision compact revision of the newest view
     /// @param watch knows which history the watchers need
+    /// @param hashed whether a compaction that begins computes etcd's hash
     /// @return whether there may be more to do, here or on kvd-engine
-    boolean slice(long publishedRevision, WatchFeed watch, boolean hurry) {
-        if (current == null && !begin(publishedRevision, watch, hurry)) {
+    boolean slice(long publishedRevision, WatchFeed watch, boolean hurry, BooleanSupplier hashed) {
+        if (current == null) {
+            if (!raiseFloor(publishedRevision, watch, hurry)) {
+                return false;
+            }
+            begin(hashed.getAsBoolean());
+            return true;
+        }
+        if (pass != null && !pass.finished()) {
+            pass.hurry(hurry);
             return false;
         }
-        if (pass != null) {
-            pass.hurry(hurry);
-            return ended();
+        pass = null;
+        if (next == null) {
+            end(); // in a slice of its own, when the store has measured the freed memory
+            return true;
         }
         long startNs = times.nowNs();
         prune();
@@ -135,50 +143,43 @@ final class Compactor {
         return true;
     }
 
-    private boolean begin(long publishedRevision, WatchFeed watch, boolean hurry) {
+    private boolean raiseFloor(long publishedRevision, WatchFeed watch, boolean hurry) {
         Accepted first = waiting.peek();
         if (first == null || first.order().revision() > publishedRevision) {
             return false;
         }
         long revision = first.order().revision();
         boolean patient = !hurry && times.nowNs() - first.patientUntilNs() < 0;
-        if (patient && (state.pins.keptBelow(revision) || watch.needsHistoryBelow(revision))
-                || !state.pins.raise(revision)) {
-            return false;
-        }
-        current = waiting.remove().order();
-        next = new byte[0];
-        return true;
+        return !(patient && (state.pins.keptBelow(revision) || watch.needsHistoryBelow(revision)))
+                && state.pins.raise(revision);
     }
 
-    private boolean ended() {
-        if (!current.finished().isDone()) {
-            return false;
-        }
-        current = null;
-        pass = null;
-        prunedBytes = 0;
-        unfinished = !waiting.isEmpty();
-        return true;
+    private void begin(boolean hashed) {
+        current = waiting.remove();
+        next = new byte[0];
+        sealBatch();
+        pass = new CompactionPass(current.order(), state.index, hashed && current.hashable(),
+                state.memory.bytes(Share.RECOVERY));
+        committer.add(pass);
     }
 
     private void prune() {
-        long beforeBytes = state.index.neededBytes();
         for (int i = 0; i < SLICE_LEAVES && next != null; i++) {
-            next = state.index.compact(next, current.revision());
+            next = state.index.compact(next, current.order().revision());
         }
-        prunedBytes += beforeBytes - state.index.neededBytes();
-        if (next == null) {
-            sealBatch();
-            pass = new CompactionPass(current, state.index);
-            committer.add(pass);
-        }
+    }
+
+    private void end() {
+        Accepted ended = current;
+        current = null;
+        unfinished = !waiting.isEmpty();
+        ended.finished().complete(null);
     }
 
     /// Passes the open batch to kvd-engine at once if it contains the compaction: compacted rows
     /// are deleted only after that batch is committed, and a client may be waiting for it.
     private void sealBatch() {
-        if (current.batchSequence() == state.batches.open().sequence()
+        if (current.order().batchSequence() == state.batches.open().sequence()
                 && !state.batches.backlogged()) {
             state.batches.seal();
         }

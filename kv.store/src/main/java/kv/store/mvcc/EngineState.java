@@ -109,7 +109,7 @@ public final class EngineState {
     Footprint measure() {
         long tablesBytes = keys.tables.heapBytes();
         Footprint all = keys.index.footprint().plus(keys.lessor.footprint())
-                .plus(new Footprint(tablesBytes, tablesBytes + compactor.prunedBytes()));
+                .plus(new Footprint(tablesBytes, tablesBytes));
         boolean tight = all.neededBytes() > keys.memory.bytes(Share.DATA) / 2;
         keys.index.tighten(tight);
         keys.lessor.tighten(tight);

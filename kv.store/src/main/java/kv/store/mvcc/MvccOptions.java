@@ -14,7 +14,7 @@ import kv.store.rows.PendingBatches.SealLimits;
 /// @param valueCacheBytes memory for values outside the heap
 /// @param maxRequestBytes request size limit, from which the size of range stream chunks follows
 /// @param sealLimits age and size at which applied changes are passed to the storage engine
-/// @param compactionBatchRows rows that a compaction step scans
+/// @param compactionBatchRows rows that a compaction step hashes or deletes
 /// @param watchRingBytes memory for the newest events, from which watchers catch up
 /// @param compactionTimes receives the duration of compaction steps
 /// @param memory the memory of the member
@@ -72,7 +72,7 @@ public record MvccOptions(long minLeaseTtlSeconds, long valueCacheBytes, int max
     ///
     /// @param commitNs longest time between two commits
     /// @param operations number of changes that triggers an earlier commit
-    /// @param compactionRows rows that a compaction step scans
+    /// @param compactionRows rows that a compaction step hashes or deletes
     public MvccOptions withBatches(long commitNs, int operations, int compactionRows) {
         return new MvccOptions(minLeaseTtlSeconds, valueCacheBytes, maxRequestBytes,
                 new SealLimits(commitNs, operations, sealLimits.sizeBytes()), compactionRows,

@@ -49,6 +49,7 @@ public final class MvccStore {
     private final LongEntry longEntry = new InLongEntry();
     private Consumer<BooleanSupplier> engineWait = this::commitUntil;
     private volatile BooleanSupplier hurry = () -> false;
+    private volatile BooleanSupplier hashed = () -> true;
     private volatile EngineState state;
     private volatile ReadView view;
     private volatile Footprint footprint;
@@ -284,9 +285,9 @@ public final class MvccStore {
     ///
     /// @return whether there may be more to do, here or on kvd-engine
     public boolean compactSlice() {
-        boolean running = state.compactor().running();
-        boolean more = state.compactor().slice(view.compactRevision(), watch, compactionFirst());
-        if (running || more) {
+        boolean more =
+                state.compactor().slice(view.compactRevision(), watch, compactionFirst(), hashed);
+        if (more) {
             footprint = state.measure();
         }
         return more;
@@ -298,6 +299,13 @@ public final class MvccStore {
     /// @param condition asked on any thread, while a compaction is unfinished
     public void hurryCompactionsWhile(BooleanSupplier condition) {
         hurry = condition;
+    }
+
+    /// Sets when a compaction computes etcd's hash, which reads all rows. By default it does.
+    ///
+    /// @param condition asked on kvd-apply when a compaction begins
+    public void hashCompactionsWhile(BooleanSupplier condition) {
+        hashed = condition;
     }
 
     /// Whether a compaction is unfinished and hurries, see [#hurryCompactionsWhile]. Any thread.

@@ -189,11 +189,10 @@ public final class WriteTxn {
             throw new KvException(ErrorCode.FUTURE_REVISION);
         }
         long previous = state.compactRevision;
-        boolean hashed = compactor.newest().isDone();
         state.compactRevision = revision;
         state.batches.open().change(Table.META,
                 MetaRows.key(MetaRows.SCHEDULED_COMPACT_REVISION), MetaRows.revision(revision));
-        CompletableFuture<Void> finished = compactor.add(revision, previous, hashed);
+        CompletableFuture<Void> finished = compactor.add(revision, previous);
         CompactionResponse response = CompactionResponse.newBuilder()
                 .setHeader(headers.at(changes.revision())).build();
         return new Compaction(response, finished);
@@ -202,7 +201,7 @@ public final class WriteTxn {
     /// An accepted compaction.
     ///
     /// @param response the response to the client
-    /// @param finished completed on kvd-engine after the last deletion is committed; the response
+    /// @param finished completed on kvd-apply when the history has been removed; the response
     ///        to a `physical` request waits for it
     public record Compaction(CompactionResponse response, CompletableFuture<Void> finished) {
     }

@@ -5,7 +5,6 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
@@ -94,24 +93,26 @@ public record IndexOrigin(
     }
 
     /// The revision of an engine's newest accepted compaction; -1 if there was none.
-    static long compactRevision(StorageReads rows) {
-        return Math.max(mark(rows, MetaRows.SCHEDULED_COMPACT_REVISION),
-                mark(rows, MetaRows.FINISHED_COMPACT_REVISION));
+    private static long compactRevision(StorageReads rows) {
+        return Math.max(mark(rows, MetaRows.SCHEDULED_COMPACT_REVISION), finishedRevision(rows));
+    }
+
+    /// The revision of the newest compaction whose rows are deleted; -1 if there was none.
+    static long finishedRevision(StorageReads rows) {
+        return mark(rows, MetaRows.FINISHED_COMPACT_REVISION);
     }
 
     private static long mark(StorageReads rows, String name) {
         return MetaRows.revision(rows.get(Table.META, MetaRows.key(name)), -1);
     }
 
-    private static void require(boolean condition, String otherwise) throws IOException {
+    static void require(boolean condition, String otherwise) throws IOException {
         if (!condition) {
             throw new IOException(otherwise);
         }
     }
 
     private static int checksum(byte[] value) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(value);
-        return (int) checksum.getValue();
+        return Hit.checksum(value, 0, value.length);
     }
 }

@@ -190,7 +190,8 @@ final class RestoredKeys {
             }
             KeyValueCodec.Fields kv = KeyValueCodec.read(value, 0, valueSize);
             if (keySize != RevisionKey.TOMBSTONE_SIZE) {
-                sorter.add(put(kv, main, RevisionKey.sub(key), valueSize));
+                sorter.add(put(kv, main, RevisionKey.sub(key), valueSize,
+                        Hit.checksum(value, 0, valueSize)));
             } else if (main != compacted) {
                 sorter.add(new Hit(kv.key(), main, RevisionKey.sub(key), 0, 0, 0));
             }
@@ -200,12 +201,12 @@ final class RestoredKeys {
             return true;
         }
 
-        private Hit put(KeyValueCodec.Fields kv, long main, long sub, int rowBytes) {
+        private Hit put(KeyValueCodec.Fields kv, long main, long sub, int rowBytes, int checksum) {
             KeyValueCodec.Stamp stamp = kv.stamp();
             // The version is 0 in the row without a key that etcdutl writes to raise the revision.
             long version = Math.max(1, stamp.version());
-            return new Hit(
-                    kv.key(), main, sub, version, stamp.createRevision(), stamp.lease(), rowBytes);
+            return new Hit(kv.key(), main, sub, version, stamp.createRevision(), stamp.lease(),
+                    rowBytes, checksum);
         }
     }
 }

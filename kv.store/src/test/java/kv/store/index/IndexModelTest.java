@@ -118,7 +118,7 @@ class IndexModelTest {
         Hit next = !put ? new Hit(key, main, 0, 0, 0, 0)
                 : new Hit(key, main, main % 3, exists ? found.version() + 1 : 1,
                         exists ? found.create() : main, main % 5 == 0 ? -main : 0,
-                        (int) (main * main % 70_000));
+                        (int) (1 + main * main % 70_000), (int) -main);
         index.add(next);
         model.computeIfAbsent(key, absent -> new TreeMap<>()).put(main, next);
     }
@@ -229,7 +229,7 @@ class IndexModelTest {
     private static void assertSame(Hit expected, Hit found) {
         assertArrayEquals(expected.key(), found.key());
         assertEquals(expected, new Hit(expected.key(), found.main(), found.sub(), found.version(),
-                found.create(), found.lease(), found.rowBytes()));
+                found.create(), found.lease(), found.rowBytes(), found.checksum()));
     }
 
     private List<Hit> existing(byte[] from, byte[] to, long revision) {

@@ -185,7 +185,7 @@ class IndexCheckpointTest {
                     hit = cursor.newest(at)) {
                 // A rebuilt index forgets the revoked leases of old versions.
                 all.add(List.of(name(hit.key()), hit.main(), hit.sub(), hit.version(), hit.create(),
-                        hit.rowBytes(), at == state.revision() ? hit.lease() : 0));
+                        hit.rowBytes(), hit.checksum(), at == state.revision() ? hit.lease() : 0));
                 at = hit.main() - 1;
             }
         }

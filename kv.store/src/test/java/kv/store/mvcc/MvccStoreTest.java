@@ -441,6 +441,7 @@ class MvccStoreTest {
                     live.store().seal();
                 }
                 live.engineTurn();
+                live.store().compactSlice();
                 assertTrue(++turns < 200, "the compaction gets no turn");
             }
         }

@@ -174,9 +174,7 @@ class StoredDataMemoryTest {
             assertEquals(needed, store.footprint().neededBytes());
         }
         assertTrue(store.compactionFirst());
-        while (store.committer().doWork(() -> Long.MAX_VALUE) > 0) {
-            store.compactSlice();
-        }
+        finishCompaction();
         assertFalse(store.compactionFirst());
         assertTrue(store.footprint().neededBytes() < needed / 10);
     }

@@ -134,7 +134,8 @@ class RestoredKeysTest {
             byte[] value = KeyValueCodec.encode(key(row), stamp, ByteString.EMPTY);
             table.rows.put(RevisionKey.of(main, sub, tombstone), value);
             expected.add(new Hit(key(row), main, sub, stamp.version(), stamp.createRevision(),
-                    stamp.lease(), tombstone ? 0 : value.length));
+                    stamp.lease(), tombstone ? 0 : value.length,
+                    tombstone ? 0 : Hit.checksum(value, 0, value.length)));
         }
         return main;
     }

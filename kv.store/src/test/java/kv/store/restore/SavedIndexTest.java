@@ -8,21 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.zip.GZIPInputStream;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.file.CheckedFile;
 import kv.store.file.DiskFiles;
 import kv.store.index.Hit;
 import kv.store.index.IndexFormat;
-import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
 import kv.store.memory.MemoryPlan;
-import kv.store.rows.EngineBatch;
 import kv.store.schema.BigEndian;
-import kv.store.schema.RevisionKey;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +35,7 @@ class SavedIndexTest {
         KeyIndex index = new KeyIndex();
         for (int main = 1; main <= 3 * KEYS; main++) {
             index.add(new Hit(BigEndian.of(main * 7L % KEYS), main, main % 2, main % 3,
-                    main - main % 5, main % 4, main % 11));
+                    main - main % 5, main % 4, main % 11, -main));
         }
         file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
         SavedIndex.write(file, new IndexOrigin("m", 0, 0, 3 * KEYS, -1), engine, index::publish);
@@ -52,7 +47,7 @@ class SavedIndexTest {
 
     @Test
     void hasTheSameBytesAsLongAsTheFormatIsTheSame() throws IOException {
-        assertEquals(List.of(4, -1_687_989_560),
+        assertEquals(List.of(5, -175_423_217),
                 List.of(IndexFormat.VERSION, Arrays.hashCode(Files.readAllBytes(file.path()))),
                 "raise IndexFormat.VERSION, so that earlier releases ignore the file");
     }
@@ -60,32 +55,10 @@ class SavedIndexTest {
     @Test
     void isRefusedInAnUnknownFormat() throws IOException {
         assertEquals(3 * KEYS, read().revision());
-        for (long unknown : List.of(1, IndexFormat.VERSION + 1)) {
+        for (long unknown : List.of(IndexFormat.VERSION - 1, IndexFormat.VERSION + 1)) {
             setFormat(unknown);
             assertThrows(IOException.class, this::read);
         }
-    }
-
-    /// The file has 600 keys with one version, and a key with the revisions 601 to 5,000.
-    @Test
-    void isReadInTheFormatsOfEarlierReleasesUntilTheNextCommit() throws IOException {
-        try (var in = new GZIPInputStream(getClass().getResourceAsStream("version-3.index.gz"))) {
-            Files.write(file.path(), in.readAllBytes());
-        }
-        IndexRoot tree = read().index().publish();
-        assertEquals(601, tree.liveKeys());
-        for (int main = 1; main <= 5_000; main++) {
-            byte[] key = BigEndian.of(main <= 600 ? main : 0);
-            assertEquals(
-                    new Hit(key, main, main % 2, main, 1, main <= 600 ? main % 4 : 0, main % 11),
-                    tree.find(key, main));
-        }
-        setFormat(2);
-        assertEquals(5_000, read().revision());
-        assertEquals(Optional.empty(), read().origin());
-        engine.commit(EngineBatch.deleting(
-                List.of(RevisionKey.of(1, 0)), null, engine.lastCommit()));
-        assertThrows(IOException.class, this::read);
     }
 
     private void setFormat(long format) throws IOException {

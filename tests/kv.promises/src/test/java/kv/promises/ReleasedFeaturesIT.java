@@ -90,10 +90,10 @@ class ReleasedFeaturesIT {
     }
 
     @Test
-    void savedKeyIndexIsLoaded() throws IOException {
+    void savedKeyIndexWithoutChecksumsIsRebuilt() throws IOException {
         try (Member server = Released.start(INDEX, folder)) {
             String log = server.log();
-            assertTrue(log.contains("loaded the saved key index"), log);
+            assertTrue(log.contains("it is from another version"), log);
             Served.assertWhole(INDEX, server);
         }
     }

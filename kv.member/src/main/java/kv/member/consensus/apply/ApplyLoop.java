@@ -285,8 +285,8 @@ public final class ApplyLoop implements Loop {
         }
     }
 
-    /// Removes a slice of compacted history from the index. After the last slice, kvd-engine
-    /// deletes it from storage. While a client needs the history, tries again later.
+    /// Passes a compaction to kvd-engine, or removes a slice of its history from the index after
+    /// that. While a client needs the history, tries again later.
     private int compact(long nowNs) {
         if (!store.compactSlice()) {
             nextCompactionNs = store.compactionWaits() ? nowNs + SEAL_CHECK_NS : Long.MAX_VALUE;

@@ -1,6 +1,9 @@
 package kv.member.consensus.apply;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -62,15 +65,18 @@ public final class EngineMeter {
 
     private static void log(
             CompactionPass.Summary finished, long tookNs, StorageEngine.Sizes sizes) {
-        LOG.info("finished scheduled compaction",
+        List<Object> fields = new ArrayList<>(List.of(
                 "compact-revision", finished.revision(),
                 "took", Duration.ofNanos(tookNs),
-                "number-of-keys-compacted", finished.deletedRows(),
-                "hash", Integer.toUnsignedLong(finished.hash()),
+                "number-of-keys-compacted", finished.deletedRows()));
+        finished.hash().ifPresent(
+                hash -> Collections.addAll(fields, "hash", Integer.toUnsignedLong(hash)));
+        Collections.addAll(fields,
                 "current-db-size-bytes", sizes.totalBytes(),
                 "current-db-size", SizeText.of(sizes.totalBytes()),
                 "current-db-size-in-use-bytes", sizes.inUseBytes(),
                 "current-db-size-in-use", SizeText.of(sizes.inUseBytes()));
+        LOG.info("finished scheduled compaction", fields.toArray());
     }
 
     /// Defragments the engine. Returns early if the engine is closed or replaced by a snapshot in

@@ -84,7 +84,7 @@ class IndexSaverTest {
         put(1);
         long revision = compact(0);
         rest();
-        assertEquals(revision, read().origin().orElseThrow().compactRevision());
+        assertEquals(revision, read().origin().compactRevision());
     }
 
     /// A power failure keeps unsynced commits by chance, so one seed would prove little.
@@ -124,7 +124,7 @@ class IndexSaverTest {
             while (world.nowNs() < endNs) {
                 world.turn();
             }
-            assertEquals(revision, read().origin().orElseThrow().compactRevision());
+            assertEquals(revision, read().origin().compactRevision());
         }
     }
 
@@ -204,7 +204,7 @@ class IndexSaverTest {
                 - world.disk().bytes(FILE).length / 2);
         long revision = compact(0);
         rest();
-        assertEquals(revision, read().origin().orElseThrow().compactRevision());
+        assertEquals(revision, read().origin().compactRevision());
     }
 
     @Test
@@ -219,7 +219,7 @@ class IndexSaverTest {
         rest();
         leaveFree(world.disk().bytes(FILE).length / 2);
         file.save(store());
-        assertEquals(revision, read().origin().orElseThrow().compactRevision());
+        assertEquals(revision, read().origin().compactRevision());
     }
 
     private void startWithoutSaver() throws Exception {

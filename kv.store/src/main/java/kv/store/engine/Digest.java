@@ -1,0 +1,25 @@
+package kv.store.engine;
+
+import kv.store.index.Hit;
+
+/// A sum over the puts that a compaction leaves, by which members of kvd compare their data. It is
+/// made of the checksums in the key index, so it needs no row. It is not a hash of etcd.
+///
+/// @param value the sum
+/// @param compactRevision the revision of the compaction
+/// @param revision the store's revision when it accepted the compaction; later puts are left out
+public record Digest(long value, long compactRevision, long revision) {
+
+    /// What a put adds to the sum. Members of different releases must agree on it.
+    static long termOf(Hit put) {
+        return mix(mix(put.main())
+                + (put.sub() << Integer.SIZE | Integer.toUnsignedLong(put.checksum())));
+    }
+
+    /// The finalizer of SplitMix64. Without it, changes of two rows could easily cancel out.
+    private static long mix(long number) {
+        long mixed = (number ^ number >>> 30) * 0xbf58476d1ce4e5b9L;
+        mixed = (mixed ^ mixed >>> 27) * 0x94d049bb133111ebL;
+        return mixed ^ mixed >>> 31;
+    }
+}

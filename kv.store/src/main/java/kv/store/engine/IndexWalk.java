@@ -1,0 +1,80 @@
+package kv.store.engine;
+
+import java.util.function.Consumer;
+import kv.store.index.Hit;
+import kv.store.index.IndexCursor;
+import kv.store.index.IndexRoot;
+
+/// Goes through the key index once, in steps. It finds the versions whose rows a compaction
+/// deletes, and sums up the others for the [Digest]. One thread.
+final class IndexWalk {
+
+    /// About a millisecond of work.
+    private static final int STEP_VERSIONS = 32 << 10;
+
+    private final long floor;
+    private final long compactRevision;
+    private final long revision;
+    private final Consumer<Hit> dead;
+    /// Null at the end.
+    private byte[] nextKey = {};
+    private long sum;
+    private int visited;
+    /// The main revision of the version that was visited last, if it has the same key.
+    private long replacedAt;
+    /// Whether the key exists at the compact revision.
+    private boolean exists;
+
+    /// @param floor the compaction up to which the index may have versions without rows
+    /// @param revision the newest revision in the digest
+    /// @param dead receives the versions to delete, apart from the tombstones at `floor`
+    IndexWalk(long floor, long compactRevision, long revision, Consumer<Hit> dead) {
+        this.floor = floor;
+        this.compactRevision = compactRevision;
+        this.revision = revision;
+        this.dead = dead;
+    }
+
+    /// Visits some more keys.
+    ///
+    /// @return whether all have been visited
+    boolean step(IndexRoot tree) {
+        if (nextKey == null) {
+            return true;
+        }
+        IndexCursor cursor = tree.cursor(nextKey, null);
+        Consumer<Hit> visitor = this::visit;
+        visited = 0;
+        while (cursor.next()) {
+            if (visited >= STEP_VERSIONS) {
+                nextKey = cursor.key();
+                return false;
+            }
+            replacedAt = Long.MAX_VALUE;
+            exists = cursor.existsAt(compactRevision);
+            cursor.forEachVersion(visitor);
+        }
+        nextKey = null;
+        return true;
+    }
+
+    /// The rule is that of [ReachableRows].
+    private void visit(Hit version) {
+        long main = version.main();
+        long endsAt = version.tombstone() ? main : replacedAt;
+        boolean stays = endsAt > compactRevision
+                || version.tombstone() && main == compactRevision && !exists;
+        if (!stays && endsAt > floor) {
+            dead.accept(version);
+        } else if (stays && !version.tombstone() && main <= revision) {
+            sum += Digest.termOf(version);
+        }
+        replacedAt = main;
+        visited++;
+    }
+
+    /// The digest, after the last step.
+    Digest digest() {
+        return new Digest(sum, compactRevision, revision);
+    }
+}
