@@ -14,7 +14,9 @@ final class ZerosAhead {
     private static final int STRETCH_BYTES = 256 << 10;
 
     /// A stretch gets zeros if the one before it took at least this many syncs.
-    private static final int MANY_SYNCS = 16;
+    private static final int MANY_SYNCS = 48;
+    /// Linux may cache a larger write as one unit, and count all of it as written at each sync.
+    private static final int PAGE_BYTES = 4 << 10;
 
     private long stretchEnd;
     private int syncs;
@@ -29,7 +31,10 @@ final class ZerosAhead {
         }
         stretchEnd = Math.min(offset + Math.min(STRETCH_BYTES, segmentBytes / 4), segmentBytes);
         if (syncs >= MANY_SYNCS) {
-            segment.write(ByteBuffer.allocate((int) (stretchEnd - offset)), offset);
+            ByteBuffer zeros = ByteBuffer.allocate(PAGE_BYTES);
+            for (long at = offset; at < stretchEnd; at += PAGE_BYTES) {
+                segment.write(zeros.clear().limit((int) Math.min(PAGE_BYTES, stretchEnd - at)), at);
+            }
         }
         syncs = 0;
     }
