@@ -16,6 +16,7 @@ import kv.store.mvcc.IndexCheckpoint;
 import kv.store.mvcc.MvccStore;
 import kv.store.restore.IndexOrigin;
 import kv.store.restore.SavedIndex;
+import kv.store.rows.RowCount;
 
 /// The file `member/keys.index`, which holds the [SavedIndex]. No failure of it keeps a member from
 /// starting, running or stopping. Used by one thread at a time: the one that starts or stops the
@@ -36,7 +37,7 @@ public final class IndexFile {
     private String member;
     /// That of the file; empty if there is none that the next start could use.
     private Optional<IndexOrigin> origin = Optional.empty();
-    private long startCostBytes;
+    private RowCount startRows = RowCount.NONE;
     /// Whether the log may be synced, which must not wait while the disk frees a large file.
     private boolean running;
 
@@ -59,7 +60,7 @@ public final class IndexFile {
                 SavedIndex saved =
                         SavedIndex.read(new CheckedFile(files, path), engine, owner(engine), plan);
                 origin = Optional.of(saved.origin());
-                startCostBytes = saved.later().costBytes();
+                startRows = saved.later();
                 LOG.info("loaded the saved key index",
                         "path", path, "later-rows", saved.later().rows());
                 return Optional.of(saved);
@@ -126,7 +127,7 @@ public final class IndexFile {
     }
 
     /// Whether a start from this state could use the file.
-    boolean serves(IndexOrigin state) {
+    private boolean serves(IndexOrigin state) {
         return origin.filter(saved -> saved.owner().equals(state.owner())
                 && !saved.passedBy(state.compactRevision())).isPresent();
     }
@@ -142,15 +143,19 @@ public final class IndexFile {
         return useless;
     }
 
-    /// Whether the file has the same versions as this state.
-    boolean has(IndexOrigin state) {
-        return serves(state) && origin.orElseThrow().revision() == state.revision()
-                && origin.orElseThrow().compactRevision() == state.compactRevision();
+    /// Whether the file serves this state, and was written after its newest compaction.
+    boolean followsCompaction(IndexOrigin state) {
+        return serves(state) && origin.orElseThrow().compactRevision() == state.compactRevision();
     }
 
-    /// The cost of the rows that this start has read besides the file.
-    long startCostBytes() {
-        return startCostBytes;
+    /// Whether the file has the same versions as this state.
+    boolean has(IndexOrigin state) {
+        return followsCompaction(state) && origin.orElseThrow().revision() == state.revision();
+    }
+
+    /// The rows that this start has read besides the file.
+    RowCount startRows() {
+        return startRows;
     }
 
     /// Writes the next file beside the current one.

@@ -15,8 +15,10 @@ import kv.store.rows.RowCount;
 /// `kvd-engine`, after the engine's loop; another thread uses the disk.
 ///
 /// A file is due when the rows that a start would read cost about twice the bytes of the index.
-/// With small values, that is when a fifteenth of the versions are new. It replaces the previous
-/// file only when the engine has synced its state, so a crash leaves a file that fits.
+/// With small values, that is when a fifteenth of the versions are new. It is also due after a
+/// compaction, because the next one of Kubernetes or of a schedule would pass an older file. It
+/// replaces the previous file only when the engine has synced its state, so a crash leaves a file
+/// that fits.
 public final class IndexSaver implements Loop {
 
     /// The pause after writing, also if that was in vain, is this many times as long.
@@ -26,6 +28,9 @@ public final class IndexSaver implements Loop {
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
     /// The minimum cost counts once for each such part of the index.
     private static final long INDEX_BYTES = 32L << 20;
+    /// Against the size of the index, only one in this many bytes of values counts. Otherwise the
+    /// files would add a half to what large values write to the log.
+    private static final int VALUE_SHARE = 8;
     /// The file must leave this many times the minimum cost free for the log and the engine.
     private static final int ROOM_FACTOR = 4;
 
@@ -33,8 +38,8 @@ public final class IndexSaver implements Loop {
     private final long minCostBytes;
     /// Null while no file is being made.
     private Attempt attempt;
-    /// The cost of the engine's commits up to the file. Negative for a file of an earlier run.
-    private long savedCostBytes;
+    /// The engine's commits up to the file. Negative for a file of an earlier run.
+    private RowCount saved;
     private long pauseEndNs = Long.MIN_VALUE;
     private long retryNs = Long.MIN_VALUE;
     private long deadlineNs = Long.MAX_VALUE;
@@ -55,7 +60,7 @@ public final class IndexSaver implements Loop {
     private static final class Attempt {
 
         final IndexCheckpoint state;
-        final long costBytes;
+        final RowCount rows;
         Step step = Step.COMMIT;
         long stepStartNs;
         /// Whether the latest task for the disk has succeeded.
@@ -63,7 +68,7 @@ public final class IndexSaver implements Loop {
 
         Attempt(IndexCheckpoint state) {
             this.state = state;
-            costBytes = state.committedRows().costBytes();
+            rows = state.committedRows();
         }
     }
 
@@ -71,7 +76,7 @@ public final class IndexSaver implements Loop {
     public IndexSaver(Parts parts, long minCostBytes) {
         this.parts = parts;
         this.minCostBytes = minCostBytes;
-        savedCostBytes = -parts.file.startCostBytes();
+        saved = RowCount.NONE.minus(parts.file.startRows());
     }
 
     @Override
@@ -118,11 +123,10 @@ public final class IndexSaver implements Loop {
         if (parts.file.deleteIfUseless(state.origin())) {
             retryNs = Long.MIN_VALUE; // the disk has more room now
         }
-        boolean served = parts.file.serves(state.origin());
-        long costBytes = served ? state.committedRows().costBytes() - savedCostBytes
-                : new RowCount(parts.store.view().keyCount(), parts.engineBytes.getAsLong())
-                        .costBytes();
-        if (costBytes < dueBytes()) {
+        RowCount unsaved = parts.file.followsCompaction(state.origin())
+                ? state.committedRows().minus(saved)
+                : new RowCount(parts.store.view().keyCount(), parts.engineBytes.getAsLong());
+        if (!due(unsaved)) {
             return false;
         }
         long earliestNs = Math.max(retryNs, pauseEndNs);
@@ -134,8 +138,10 @@ public final class IndexSaver implements Loop {
         return true;
     }
 
-    private long dueBytes() {
-        return minCostBytes * Math.max(1, parts.store.footprint().usedBytes() / INDEX_BYTES);
+    private boolean due(RowCount unsaved) {
+        long weight = new RowCount(unsaved.rows(), unsaved.sizeBytes() / VALUE_SHARE).costBytes();
+        return unsaved.costBytes() >= minCostBytes
+                && weight / minCostBytes >= parts.store.footprint().usedBytes() / INDEX_BYTES;
     }
 
     /// Goes to the next step, if the current one has ended.
@@ -159,7 +165,7 @@ public final class IndexSaver implements Loop {
                 run(() -> parts.file.adopt(state));
             }
             case RENAME -> {
-                savedCostBytes = attempt.costBytes;
+                saved = attempt.rows;
                 attempt = null;
             }
         }

@@ -14,6 +14,11 @@ public record RowCount(long rows, long sizeBytes) {
         return new RowCount(rows + moreRows, sizeBytes + moreBytes);
     }
 
+    /// Subtracts rows.
+    public RowCount minus(RowCount others) {
+        return plus(-others.rows, -others.sizeBytes);
+    }
+
     /// What it costs a start to read the rows, as a size of large values that costs the same.
     public long costBytes() {
         return rows * ROW_BYTES + sizeBytes;

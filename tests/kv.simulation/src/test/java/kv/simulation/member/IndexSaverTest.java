@@ -87,6 +87,17 @@ class IndexSaverTest {
         assertEquals(revision, read().origin().compactRevision());
     }
 
+    @Test
+    void beforeTheNextCompactionOfKubernetesPassesTheFile() throws Exception {
+        start(2);
+        put(12);
+        rest();
+        put(2);
+        compact(10);
+        rest();
+        assertEquals(store().view().revision(), read().origin().revision());
+    }
+
     /// A power failure keeps unsynced commits by chance, so one seed would prove little.
     @Test
     void notAheadOfWhatTheEngineHasSynced() throws Exception {
