@@ -14,7 +14,6 @@ import kv.member.config.TimingConfig;
 import kv.member.config.Version;
 import kv.member.consensus.ConsensusState;
 import kv.member.consensus.LogTail;
-import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.ReadBatch;
@@ -102,8 +101,7 @@ public final class MemberLoops {
                         MemberMetrics.commits(world), MemberMetrics.defragmentations(world)),
                 new EngineLoop.SyncPolicy(
                         config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES, UNSYNCED_NS),
-                wal::durableIndex, at -> raft.tell(new RaftEvent.Synced(at)),
-                wakeups.apply(), wakeups.engine());
+                wal::durableIndex, raft::tell, wakeups.apply(), wakeups.engine());
         state.store().awaitEngineBy(condition -> runEngineUntil(condition, world.clock()));
         retired = new RetiredEngines(
                 state.engines()::retire, world.clock(), wakeups.engine());

@@ -14,11 +14,15 @@ import kv.raft.model.Entry;
 /// - All entries after a snapshot that was sent to a member, until it has caught up. Otherwise,
 ///   under a steady load, it would need another snapshot as soon as it had installed the first,
 ///   again and again.
+/// - The entries that a silent member lacks, while they are smaller than the stored data, less
+///   [#SMALL_SNAPSHOT_BYTES]. So a restart under load does not end in a large snapshot.
 /// - At most [#MAX_BYTES], so that a slow member cannot fill the leader's disk.
 final class LogRetention {
 
     static final long MAX_ENTRIES = 1_000_000;
     static final long MAX_BYTES = 4L << 30;
+    /// A snapshot of this size takes about a second.
+    static final long SMALL_SNAPSHOT_BYTES = 64L << 20;
 
     private final long leastEntries;
     private final Set<Long> recovering = new HashSet<>();
@@ -44,16 +48,17 @@ final class LogRetention {
     /// Returns the index of the newest entry that is no longer needed.
     ///
     /// @param index index of the newest entry that is durable in the storage engine
-    long keepAfter(long index, Status status) {
+    /// @param storedBytes size of the data in the engine
+    long keepAfter(long index, long storedBytes, Status status) {
+        long affordable = affordableAfter(status.indexes().last());
         long needed = index;
         for (Status.Peer peer : status.peers()) {
-            needed = Math.min(needed, neededAfter(peer, index));
+            needed = Math.min(needed, neededAfter(peer, index, storedBytes));
         }
-        return Math.min(index - leastEntries,
-                Math.max(needed, affordableAfter(status.indexes().last())));
+        return Math.min(index - leastEntries, Math.max(needed, affordable));
     }
 
-    private long neededAfter(Status.Peer peer, long index) {
+    private long neededAfter(Status.Peer peer, long index, long storedBytes) {
         if (peer.flow() == Status.Flow.SNAPSHOT) {
             recovering.add(peer.id());
             return peer.next() - 1;
@@ -62,10 +67,16 @@ final class LogRetention {
         if (!far) {
             recovering.remove(peer.id());
         }
-        if (!peer.recentActive()) {
+        if (!peer.recentActive() && (far || !cheaperThanSnapshot(peer.match(), storedBytes))) {
             return index;
         }
         return far && !recovering.contains(peer.id()) ? index - MAX_ENTRIES : peer.match();
+    }
+
+    private boolean cheaperThanSnapshot(long match, long storedBytes) {
+        long bytesBefore = marks.stream().filter(mark -> mark.last() <= match)
+                .mapToLong(Mark::writtenBytes).max().orElse(0);
+        return writtenBytes - bytesBefore < storedBytes - SMALL_SNAPSHOT_BYTES;
     }
 
     private long affordableAfter(long last) {

@@ -46,7 +46,8 @@ public sealed interface RaftEvent {
     /// truncated before it.
     ///
     /// @param at the position, with the membership at that entry
-    record Synced(SnapshotMeta at) implements RaftEvent {
+    /// @param storedBytes size of the data in the engine
+    record Synced(SnapshotMeta at, long storedBytes) implements RaftEvent {
     }
 
     /// The state machine has installed this snapshot.

@@ -253,7 +253,7 @@ public final class RaftLoop implements Loop {
                 node.leave();
                 removalKnown = known;
             }
-            case RaftEvent.Synced(SnapshotMeta at) -> cutLog(at);
+            case RaftEvent.Synced(SnapshotMeta at, long storedBytes) -> cutLog(at, storedBytes);
             case RaftEvent.Received(Message.Append append, Runnable taken) -> {
                 state.contact().received(append);
                 node.step(append);
@@ -350,13 +350,13 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    private void cutLog(SnapshotMeta at) {
+    private void cutLog(SnapshotMeta at, long storedBytes) {
         Status status = node.status();
         // A large entry reaches the engine before it is reported as applied. The next sync cuts.
         if (at.index() < log.firstIndex() || at.index() > status.indexes().applied()) {
             return;
         }
-        long keepAfter = catchUp.keepAfter(at.index(), status);
+        long keepAfter = catchUp.keepAfter(at.index(), storedBytes, status);
         outputs.mark(at, keepAfter);
         if (keepAfter >= log.firstIndex()) {
             log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));

@@ -21,10 +21,14 @@ class LogRetentionTest {
     private static final long FAR = LogRetention.MAX_ENTRIES + LEAST;
 
     private final LogRetention catchUp = new LogRetention(LEAST);
+    private long storedBytes = LogRetention.SMALL_SNAPSHOT_BYTES;
+
+    private record Sized(int sizeBytes) implements Payload {
+    }
 
     private long cut(long index, Flow flow, long match, long next, boolean active) {
         Peer other = new Peer(2, match, next, flow, active, false);
-        return catchUp.keepAfter(index, new Status(1,
+        return catchUp.keepAfter(index, storedBytes, new Status(1,
                 new SoftState(1, SoftState.RoleKind.LEADER), HardState.EMPTY,
                 new Status.Indexes(1, index, index, index), ConfState.ofVoters(1, 2),
                 List.of(new Peer(1, index, index + 1, Flow.REPLICATE, true, false), other)));
@@ -38,7 +42,18 @@ class LogRetentionTest {
     }
 
     @Test
-    void keepsNothingForAnInactiveMember() {
+    void keepsEntriesForAnInactiveMemberUntilASnapshotIsSmaller() {
+        storedBytes += 3_500;
+        for (int i = 1; i <= 10; i++) {
+            catchUp.wrote(List.of(new Entry(1, i, EntryKind.NORMAL, new Sized(1_000))));
+            long match = Math.min(i, 4) * 10_000;
+            assertEquals(i > 4 && i <= 7 ? match : i * 10_000 - LEAST,
+                    cut(i * 10_000, Flow.PROBE, match, match + 1, i <= 4));
+        }
+    }
+
+    @Test
+    void keepsNothingForAnInactiveMemberOfASmallStore() {
         assertEquals(95_000, cut(100_000, Flow.PROBE, 10, 11, false));
     }
 
@@ -56,14 +71,8 @@ class LogRetentionTest {
 
     @Test
     void neverKeepsMoreBytesThanTheLimit() {
-        record Large() implements Payload {
-            @Override
-            public int sizeBytes() {
-                return 1 << 30;
-            }
-        }
         for (int i = 1; i <= 10; i++) {
-            catchUp.wrote(List.of(new Entry(1, i, EntryKind.NORMAL, new Large())));
+            catchUp.wrote(List.of(new Entry(1, i, EntryKind.NORMAL, new Sized(1 << 30))));
             long kept = cut(i * 10_000, Flow.SNAPSHOT, 0, 1, true);
             assertEquals(Math.max(0, i - 4) * 10_000, kept);
         }

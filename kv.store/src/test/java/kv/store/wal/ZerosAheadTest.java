@@ -43,7 +43,7 @@ class ZerosAheadTest {
 
     @Test
     void largeBatchesGetNoZeros() throws IOException {
-        assertEquals(SEGMENT_BYTES / 40_000, batchesInNewSpace(40_000));
+        assertEquals(SEGMENT_BYTES / 8_000, batchesInNewSpace(8_000));
     }
 
     @Test

@@ -8,6 +8,7 @@ import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.ConfStates;
+import kv.member.consensus.RaftEvent;
 import kv.member.loop.Loop;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
@@ -27,7 +28,7 @@ public final class EngineLoop implements Loop {
     private EngineCommitter committer;
     private final SyncPolicy policy;
     private final LongSupplier durableLogIndex;
-    private final Consumer<SnapshotMeta> onSync;
+    private final Consumer<RaftEvent> onSync;
     private final Wakeup apply;
     private final Mailbox<Runnable> tasks;
     private final EngineMeter meter;
@@ -62,7 +63,7 @@ public final class EngineLoop implements Loop {
             EngineMeter meter,
             SyncPolicy policy,
             LongSupplier durableLogIndex,
-            Consumer<SnapshotMeta> onSync,
+            Consumer<RaftEvent> onSync,
             Wakeup apply,
             Wakeup wakeup) {
         this.committer = committer;
@@ -174,7 +175,7 @@ public final class EngineLoop implements Loop {
         long index = committer.sync();
         if (index > synced.index()) {
             synced = new Synced(index, synced.atNs());
-            onSync.accept(place(index));
+            onSync.accept(new RaftEvent.Synced(place(index), sizes.inUseBytes()));
         }
     }
 
