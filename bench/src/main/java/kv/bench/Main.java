@@ -11,8 +11,11 @@ import kv.bench.lease.LeaseCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.micro.IndexCommand;
 import kv.bench.micro.MicroCommand;
+import kv.bench.pods.GrowthCommand;
+import kv.bench.pods.PodsCommand;
+import kv.bench.pods.SendCommand;
+import kv.bench.pods.SoakCommand;
 import kv.bench.production.ProductionCommand;
-import kv.bench.production.SoakCommand;
 import kv.bench.secure.SecureCommand;
 import kv.bench.watch.WatchCommand;
 import picocli.CommandLine;
@@ -24,7 +27,8 @@ import picocli.CommandLine.Command;
         description = "Measures kvd and etcd with the same client.",
         mixinStandardHelpOptions = true,
         subcommands = {
-            ProductionCommand.class, SoakCommand.class, KubeCommand.class, ReportCommand.class,
+            PodsCommand.class, SendCommand.class, GrowthCommand.class, SoakCommand.class,
+            ProductionCommand.class, KubeCommand.class, ReportCommand.class,
             LoadCommand.class, LeaseCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, MicroCommand.class, BackupCommand.class,
             IndexCommand.class})
@@ -34,11 +38,11 @@ public final class Main {
     }
 
     /// Runs a command and exits with its exit code. Options without a command are those of
-    /// `production`.
+    /// `pods`.
     public static void main(String... args) {
         List<String> words = new ArrayList<>(List.of(args));
         if (args.length > 0 && args[0].matches("--(?!help|version).*")) {
-            words.addFirst("production");
+            words.addFirst("pods");
         }
         // The servers of a run must not outlive it, if it is ended by a signal.
         Runtime.getRuntime().addShutdownHook(new Thread(

@@ -1,6 +1,6 @@
 /// Benchmarks for servers and for single components.
 ///
-/// [kv.bench.Main] is the program, and each command has a package. [kv.bench.production] is the
+/// [kv.bench.Main] is the program, and each command has a package. [kv.bench.pods] is the
 /// main comparison of two servers, which [kv.bench.contest] runs in turn. [kv.bench.load],
 /// [kv.bench.lease] and [kv.bench.watch] measure a running server, and [kv.bench.micro] has the JMH
 /// benchmarks. The program runs on the class path, because JMH generates code in these packages.

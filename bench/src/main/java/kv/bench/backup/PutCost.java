@@ -45,7 +45,8 @@ final class PutCost implements AutoCloseable {
             return new PutCost(List.of(member),
                     Clients.connect(member.endpoint(), BackupTrial.CONNECTIONS));
         }
-        ServerCluster cluster = ServerCluster.launch(kvd, directory, setup).healthy();
+        ServerCluster cluster =
+                ServerCluster.launch(kvd, directory, ServerCluster.MEMBERS, setup).healthy();
         return new PutCost(cluster.members(),
                 Clients.connect(cluster.endpoints(), BackupTrial.CONNECTIONS, tls.get().client()));
     }

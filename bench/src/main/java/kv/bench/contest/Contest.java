@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -54,6 +55,9 @@ public final class Contest {
     @Option(names = "--chart", description = "Draws the ratios and their targets into an SVG file.")
     private Path chart;
 
+    private Results known;
+    private Path own;
+
     /// The defaults of a command whose data belongs on a disk.
     public static class OnDisk implements IDefaultValueProvider {
 
@@ -61,6 +65,16 @@ public final class Contest {
         public String defaultValue(ArgSpec argument) {
             return argument instanceof OptionSpec option
                     && option.longestName().equals("--directory") ? "/var/tmp" : null;
+        }
+    }
+
+    /// The defaults of a long command, which runs each server once.
+    public static final class OnceOnDisk extends OnDisk {
+
+        @Override
+        public String defaultValue(ArgSpec argument) {
+            return argument instanceof OptionSpec option && option.longestName().equals("--rounds")
+                    ? "0" : super.defaultValue(argument);
         }
     }
 
@@ -103,13 +117,25 @@ public final class Contest {
     /// @return the exit code of the program
     public int run(PrintWriter out, PrintWriter err, List<Trial> trials)
             throws IOException, InterruptedException {
-        Results all = file != null && Files.exists(file) ? Results.read(file) : new Results();
+        int code = compare(out, err, trials);
+        if (code == 0) {
+            Files.delete(directory());
+        }
+        return code;
+    }
+
+    /// Runs trials whose servers outlive their turns. The caller deletes the [#directory()].
+    ///
+    /// @return the exit code of the program
+    public int compare(PrintWriter out, PrintWriter err, List<Trial> trials)
+            throws IOException, InterruptedException {
+        Results all = known();
         Results now = new Results();
-        Path own = Files.createTempDirectory(directory, "kvd-bench");
+        Path files = directory();
         int failures = 0;
         for (Trial trial : trials) {
             for (char server : order().toCharArray()) {
-                Turn turn = new Turn(server == 'k' ? kvd : peer, own.resolve("trial" + failures),
+                Turn turn = new Turn(server == 'k' ? kvd : peer, files.resolve("trial" + failures),
                         server == 'k' ? now.kvd() : now.peer(), line -> {
                             out.println(line);
                             out.flush();
@@ -124,11 +150,35 @@ public final class Contest {
         out.println();
         all.show(out, chart);
         if (failures > 0) {
-            err.println("bench: failed turns: " + failures + "; their files are in " + own);
+            err.println("bench: failed turns: " + failures + "; their files are in " + files);
             return 1;
         }
-        Files.delete(own);
         return 0;
+    }
+
+    /// The directory for all files of this run.
+    public Path directory() throws IOException {
+        if (own == null) {
+            own = Files.createTempDirectory(directory, "kvd-bench");
+        }
+        return own;
+    }
+
+    /// Whether the peer takes turns too.
+    public boolean hasPeer() {
+        return !alone;
+    }
+
+    /// The peer's median, from the turns so far or else from the file of results.
+    public OptionalDouble ofPeer(Measure measure) throws IOException {
+        return known().peer().median(measure);
+    }
+
+    private Results known() throws IOException {
+        if (known == null) {
+            known = file != null && Files.exists(file) ? Results.read(file) : new Results();
+        }
+        return known;
     }
 
     private static boolean succeeds(Trial trial, Turn turn, PrintWriter err)

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Three members of one program on this machine. Used by one thread.
+/// The members of one program on this machine. Used by one thread.
 public final class ServerCluster implements AutoCloseable {
 
-    private static final int MEMBERS = 3;
+    /// The usual number of members.
+    public static final int MEMBERS = 3;
+
     private static final long POLL_MS = 5;
 
     private final List<ServerProcess> members = new ArrayList<>();
@@ -23,16 +25,16 @@ public final class ServerCluster implements AutoCloseable {
     /// Starts all members and waits until each is healthy.
     public static ServerCluster start(String binary, Path directory)
             throws IOException, InterruptedException {
-        return launch(binary, directory, member -> { }).healthy();
+        return launch(binary, directory, MEMBERS, member -> { }).healthy();
     }
 
     /// Starts all members without waiting.
     ///
     /// @param setup gives each member its flags
-    public static ServerCluster launch(String binary, Path directory, Consumer<ServerProcess> setup)
-            throws IOException {
+    public static ServerCluster launch(String binary, Path directory, int count,
+            Consumer<ServerProcess> setup) throws IOException {
         ServerCluster cluster = new ServerCluster();
-        for (int i = 0; i < MEMBERS; i++) {
+        for (int i = 0; i < count; i++) {
             String name = "m" + i;
             cluster.members.add(new ServerProcess(
                     binary, Files.createDirectories(directory.resolve(name)), name));
@@ -65,7 +67,7 @@ public final class ServerCluster implements AutoCloseable {
     /// Waits for some time. Fails if a member has exited.
     public void pause(Duration time) throws InterruptedException {
         for (ServerProcess member : members) {
-            member.pause(time.toMillis() / MEMBERS);
+            member.pause(time.toMillis() / members.size());
         }
     }
 
@@ -73,6 +75,30 @@ public final class ServerCluster implements AutoCloseable {
     public double largestMegabytes() {
         return members.stream().mapToDouble(member -> member.costs().rssMegabytes()).max()
                 .orElseThrow();
+    }
+
+    /// Disk usage of the largest member.
+    public double largestDiskMegabytes() throws IOException, InterruptedException {
+        double largest = 0;
+        for (ServerProcess member : members) {
+            largest = Math.max(largest, member.diskMegabytes());
+        }
+        return largest;
+    }
+
+    /// Keeps all members from running, with SIGSTOP.
+    public void suspend() throws IOException, InterruptedException {
+        for (ServerProcess member : members) {
+            member.signal("STOP");
+        }
+    }
+
+    /// Lets suspended members run again, and waits until each is healthy.
+    public void resume() throws IOException, InterruptedException {
+        for (ServerProcess member : members) {
+            member.signal("CONT");
+        }
+        healthy();
     }
 
     private String initialCluster() {

@@ -28,6 +28,7 @@ public final class ServerProcess implements AutoCloseable {
     private static final long POLL_SHARE = 50;
     private static final long DEADLINE_S = 600;
     private static final long QUOTA_BYTES = 64L << 30;
+    private static final String JOIN = "--initial-cluster-state=existing";
     private static final Pattern SAFEPOINT_NS = Pattern.compile("Total: (\\d+) ns");
 
     private final String binary;
@@ -162,6 +163,26 @@ public final class ServerProcess implements AutoCloseable {
     public void kill() throws InterruptedException {
         process.destroyForcibly();
         process.waitFor(DEADLINE_S, TimeUnit.SECONDS);
+    }
+
+    /// Sends a signal such as `STOP`, unless the server has ended.
+    void signal(String signal) throws IOException, InterruptedException {
+        String command = "kill -" + signal + " " + process.pid();
+        if (process.isAlive() && new ProcessBuilder("sh", "-c", command).start().waitFor() != 0) {
+            throw new IOException(command + " has failed");
+        }
+    }
+
+    /// Deletes the data of a server that has ended. Its next start joins the cluster.
+    public void forget() throws IOException {
+        Contest.wipe(directory.resolve("data"));
+        if (!flags.contains(JOIN)) {
+            flags.add(JOIN);
+        }
+    }
+
+    public String peerUrl() {
+        return peer;
     }
 
     /// CPU time and memory of the process.

@@ -37,13 +37,13 @@ public final class DirectStore implements ObjectStore {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int COMPACT_EVERY_S = 30;
     private static final int EVENTS_PER_LEASE = 1000;
+    private static final int EVENT_TTL_S = 3600;
     private static final int LEASE_REUSE_S = 60;
 
     private final String prefix =
             "/bench/" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()) + "/";
     private final Clients clients;
     private final int members;
-    private final long eventTtlS;
     private final AtomicIntegerArray calls = new AtomicIntegerArray(Kind.values().length);
     private final Map<Kind, DirectWatch> watches = new EnumMap<>(Kind.class);
     private CompletableFuture<Long> lease;
@@ -52,12 +52,9 @@ public final class DirectStore implements ObjectStore {
     private volatile long compactAt;
 
     /// Connects to all endpoints.
-    ///
-    /// @param eventTtl how long events are kept; kube-apiserver's default is an hour
-    public DirectStore(List<String> endpoints, ClientTls tls, Duration eventTtl) {
+    public DirectStore(List<String> endpoints, ClientTls tls) {
         this.members = endpoints.size();
         this.clients = Clients.connect(endpoints, members * Kind.values().length, tls);
-        this.eventTtlS = eventTtl.toSeconds();
     }
 
     private Caller caller(Kind kind) {
@@ -122,7 +119,7 @@ public final class DirectStore implements ObjectStore {
         if (leaseUses >= EVENTS_PER_LEASE || lease.isCompletedExceptionally()) {
             leaseUses = 0;
             lease = caller(Kind.EVENTS).start(LeaseService.class, LeaseService::leaseGrant,
-                    LeaseGrantRequest.newBuilder().setTTL(eventTtlS + LEASE_REUSE_S).build())
+                    LeaseGrantRequest.newBuilder().setTTL(EVENT_TTL_S + LEASE_REUSE_S).build())
                     .future().thenApply(LeaseGrantResponse::getID);
         }
         leaseUses++;

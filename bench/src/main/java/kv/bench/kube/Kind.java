@@ -9,7 +9,7 @@ public enum Kind {
     /// Each is written once, and expires with a lease of the server.
     EVENTS(0);
 
-    /// Number of objects that are written in turn, at the usual size of the load.
+    /// Number of objects that are written in turn.
     final int objects;
 
     Kind(int objects) {

@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kv.bench.load.LoadResult;
 
-/// Writes 100 leases, 40 larger objects and 20 events a second, or a multiple of that, on threads
-/// of its own. It watches all three kinds, and lists the first two every ten seconds. Used by one
-/// thread.
+/// Writes 100 leases, 40 larger objects and 20 events a second, on threads of its own. It watches
+/// all three kinds, and lists the first two every ten seconds. Used by one thread.
 public final class KubeLoad implements AutoCloseable {
 
     private static final int WRITES_PER_SECOND = 160;
@@ -27,8 +26,7 @@ public final class KubeLoad implements AutoCloseable {
     private final ObjectStore store;
     private final Map<Kind, Resource> resources = new EnumMap<>(Kind.class);
     private final Tally tally = new Tally();
-    private final int inFlight;
-    private final Semaphore free;
+    private final Semaphore free = new Semaphore(MOST_IN_FLIGHT);
     private final CompletableFuture<Void> driver;
     /// Goes on after the last write, so that a watch that has just ended is continued.
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -43,37 +41,30 @@ public final class KubeLoad implements AutoCloseable {
     }
 
     /// Starts the load. It closes the store at its end.
-    ///
-    /// @param scale multiplies the rate and the number of objects
-    /// @param clients number of writes in flight in a closed loop; 0 for the fixed rate
-    public KubeLoad(ObjectStore store, int scale, int clients) {
+    public KubeLoad(ObjectStore store) {
         this.store = store;
-        this.inFlight = clients > 0 ? clients : MOST_IN_FLIGHT;
-        this.free = new Semaphore(inFlight);
         try {
             for (Kind kind : Kind.values()) {
-                resources.put(kind, new Resource(store, kind, scale));
+                resources.put(kind, new Resource(store, kind));
             }
         } catch (RuntimeException failure) {
             store.close();
             throw failure;
         }
-        long everyNs = clients > 0 ? 0 : SECOND_NS / WRITES_PER_SECOND / scale;
         this.driver = CompletableFuture.runAsync(
-                () -> drive(everyNs), Thread.ofPlatform().name("load").daemon()::start);
+                this::drive, Thread.ofPlatform().name("load").daemon()::start);
         timer.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    private void drive(long everyNs) {
+    private void drive() {
         long startNs = System.nanoTime();
         for (long sent = 0; !ended; sent++) {
-            long scheduled = startNs + sent * everyNs;
+            long scheduled = startNs + sent * (SECOND_NS / WRITES_PER_SECOND);
             while (System.nanoTime() < scheduled) {
                 LockSupport.parkNanos(scheduled - System.nanoTime());
             }
             free.acquireUninterruptibly();
-            long dueNs = everyNs > 0 ? scheduled : System.nanoTime();
-            write(MIX.get((int) (sent % MIX.size())), dueNs);
+            write(MIX.get((int) (sent % MIX.size())), scheduled);
         }
     }
 
@@ -113,7 +104,7 @@ public final class KubeLoad implements AutoCloseable {
     public void verify() throws InterruptedException {
         ended = true;
         driver.join();
-        free.acquire(inFlight);
+        free.acquire(MOST_IN_FLIGHT);
         tally.next();
         try {
             for (Resource resource : resources.values()) {

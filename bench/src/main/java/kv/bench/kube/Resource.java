@@ -18,11 +18,11 @@ final class Resource {
     private final List<CompletableFuture<Long>> revisions;
     private long written;
 
-    Resource(ObjectStore store, Kind kind, int scale) {
+    Resource(ObjectStore store, Kind kind) {
         this.store = store;
         this.kind = kind;
         this.revisions = new ArrayList<>(
-                Collections.nCopies(kind.objects * scale, CompletableFuture.completedFuture(0L)));
+                Collections.nCopies(kind.objects, CompletableFuture.completedFuture(0L)));
         store.watch(kind, ledger::seen);
     }
 

@@ -5,7 +5,7 @@ import kv.bench.load.LoadResult;
 import org.HdrHistogram.Histogram;
 
 /// Counts the outcomes of writes in consecutive windows of time. Thread-safe.
-final class Tally {
+public final class Tally {
 
     private static final int DIGITS = 3;
 
@@ -16,14 +16,16 @@ final class Tally {
     private long failures;
     private RuntimeException failure;
 
-    synchronized void written(long dueNs) {
+    /// Counts an acknowledged write that was due at this time.
+    public synchronized void written(long dueNs) {
         long now = System.nanoTime();
         latencies.recordValue(now - dueNs);
         gapNs = Math.max(gapNs, now - lastNs);
         lastNs = now;
     }
 
-    synchronized void failed(Throwable thrown) {
+    /// Counts a failed call.
+    public synchronized void failed(Throwable thrown) {
         if (failures++ == 0) {
             Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
             failure = new IllegalStateException(cause.toString(), cause);
@@ -31,7 +33,7 @@ final class Tally {
     }
 
     /// Ends the current window, and starts the next.
-    synchronized KubeLoad.Window next() {
+    public synchronized KubeLoad.Window next() {
         long now = System.nanoTime();
         var window = new KubeLoad.Window(
                 new LoadResult((now - fromNs) / 1e9, failures, failure, latencies),

@@ -22,6 +22,14 @@ public record LoadResult(
         return answered() / seconds;
     }
 
+    /// This part and a later one together.
+    public LoadResult plus(LoadResult later) {
+        Histogram both = latencies.copy();
+        both.add(later.latencies);
+        return new LoadResult(seconds + later.seconds, failures + later.failures,
+                failure == null ? later.failure : failure, both);
+    }
+
     /// The latency at a percentile, in milliseconds.
     public double millisAt(double percent) {
         return latencies.getValueAtPercentile(percent) / 1e6;

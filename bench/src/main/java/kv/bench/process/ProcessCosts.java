@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// CPU time and memory of a process. Thread-safe.
+/// CPU time, memory and I/O of a process. Thread-safe.
 ///
 /// @param pid the id of a process on this machine
 public record ProcessCosts(long pid) {
@@ -58,12 +58,32 @@ public record ProcessCosts(long pid) {
         return megabytes("VmHWM:");
     }
 
+    /// Bytes that `read` and its relatives have returned, also from the page cache and from
+    /// sockets. Mapped files and `recv` do not count.
+    public long bytesRead() {
+        return number("io", "rchar:");
+    }
+
+    /// Bytes that were fetched from a disk, also for mapped files.
+    public long bytesFromDisk() {
+        return number("io", "read_bytes:");
+    }
+
+    /// Bytes of the pages that the process has changed in files on a disk.
+    public long bytesToDisk() {
+        return number("io", "write_bytes:");
+    }
+
     private double megabytes(String name) {
-        String line = read("status").lines()
+        return number("status", name) / 1024.0;
+    }
+
+    private long number(String file, String name) {
+        String line = read(file).lines()
                 .filter(one -> one.startsWith(name))
                 .findFirst()
                 .orElseThrow();
-        return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+        return Long.parseLong(line.replaceAll("\\D", ""));
     }
 
     private List<String> list(String folder) {

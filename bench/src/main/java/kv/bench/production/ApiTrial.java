@@ -43,7 +43,7 @@ final class ApiTrial {
                 ApiServer server = new ApiServer(
                         binary, site.newDirectory(), site.certificates(), cluster.endpoints())) {
             server.awaitReady();
-            try (KubeLoad load = new KubeLoad(new ApiStore(server), 1, 0)) {
+            try (KubeLoad load = new KubeLoad(new ApiStore(server))) {
                 site.attempt(List.of(() -> early(site, cluster, load),
                         () -> late(site, cluster, load), () -> roll(site, cluster, load),
                         load::verify));

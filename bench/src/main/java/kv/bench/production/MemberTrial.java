@@ -7,22 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import kv.bench.contest.Measure;
 import kv.bench.contest.ServerProcess;
-import kv.bench.frames.FrameSocket;
 import kv.bench.large.BulkLoad;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
 import kv.bench.secure.Handshakes;
-import kv.bench.secure.Lists;
 import kv.bench.watch.IdleWatches;
 import picocli.CommandLine.Option;
 
 /// Measures a single member with TLS: large responses, large requests and connections.
 final class MemberTrial {
 
-    static final List<Group> GROUPS =
-            List.of(Group.GAP, Group.RANGE, Group.VALUES, Group.CONNECTIONS);
+    static final List<Group> GROUPS = List.of(Group.GAP, Group.VALUES, Group.CONNECTIONS);
 
     private static final int KEY_BYTES = 64;
     private static final int VALUE_BYTES = 8 << 10;
@@ -36,14 +33,6 @@ final class MemberTrial {
     @Option(names = "--gap", description = "Seconds of the watch beside large ranges.",
             defaultValue = "5")
     private int gapS;
-
-    @Option(names = "--values", description = "Values of 8 KB in the range.",
-            defaultValue = "20000")
-    private int values;
-
-    @Option(names = "--ranges", description = "Measured ranges over them, after one other.",
-            defaultValue = "5")
-    private int ranges;
 
     @Option(names = "--megabytes", description = "Puts of 1 MB.", defaultValue = "300")
     private int megabytes;
@@ -61,7 +50,6 @@ final class MemberTrial {
             member.start();
             Map<Group, Site.Step> steps = Map.of(
                     Group.GAP, () -> gap(site, member),
-                    Group.RANGE, () -> range(site, member),
                     Group.VALUES, () -> largePuts(site, member),
                     Group.CONNECTIONS, () -> connections(site, member));
             site.attempt(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
@@ -77,32 +65,11 @@ final class MemberTrial {
     }
 
     private void gap(Site site, ServerProcess member) {
-        KeySpace space = load(site, member, Math.min(values, GAP_VALUES));
+        KeySpace space = load(site, member, GAP_VALUES);
         try (Clients reader = site.connect(List.of(member.endpoint()), 1);
                 Clients writer = site.connect(List.of(member.endpoint()), 1)) {
             site.read(Measure.EVENT_GAP, new EventGap(reader, space)
                     .longestMillis(site, writer, Duration.ofSeconds(gapS)));
-        }
-    }
-
-    private void range(Site site, ServerProcess member) throws IOException {
-        load(site, member, values);
-        try (FrameSocket socket =
-                FrameSocket.connect(member.endpoint(), site.certificates().newContext())) {
-            list(socket, 0);
-            double cpu = member.costs().cpuSeconds();
-            long from = System.nanoTime();
-            for (int i = 1; i <= ranges; i++) {
-                list(socket, i);
-            }
-            site.read(Measure.LARGE_RANGE_TIME, (System.nanoTime() - from) / 1e6 / ranges);
-            site.read(Measure.LARGE_RANGE_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / ranges);
-        }
-    }
-
-    private void list(FrameSocket socket, int number) throws IOException {
-        if (Lists.read(socket, 2 * number + 1) < (long) values * VALUE_BYTES) {
-            throw new IllegalStateException("the range has not returned all values");
         }
     }
 

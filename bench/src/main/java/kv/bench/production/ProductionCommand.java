@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
 /// The command `bench production`, which compares servers with TLS and data on a disk.
 @Command(
         name = "production",
-        description = "The default. Compares kvd with a peer as they run in production: three"
-                + " members, client and peer TLS, a disk, and the load of Kubernetes.",
+        description = "Compares kvd with a peer as they run in production: three"
+                + " members, client and peer TLS, a disk, and light loads.",
         mixinStandardHelpOptions = true,
         defaultValueProvider = Contest.OnDisk.class,
         sortOptions = false,

@@ -1,5 +1,7 @@
 package kv.bench.production;
 
+import static kv.bench.contest.ServerCluster.MEMBERS;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +55,7 @@ record Site(Contest.Turn turn, Certificates certificates) {
 
     /// Starts three members, without waiting for them. The interval is that of kubeadm.
     ServerCluster launch() throws IOException {
-        return ServerCluster.launch(turn.binary(), newDirectory(), member -> {
+        return ServerCluster.launch(turn.binary(), newDirectory(), MEMBERS, member -> {
             member.secure(certificates);
             member.addFlags("--watch-progress-notify-interval", "5s");
         });
@@ -74,31 +76,16 @@ record Site(Contest.Turn turn, Certificates certificates) {
         return Clients.connect(endpoints, connections, certificates.client());
     }
 
-    DirectStore direct(ServerCluster cluster, Duration eventTtl) {
-        return new DirectStore(cluster.endpoints(), certificates.client(), eventTtl);
+    DirectStore direct(ServerCluster cluster) {
+        return new DirectStore(cluster.endpoints(), certificates.client());
     }
 
     /// Measures a running load from now on.
     Spent observe(ServerCluster cluster, KubeLoad load, Duration time) throws InterruptedException {
-        Spent spent = measure(cluster, load, time);
-        accept(spent.load());
-        return spent;
-    }
-
-    /// Measures a running load of which a server may refuse any part.
-    Spent observeOverload(ServerCluster cluster, KubeLoad load, Duration time)
-            throws InterruptedException {
-        Spent spent = measure(cluster, load, time);
-        report(spent.load());
-        return spent;
-    }
-
-    private Spent measure(ServerCluster cluster, KubeLoad load, Duration time)
-            throws InterruptedException {
         report(load.window().writes());
         double cpu = cluster.cpuSeconds();
         cluster.pause(time);
-        return new Spent(load.window().writes(), cluster.cpuSeconds() - cpu);
+        return new Spent(accept(load.window().writes()), cluster.cpuSeconds() - cpu);
     }
 
     /// Prints the failed requests of a load, and fails if they spoil its figures.

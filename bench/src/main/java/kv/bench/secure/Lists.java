@@ -48,7 +48,7 @@ public final class Lists {
     ///
     /// @param id the id of a new stream
     /// @return the bytes of the response; few if the server has refused the request
-    public static long read(FrameSocket socket, int id) throws IOException {
+    private static long read(FrameSocket socket, int id) throws IOException {
         long[] bytes = new long[1];
         boolean[] ended = new boolean[1];
         socket.open(id, "/etcdserverpb.KV/Range");

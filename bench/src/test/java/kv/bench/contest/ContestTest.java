@@ -25,9 +25,9 @@ class ContestTest {
     @Test
     void turnsArePairedAndJudgedInTheDirectionOfTheirRow() throws Exception {
         assertEquals(0, run(reads(Measure.IDLE_CPU, 10, 5, 14, 20),
-                reads(Measure.HIGHEST_RATE, 10, 20, 20, 10)));
+                reads(Measure.PODS_HIGHEST_RATE, 10, 20, 20, 10)));
         assertEquals("15 ms 9.50 ms 0.63 0.50-0.70 1 met", row(Measure.IDLE_CPU));
-        assertEquals("10 20 2.00 2.00-2.00 2.5 missed", row(Measure.HIGHEST_RATE));
+        assertEquals("10 20 2.00 2.00-2.00 3 missed", row(Measure.PODS_HIGHEST_RATE));
     }
 
     @Test

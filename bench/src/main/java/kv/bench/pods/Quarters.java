@@ -1,4 +1,4 @@
-package kv.bench.production;
+package kv.bench.pods;
 
 import java.util.Locale;
 

@@ -1,0 +1,55 @@
+package kv.bench.pods;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+
+/// Creates objects as fast as a cluster allows. Used by one thread.
+///
+/// @param progress receives a line for the user from time to time
+record Filling(Connections connections, Inventory kind, Consumer<String> progress) {
+
+    private static final int IN_FLIGHT = 64;
+    private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(15);
+
+    void create(List<Integer> numbers, int perTransaction) throws InterruptedException {
+        List<List<Integer>> batches =
+                numbers.stream().gather(Gatherers.windowFixed(perTransaction)).toList();
+        ArrayDeque<CompletableFuture<TxnResponse>> replies = new ArrayDeque<>();
+        long reportedNs = System.nanoTime();
+        for (int done = 0; done < batches.size(); done++) {
+            while (replies.size() < Math.min(IN_FLIGHT, batches.size() - done)) {
+                int next = done + replies.size();
+                replies.add(
+                        Connections.call(connections.pick(next), Rpc.TXN, puts(batches.get(next))));
+            }
+            long revision = await(replies.remove(), batches.get(done)).getHeader().getRevision();
+            batches.get(done).forEach(number -> kind.written(number, revision));
+            if (System.nanoTime() - reportedNs > PROGRESS_NS) {
+                reportedNs = System.nanoTime();
+                progress.accept("  filling: " + done * perTransaction + " of " + numbers.size());
+            }
+        }
+    }
+
+    private TxnRequest puts(List<Integer> batch) {
+        return TxnRequest.newBuilder().addAllSuccess(batch.stream().map(kind::put).toList())
+                .build();
+    }
+
+    private TxnResponse await(CompletableFuture<TxnResponse> reply, List<Integer> batch)
+            throws InterruptedException {
+        try {
+            return reply.join();
+        } catch (CompletionException failure) {
+            batch.forEach(kind::failed);
+            return connections.ask(Rpc.TXN, puts(batch));
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package kv.bench.pods;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+
+/// The objects of one kind: their keys and values, and the revision that each must have in the
+/// cluster. Thread-safe.
+final class Inventory {
+
+    static final int POD_BYTES = 15_000;
+
+    private static final int NODES = 5000;
+    private static final int LEASE_BYTES = 500;
+    private static final int RANDOM_PART = 5;
+    private static final int DIGITS = 8;
+    /// Scatters the keys, so that their order is not the order in which they were written.
+    private static final int SCATTER = 0x9e3779b1;
+    private static final String TEXT = "{\"f:containers\":{\"f:env\":{},\"f:image\":{},"
+            + "\"f:resources\":{\"f:limits\":{\"f:cpu\":{},\"f:memory\":{}}}}},";
+
+    private final String folder;
+    private final int valueBytes;
+    private final ByteString text;
+    private final long[] revisions;
+    private final BitSet busy = new BitSet();
+    /// Objects with a write that has failed, and may have happened nevertheless.
+    private final BitSet doubtful = new BitSet();
+    private final SplittableRandom random = new SplittableRandom();
+    private String loss;
+
+    private Inventory(String folder, int count, int valueBytes) {
+        this.folder = folder;
+        this.valueBytes = valueBytes;
+        this.text = ByteString.copyFromUtf8(TEXT.repeat(valueBytes / TEXT.length() + 1))
+                .substring(0, valueBytes - valueBytes / RANDOM_PART);
+        this.revisions = new long[count];
+    }
+
+    static Inventory pods(int count) {
+        if (count < Writers.COUNT) {
+            throw new IllegalArgumentException("at least " + Writers.COUNT + " pods are needed");
+        }
+        return new Inventory("/bench/pods", count, POD_BYTES);
+    }
+
+    static Inventory leases() {
+        return new Inventory("/bench/leases", NODES, LEASE_BYTES);
+    }
+
+    ByteString key(int number) {
+        return ByteString.copyFromUtf8(folder + "/default/object-"
+                + HexFormat.of().toHexDigits(number * SCATTER) + "-"
+                + HexFormat.of().toHexDigits(number));
+    }
+
+    private static int number(Skim.Row row) {
+        return HexFormat.fromHexDigits(
+                row.key().substring(row.key().size() - DIGITS).toStringUtf8());
+    }
+
+    RangeRequest.Builder all() {
+        return RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(folder + "/"))
+                .setRangeEnd(ByteString.copyFromUtf8(folder + "0"));
+    }
+
+    /// A put of a new value, of which a fifth is random.
+    synchronized RequestOp put(int number) {
+        byte[] noise = new byte[valueBytes / RANDOM_PART];
+        random.nextBytes(noise);
+        return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key(number))
+                .setValue(UnsafeByteOperations.unsafeWrap(noise).concat(text))).build();
+    }
+
+    /// The transaction with which kube-apiserver updates an object.
+    synchronized TxnRequest update(int number) {
+        RequestOp put = put(number);
+        ByteString key = put.getRequestPut().getKey();
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(revisions[number]))
+                .addSuccess(put)
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key))).build();
+    }
+
+    /// Reserves a random object until its write has [#written(int, long)] or [#failed(int)].
+    synchronized int take() {
+        int number;
+        do {
+            number = random.nextInt(revisions.length);
+        } while (busy.get(number));
+        busy.set(number);
+        return number;
+    }
+
+    synchronized void written(int number, long revision) {
+        revisions[number] = revision;
+        busy.clear(number);
+    }
+
+    synchronized void failed(int number) {
+        doubtful.set(number);
+        busy.clear(number);
+    }
+
+    /// Notes the revision that the cluster has reported for an object; 0 if it has none.
+    synchronized void found(int number, long revision) {
+        long expected = revisions[number];
+        if (loss == null && (doubtful.get(number) ? revision < expected : revision != expected)) {
+            loss = key(number).toStringUtf8() + " has revision " + revision + ", but " + expected
+                    + " was acknowledged";
+        }
+        revisions[number] = revision;
+    }
+
+    /// Takes over what an earlier load has left, and returns the objects that are missing.
+    synchronized List<Integer> adopt(List<Skim.Row> rows) {
+        System.arraycopy(revisionsOf(rows), 0, revisions, 0, revisions.length);
+        return IntStream.range(0, revisions.length).filter(number -> revisions[number] == 0)
+                .boxed().toList();
+    }
+
+    /// Fails unless a list has the latest acknowledged write of each object.
+    synchronized void verify(List<Skim.Row> rows) {
+        long[] listed = revisionsOf(rows);
+        for (int number = 0; number < listed.length; number++) {
+            found(number, listed[number]);
+        }
+        verify();
+    }
+
+    /// Fails if the cluster has ever reported a wrong revision.
+    synchronized void verify() {
+        if (loss != null) {
+            throw new IllegalStateException(loss);
+        }
+    }
+
+    private long[] revisionsOf(List<Skim.Row> rows) {
+        long[] listed = new long[revisions.length];
+        for (Skim.Row row : rows) {
+            int number = number(row);
+            if (number < listed.length) { // an earlier load may have had more
+                listed[number] = row.revision();
+            }
+        }
+        return listed;
+    }
+}

@@ -1,0 +1,79 @@
+package kv.bench.pods;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import kv.bench.load.LoadResult;
+import kv.bench.process.ProcessCosts;
+
+/// Measures what the members and this process spend from now on. Immutable.
+final class Meter {
+
+    private static final ProcessCosts SELF = new ProcessCosts(ProcessHandle.current().pid());
+
+    private final List<ProcessCosts> members;
+    private final long fromNs = System.nanoTime();
+    private final double ownCpu = SELF.cpuSeconds();
+    private final double cpu;
+    private final double read;
+    private final double diskRead;
+    private final double written;
+
+    /// The costs of one write. CPU time is that of all members, and bytes are those of each.
+    ///
+    /// @param readKb what system calls have read, also from the page cache
+    /// @param ownMillis CPU time of the load generator
+    record Spent(LoadResult writes, double cpuMillis, double readKb, double diskReadKb,
+            double writtenKb, double ownMillis) {
+
+        double p99() {
+            return writes.millisAt(99);
+        }
+
+        @Override
+        public String toString() {
+            String costs = cpuMillis == 0 ? "" : String.format(Locale.ROOT,
+                    ", CPU %.3f ms, written %.1f KB, read %.1f KB, from disk %.1f KB",
+                    cpuMillis, writtenKb, readKb, diskReadKb);
+            return String.format(Locale.ROOT,
+                    "%,.0f writes/s, p50 %.1f ms, p99 %.1f ms%s; generator %.3f ms",
+                    writes.throughput(), writes.millisAt(50), p99(), costs, ownMillis)
+                    + (writes.failure() == null ? "" : "; " + writes.failures()
+                            + " failed, the first with: " + writes.failure().getMessage());
+        }
+    }
+
+    Meter(List<ProcessCosts> members) {
+        this.members = members;
+        this.cpu = sum(ProcessCosts::cpuSeconds);
+        this.read = sum(ProcessCosts::bytesRead);
+        this.diskRead = sum(ProcessCosts::bytesFromDisk);
+        this.written = sum(ProcessCosts::bytesToDisk);
+    }
+
+    private double sum(ToDoubleFunction<ProcessCosts> quantity) {
+        return members.stream().mapToDouble(quantity).sum();
+    }
+
+    double seconds() {
+        return (System.nanoTime() - fromNs) / 1e9;
+    }
+
+    double cpuSeconds() {
+        return sum(ProcessCosts::cpuSeconds) - cpu;
+    }
+
+    double ownSeconds() {
+        return SELF.cpuSeconds() - ownCpu;
+    }
+
+    /// Divides the costs until now among these writes.
+    Spent per(LoadResult writes) {
+        double millis = 1e3 / writes.answered();
+        double kilobytes = 1e-3 / writes.answered() / members.size();
+        return new Spent(writes, cpuSeconds() * millis,
+                (sum(ProcessCosts::bytesRead) - read) * kilobytes,
+                (sum(ProcessCosts::bytesFromDisk) - diskRead) * kilobytes,
+                (sum(ProcessCosts::bytesToDisk) - written) * kilobytes, ownSeconds() * millis);
+    }
+}

@@ -1,0 +1,151 @@
+package kv.bench.pods;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
+import kv.bench.contest.ServerCluster;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// The command `bench pods`, which compares servers as the store of a large Kubernetes cluster.
+@Command(
+        name = "pods",
+        description = "The default. Compares kvd with a peer as the store of 5,000 nodes and their"
+                + " pods: three members, client and peer TLS, and a disk.",
+        mixinStandardHelpOptions = true,
+        defaultValueProvider = Contest.OnDisk.class,
+        sortOptions = false,
+        showDefaultValues = true)
+public final class PodsCommand implements Callable<Integer> {
+
+    /// The part of its highest rate that the peer just holds.
+    private static final double HELD = 0.8;
+
+    @Option(names = "--only", split = ",", paramLabel = "GROUP",
+            description = "Groups of rows, separated by commas.",
+            defaultValue = "highest,list,fixed,restart,replace")
+    private Set<Group> groups;
+
+    @Option(names = "--pods", description = "Pods of 15 KB.", defaultValue = "150000")
+    private int pods;
+
+    @Option(names = "--rate", description = "Writes a second of the group fixed; restart and"
+            + " replace have half. 0 takes four fifths of the peer's highest rate.")
+    private int rate;
+
+    @Option(names = "--warmup", description = "Seconds at the highest rate after the filling.",
+            defaultValue = "30")
+    private int warmUpS;
+
+    @Option(names = "--highest", description = "Seconds of a turn at the highest rate.",
+            defaultValue = "60")
+    private int highestS;
+
+    @Option(names = "--fixed", description = "Seconds of a turn at the fixed rate.",
+            defaultValue = "30")
+    private int fixedS;
+
+    @Mixin
+    private Period period;
+
+    @Mixin
+    private Contest contest;
+
+    @Spec
+    private CommandSpec spec;
+
+    private final List<Rig> slowed = new ArrayList<>();
+
+    private enum Group { HIGHEST, LIST, FIXED, RESTART, REPLACE }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        boolean learnsRate = groups.contains(Group.HIGHEST) && contest.hasPeer();
+        if (!learnsRate && !EnumSet.of(Group.HIGHEST, Group.LIST).containsAll(groups)) {
+            rate = fixedRate();
+        }
+        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, period.seconds());
+        CommandLine command = spec.commandLine();
+        Path directory = contest.directory();
+        int code;
+        try (Stage stage = new Stage(directory, PodLoad.HIGHEST, warmUpS)) {
+            code = contest.compare(command.getOut(), command.getErr(), trials(stage, size));
+        }
+        if (code == 0) {
+            Contest.wipe(directory);
+        }
+        return code;
+    }
+
+    private List<Contest.Trial> trials(Stage stage, Rig.Size size) {
+        List<Contest.Trial> trials = new ArrayList<>();
+        if (groups.contains(Group.HIGHEST) || groups.contains(Group.LIST)) {
+            trials.add(turn -> highestAndList(turn, stage.enter(turn, size)));
+        }
+        if (groups.contains(Group.FIXED)) {
+            trials.add(turn -> fixed(turn, stage.enter(turn, size)));
+        }
+        if (groups.contains(Group.RESTART)) {
+            trials.add(turn -> turn.read(
+                    Measure.PODS_RESTART, recovery(stage.enter(turn, size)).seconds(false)));
+        }
+        if (groups.contains(Group.REPLACE)) {
+            trials.add(turn -> turn.read(
+                    Measure.PODS_REPLACE, recovery(stage.enter(turn, size)).seconds(true)));
+        }
+        return trials;
+    }
+
+    private void highestAndList(Contest.Turn turn, Rig rig)
+            throws IOException, InterruptedException {
+        if (groups.contains(Group.HIGHEST)) {
+            Meter.Spent spent = rig.measure(PodLoad.HIGHEST, highestS);
+            turn.read(Measure.PODS_HIGHEST_RATE, spent.writes().throughput());
+            turn.read(Measure.PODS_HIGHEST_CPU, spent.cpuMillis());
+            turn.read(Measure.PODS_HIGHEST_WRITTEN, spent.writtenKb());
+            turn.read(Measure.PODS_HIGHEST_RSS, rig.cluster().largestMegabytes());
+            turn.read(Measure.PODS_HIGHEST_DISK, rig.cluster().largestDiskMegabytes());
+        }
+        if (groups.contains(Group.LIST)) {
+            Meter meter = rig.meter();
+            rig.load().listPods();
+            turn.read(Measure.PODS_LIST_TIME, meter.seconds());
+            turn.read(Measure.PODS_LIST_CPU, meter.cpuSeconds());
+        }
+    }
+
+    private void fixed(Contest.Turn turn, Rig rig) throws IOException, InterruptedException {
+        if (!slowed.contains(rig)) {
+            slowed.add(rig);
+            rig.load().trimHistory(fixedRate());
+        }
+        Meter.Spent spent = rig.measure(fixedRate(), fixedS);
+        turn.read(Measure.PODS_FIXED_RATE, spent.writes().throughput());
+        turn.read(Measure.PODS_FIXED_CPU, spent.cpuMillis());
+        turn.read(Measure.PODS_FIXED_P99, spent.p99());
+        turn.read(Measure.PODS_FIXED_WRITTEN, spent.writtenKb());
+        turn.read(Measure.PODS_RSS, rig.cluster().largestMegabytes());
+        turn.read(Measure.PODS_DISK, rig.cluster().largestDiskMegabytes());
+    }
+
+    /// At the whole rate, the peer would have no CPU time left to catch up.
+    private Recovery recovery(Rig rig) throws IOException {
+        return new Recovery(rig, Math.ceilDiv(fixedRate(), 2));
+    }
+
+    private int fixedRate() throws IOException {
+        return rate != 0 ? rate : (int) Math.ceil(HELD * contest.ofPeer(Measure.PODS_HIGHEST_RATE)
+                .orElseThrow(() -> new IllegalArgumentException("the peer's highest rate is not"
+                        + " known: set --rate, or --results to a file that has it")));
+    }
+}

@@ -1,0 +1,88 @@
+package kv.bench.pods;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.MessageLite;
+import io.grpc.Drainable;
+import io.grpc.MethodDescriptor;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.MemberAddResponse;
+import kv.api.pb.etcdserverpb.MemberRemoveResponse;
+import kv.api.pb.etcdserverpb.TxnResponse;
+
+/// The gRPC methods of the load.
+final class Rpc {
+
+    static final MethodDescriptor<MessageLite, TxnResponse> TXN =
+            unary("KV/Txn", TxnResponse::parseFrom);
+    static final MethodDescriptor<MessageLite, Skim.Page> RANGE = unary("KV/Range", Skim::page);
+    static final MethodDescriptor<MessageLite, CompactionResponse> COMPACT =
+            unary("KV/Compact", CompactionResponse::parseFrom);
+    static final MethodDescriptor<MessageLite, MemberAddResponse> ADD =
+            unary("Cluster/MemberAdd", MemberAddResponse::parseFrom);
+    static final MethodDescriptor<MessageLite, MemberRemoveResponse> REMOVE =
+            unary("Cluster/MemberRemove", MemberRemoveResponse::parseFrom);
+    static final MethodDescriptor<MessageLite, Skim.Changes> WATCH =
+            unary("Watch/Watch", Skim::changes).toBuilder()
+                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING).build();
+
+    /// Small, because only what is beyond the buffer is skipped without a copy.
+    private static final int BUFFER_BYTES = 256;
+
+    private Rpc() {
+    }
+
+    private static <R> MethodDescriptor<MessageLite, R> unary(String name, Skim.Reader<R> reader) {
+        return MethodDescriptor.newBuilder(new Requests(), new Replies<>(reader))
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName("etcdserverpb." + name).build();
+    }
+
+    private record Requests() implements MethodDescriptor.Marshaller<MessageLite> {
+
+        @Override
+        public InputStream stream(MessageLite request) {
+            return new Encoded(request.toByteArray());
+        }
+
+        @Override
+        public MessageLite parse(InputStream stream) {
+            throw new UnsupportedOperationException("a client receives no request");
+        }
+    }
+
+    private record Replies<R>(Skim.Reader<R> reader) implements MethodDescriptor.Marshaller<R> {
+
+        @Override
+        public InputStream stream(R response) {
+            throw new UnsupportedOperationException("a client sends no response");
+        }
+
+        @Override
+        public R parse(InputStream stream) {
+            try {
+                return reader.read(CodedInputStream.newInstance(stream, BUFFER_BYTES));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /// Saves gRPC a buffer and a copy for each request.
+    private static final class Encoded extends ByteArrayInputStream implements Drainable {
+
+        Encoded(byte[] bytes) {
+            super(bytes);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            target.write(buf, pos, available());
+            return (int) skip(available());
+        }
+    }
+}

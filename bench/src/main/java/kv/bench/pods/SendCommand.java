@@ -1,0 +1,96 @@
+package kv.bench.pods;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import kv.bench.kube.RunningCluster;
+import kv.bench.load.LoadResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// The command `bench send`, which sends the load of `pods` to a running cluster.
+@Command(
+        name = "send",
+        description = "Sends the load of pods to a running cluster that nobody else writes to. It"
+                + " creates the objects that are missing in /bench/, and compacts the history.",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        showDefaultValues = true)
+public final class SendCommand implements Callable<Integer> {
+
+    @Mixin
+    private RunningCluster cluster;
+
+    @Option(names = "--pods", description = "Pods of 15 KB.", defaultValue = "150000")
+    private int pods;
+
+    @Option(names = "--rate", description = "Writes a second; 0 for the highest rate.")
+    private int rate;
+
+    @Option(names = "--duration", description = "Seconds of load; 0 only fills and lists.",
+            defaultValue = "60")
+    private int durationS;
+
+    @Option(names = "--every", description = "Seconds between two lines.", defaultValue = "10")
+    private int everyS;
+
+    @Option(names = "--lists", description = "Lists of all pods after the load.")
+    private int lists;
+
+    @Mixin
+    private Period period;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (everyS < 1) {
+            throw new IllegalArgumentException("--every must be at least 1");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        try (var connections = new Connections(cluster.endpoints(), cluster.tls())) {
+            PodLoad load = new PodLoad(connections, pods, period.seconds());
+            Meter filling = new Meter(cluster.costs());
+            load.fill(out::println);
+            out.println(line("filled", filling));
+            if (durationS > 0) {
+                write(load, out);
+            }
+            for (int i = 0; i < lists; i++) {
+                Meter listing = new Meter(cluster.costs());
+                load.listPods();
+                out.println(line("listed", listing));
+            }
+            load.verify(0);
+        }
+        out.println("nothing was lost, and no watcher was cancelled");
+        return 0;
+    }
+
+    private void write(PodLoad load, PrintWriter out) throws InterruptedException {
+        load.start(rate);
+        Meter whole = new Meter(cluster.costs());
+        LoadResult all = load.window();
+        for (int left = durationS; left > 0; left -= everyS) {
+            Meter meter = new Meter(cluster.costs());
+            load.run(Math.min(left, everyS));
+            LoadResult writes = load.window();
+            out.println(meter.per(writes));
+            all = all.plus(writes);
+        }
+        load.finish();
+        out.println("in all: " + whole.per(all));
+    }
+
+    private String line(String done, Meter meter) {
+        String cpu = cluster.costs().isEmpty() ? ""
+                : String.format(Locale.ROOT, ", CPU %.2f s", meter.cpuSeconds());
+        return String.format(Locale.ROOT, "%s in %.2f s%s; generator %.2f s",
+                done, meter.seconds(), cpu, meter.ownSeconds());
+    }
+}

@@ -1,0 +1,67 @@
+package kv.bench.pods;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import kv.bench.contest.Contest;
+import kv.bench.contest.Readings;
+
+/// Lets clusters take turns, so that each is filled only once. Those that wait are suspended: they
+/// take no CPU time, and cannot do their upkeep unmeasured. Used by one thread.
+final class Stage implements AutoCloseable {
+
+    private final Path directory;
+    private final int warmUpRate;
+    private final int warmUpS;
+    private final Map<Key, Rig> rigs = new HashMap<>();
+    private Rig running;
+
+    /// The readings tell the servers apart, because both may be the same program.
+    private record Key(Readings server, Rig.Size size) {
+    }
+
+    Stage(Path directory, int warmUpRate, int warmUpS) throws IOException {
+        this.directory = Files.createDirectories(directory);
+        this.warmUpRate = warmUpRate;
+        this.warmUpS = warmUpS;
+    }
+
+    /// Returns the filled and warm cluster of this server and size, as the only one that runs.
+    Rig enter(Contest.Turn turn, Rig.Size size) throws IOException, InterruptedException {
+        Key key = new Key(turn.readings(), size);
+        Rig rig = rigs.get(key);
+        if (running != null) {
+            running.load().abandon();
+            if (running != rig) {
+                running.cluster().suspend();
+            }
+        }
+        running = rig;
+        if (rig == null) {
+            running = prepare(turn, size);
+            rigs.put(key, running);
+        } else {
+            rig.cluster().resume();
+        }
+        return running;
+    }
+
+    private Rig prepare(Contest.Turn turn, Rig.Size size) throws IOException, InterruptedException {
+        Rig rig = Rig.start(turn, Files.createTempDirectory(directory, "servers"), size);
+        try {
+            rig.fill();
+            rig.warmUp(warmUpRate, warmUpS);
+            return rig;
+        } catch (RuntimeException failure) {
+            rig.close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void close() {
+        rigs.values().forEach(Rig::close);
+    }
+}
