@@ -83,6 +83,8 @@ public final class Member {
                 Long.toHexString(state.clusterId()), config.timing().requestTimeoutMs());
         corruption = new CorruptionChecks(state.id(), state.store(), peers);
         integrity = newIntegrity(peers);
+        state.store().hashCompactionsWhile(
+                () -> needsHashes() || services.versions().othersNeedHashes());
         sampler = RevisionSampler.of(context.view(), loops.raft().state().contact(),
                 context.reads(),
                 new TimelineFile(world.files(), config.member().dataDirectory(), state.clusterId()),
@@ -116,7 +118,7 @@ public final class Member {
     }
 
     private Integrity newIntegrity(PeerHashes peers) {
-        var files = new FileVerification.Parts(() -> state.store().committer().engine(),
+        var files = new FileVerification.Parts(state.store()::view, config.member().dataDirectory(),
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
                 (step, again) -> context.pool().run(ReadLane.HASH, step, _ -> again.run()));
         return new Integrity(config.corruption(), state.store(), peers,
@@ -239,6 +241,11 @@ public final class Member {
         } else if (writing) {
             indexFile.save(state.store());
         }
+    }
+
+    /// Whether this member compares etcd's hashes of compactions when it leads.
+    public boolean needsHashes() {
+        return config.corruption().compactions();
     }
 
     /// The member's state, which the loops own.

@@ -23,6 +23,9 @@ public interface RunningMember extends AutoCloseable {
     /// The path of [#compactionHashes()] on the peer port.
     String HASHES_PATH = HeldHashes.PATH;
 
+    /// The path of [#digests()] on the peer port.
+    String DIGESTS_PATH = HeldHashes.DIGESTS_PATH;
+
     /// Starts the loops. They replay the log, take part in an election and publish this member.
     void start();
 
@@ -83,6 +86,12 @@ public interface RunningMember extends AutoCloseable {
 
     /// The page [#HASHES_PATH], with the hashes that the latest compactions have computed.
     String compactionHashes();
+
+    /// The page [#DIGESTS_PATH], with the digests of the latest compactions.
+    String digests();
+
+    /// See [Program#needsHashes()].
+    boolean needsHashes();
 
     /// Reads at most one key, without checking permissions, to test whether reads succeed.
     ///

@@ -269,6 +269,16 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
+    public String digests() {
+        return HeldHashes.digestsText(state.store().committer().hashes().digests());
+    }
+
+    @Override
+    public boolean needsHashes() {
+        return member.needsHashes();
+    }
+
+    @Override
     public String compactionHashes() {
         return HeldHashes.text(state.store().committer().hashes().newestFirst());
     }

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Members whose peers and clients use a transport that the server does not know.
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -125,14 +127,22 @@ class MemoryClusterTest {
         }
     }
 
-    @Test
-    void membersCompareTheirCompactionsAndVerifyTheirFiles() throws IOException {
+    /// The gate of one member decides whether the other has etcd's hash of a compaction.
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, -1"})
+    void membersCompareTheirCompactionsAndVerifyTheirFiles(boolean gate, long hashedAfter)
+            throws IOException {
         List.of("a", "b").forEach(name -> start(name, "memory://" + name,
                 "--initial-cluster=a=memory://a,b=memory://b", "--compact-hash-check-time=20ms",
-                "--verify-files-interval=1h", "--election-timeout=1000"));
-        await(members.getFirst(), "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
-        await(members.getFirst(), "/v3/kv/compaction", "{'revision':2}", "'revision'");
+                "--feature-gates=CompactHashCheck=" + (gate && name.equals("b")),
+                "--verify-files-interval=20ms", "--election-timeout=1000"));
+        TestServer first = members.getFirst();
+        members.forEach(TestServer::url);
+        await(first, "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+        await(first, "/v3/kv/compaction", "{'revision':2,'physical':true}", "'revision'");
         await(members.get(awaitLeader()), "/kvd/integrity", "", "'revision':2,'different':[]");
+        String hash = first.ask("/v3/maintenance/hashkv", "{'revision':2}");
+        assertTrue(hash.contains("'compact_revision':'" + hashedAfter + "'"), hash);
         while (TestServer.sum(members.getFirst().ask("/metrics", ""),
                 "kvd_files_verified_timestamp_seconds") == 0) {
             LockSupport.parkNanos(PAUSE_NS);

@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -64,11 +65,11 @@ class DamageWhileRunningTest {
         restored = Past.RESTORED.write(place, ENGINE);
     }
 
-    private void startAndDamage() throws IOException {
+    private void startAndDamage(String... flags) throws IOException {
         Path directory = Directories.copy(restored.directory(), temp.resolve("data"));
         peer = freeUrl();
-        server = new LocalServer(
-                LocalServer.flags(directory, ENGINE).flag("listen-peer-urls", peer));
+        server = new LocalServer(LocalServer.flags(directory, ENGINE)
+                .flag("listen-peer-urls", peer).arguments(List.of(flags)));
         table = RefusedStartTest.largest(directory, ".sst");
         Directories.flip(table, Files.size(table) / 2, 0);
     }
@@ -127,8 +128,14 @@ class DamageWhileRunningTest {
     }
 
     @Test
-    void aCompaction() throws IOException {
-        startAndDamage();
+    void theVerification() throws IOException {
+        startAndDamage("--verify-files-interval=1s");
+        assertTold();
+    }
+
+    @Test
+    void aCompactionThatComputesAHash() throws IOException {
+        startAndDamage("--feature-gates=CompactHashCheck=true");
         server.service(KvService.class).compact(ClientCall.unlimited(),
                 CompactionRequest.newBuilder().setRevision(restored.keys().size()).build(),
                 new AwaitedReply<>());

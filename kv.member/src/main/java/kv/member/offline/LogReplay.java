@@ -41,6 +41,7 @@ final class LogReplay {
     /// @param assumed see [kv.member.cluster.StandingRules#assume]
     LogReplay(MvccStore store, LearnerLimit learners, ApplyRules assumed) {
         this.store = store;
+        store.hashCompactionsWhile(() -> false);
         TableRows tables = store.view().tables();
         Cluster cluster = new Cluster(tables, learners);
         cluster.standingRules().assume(assumed);

@@ -1,5 +1,6 @@
 package kv.member.upkeep;
 
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -7,11 +8,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.api.spi.storage.StorageReads;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.store.engine.RowCheck;
+import kv.store.mvcc.ReadView;
 import kv.store.wal.SegmentCheck;
 import kv.store.wal.WalDirectory;
 
@@ -22,23 +23,30 @@ public final class FileVerification implements Loop {
 
     private static final Log LOG = Log.of(FileVerification.class);
     private static final int STEP_BYTES = 1 << 20;
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(125);
+    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+    /// A member that has just started needs its disk to catch up.
+    private static final long START_DELAY_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int STEPS_PER_SAVE = 60;
 
     private final long intervalNs;
     private final Parts parts;
+    private final VerificationFile position;
     private final AtomicBoolean reading = new AtomicBoolean();
     private long nextStepNs = Long.MAX_VALUE;
     private long nextPassNs;
-    private volatile Optional<Pass> pass = Optional.empty();
+    /// Only the steps use these two; `pass` is null before the first step of a pass.
+    private Pass pass;
+    private int steps;
+    private volatile boolean underWay;
     private volatile Optional<String> damage = Optional.empty();
     private volatile long finishedMs;
 
     /// What the verification needs from the member.
     ///
-    /// @param engine the current one; a snapshot may replace it
+    /// @param view returns the newest state
     /// @param reads runs its first argument on a thread that may block, and the second instead or
     ///     afterwards if that has to be repeated
-    public record Parts(Supplier<StorageReads> engine, WalDirectory log, Clock clock,
+    public record Parts(Supplier<ReadView> view, Path dataDirectory, WalDirectory log, Clock clock,
             BiConsumer<Runnable, Runnable> reads) {
     }
 
@@ -49,6 +57,7 @@ public final class FileVerification implements Loop {
     public FileVerification(long intervalNs, Parts parts, MetricRegistry metrics) {
         this.intervalNs = intervalNs;
         this.parts = parts;
+        position = new VerificationFile(parts.log().files(), parts.dataDirectory());
         metrics.gauge("kvd_files_verified_timestamp_seconds", "When the latest verification of the"
                 + " files has ended; 0 before the first.", Map.of(), () -> finishedMs / 1e3);
         metrics.gauge("kvd_log_damaged", "Whether the verification has found damage in the log.",
@@ -62,16 +71,19 @@ public final class FileVerification implements Loop {
 
     @Override
     public int doWork(long nowNs) {
-        boolean first = nextStepNs == Long.MAX_VALUE;
-        if (!first && nextStepNs - nowNs > 0) {
+        if (nextStepNs == Long.MAX_VALUE) {
+            nextStepNs = nowNs + Math.min(intervalNs, START_DELAY_NS);
+            nextPassNs = nextStepNs;
+        }
+        if (nextStepNs - nowNs > 0) {
             return 0;
         }
-        if (pass.isEmpty() && (first || nextPassNs - nowNs <= 0)) {
+        if (!underWay && nextPassNs - nowNs <= 0) {
             nextPassNs = nowNs + intervalNs;
-            pass = Optional.of(new Pass(new RowCheck(), new SegmentCheck(parts.log())));
+            underWay = true;
         }
-        nextStepNs = pass.isPresent() ? nowNs + PAUSE_NS : nextPassNs;
-        if (pass.isPresent() && reading.compareAndSet(false, true)) {
+        nextStepNs = underWay ? nowNs + PAUSE_NS : nextPassNs;
+        if (underWay && reading.compareAndSet(false, true)) {
             parts.reads().accept(this::step, () -> reading.set(false));
         }
         return 0;
@@ -83,15 +95,31 @@ public final class FileVerification implements Loop {
     }
 
     private void step() {
-        pass.filter(now -> !now.rows().step(parts.engine().get(), STEP_BYTES)
-                && !now.segments().step(STEP_BYTES)).ifPresent(this::finish);
+        if (underWay) {
+            advance(parts.view().get());
+        }
         reading.set(false);
     }
 
-    private void finish(Pass finished) {
-        damage = finished.segments().damage();
+    private void advance(ReadView view) {
+        if (pass == null) {
+            pass = new Pass(position.read().orElseGet(() -> new RowCheck(view.revision())),
+                    new SegmentCheck(parts.log()));
+            steps = 0;
+        }
+        if (!view.verify(pass.rows(), STEP_BYTES) && !pass.segments().step(STEP_BYTES)) {
+            finish();
+        } else if (++steps % STEPS_PER_SAVE == 0) {
+            position.write(pass.rows());
+        }
+    }
+
+    private void finish() {
+        position.delete();
+        damage = pass.segments().damage();
         finishedMs = parts.clock().unixMs();
-        pass = Optional.empty();
+        pass = null;
+        underWay = false;
         damage.ifPresentOrElse(
                 found -> LOG.warn("the log is damaged", "damage", found,
                         "next-step", "see Corruption checks in docs/maintenance.md"),

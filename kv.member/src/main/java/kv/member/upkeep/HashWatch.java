@@ -7,19 +7,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
 import kv.member.loop.Periodic;
+import kv.store.engine.Digest;
 import kv.store.engine.KvHash;
 
-/// While this member leads, compares the hashes that the members hold from their compactions, and
+/// While this member leads, compares the digests that the members hold from their compactions, and
 /// warns of a difference. It needs no flag, so it raises no alarm and makes nobody read data. The
 /// loop runs on one thread; the responses arrive on others.
+///
+/// Where members also hold etcd's hash of a compaction, that decides: it was computed from the rows
+/// themselves, and earlier releases of kvd have nothing else.
 public final class HashWatch {
 
     private static final Log LOG = Log.of(HashWatch.class);
@@ -28,8 +34,18 @@ public final class HashWatch {
     private final Supplier<CompletableFuture<List<Held>>> members;
     private volatile Result result = Result.NONE;
 
-    /// The hashes of one member; none if they are unknown.
-    public record Held(String member, List<KvHash> hashes) {
+    /// The hashes and digests of one member; none if they are unknown.
+    public record Held(String member, List<KvHash> hashes, List<Digest> digests) {
+    }
+
+    /// What has the same value at all healthy members.
+    ///
+    /// @param revision that of the compaction
+    /// @param previous the previous compact revision, on which only a hash depends
+    private record Subject(long revision, boolean digest, long previous) {
+
+        static final Comparator<Subject> NEWEST_FIRST = Comparator.comparingLong(Subject::revision)
+                .reversed().thenComparing(Subject::digest).thenComparingLong(Subject::previous);
     }
 
     /// What the latest comparison has found.
@@ -42,7 +58,7 @@ public final class HashWatch {
         static final Result NONE = new Result(0, List.of(), true);
     }
 
-    /// @param active whether this member leads and holds a hash
+    /// @param active whether this member leads and holds a digest or a hash
     /// @param members asks all members, including this one
     public HashWatch(BooleanSupplier active, Supplier<CompletableFuture<List<Held>>> members) {
         this.active = active;
@@ -87,8 +103,9 @@ public final class HashWatch {
         long compared = 0;
         long differing = 0;
         boolean majority = true;
-        for (KvHash at : newestFirst(all)) {
-            Collection<List<String>> groups = sameHashes(all, at);
+        for (var subject : holdersByValue(all).entrySet()) {
+            Subject at = subject.getKey();
+            Collection<List<String>> groups = subject.getValue().values();
             List<String> holders = groups.stream().flatMap(List::stream).toList();
             List<String> most = groups.stream().filter(same -> 2 * same.size() > holders.size())
                     .findAny().orElse(List.of());
@@ -105,17 +122,17 @@ public final class HashWatch {
                 majority);
     }
 
-    private static List<KvHash> newestFirst(List<Held> all) {
-        return all.stream().flatMap(held -> held.hashes().stream())
-                .sorted(Comparator.comparingLong(KvHash::revision).reversed()).toList();
-    }
-
-    /// Groups the members that hold a hash of the same compaction by that hash.
-    private static Collection<List<String>> sameHashes(List<Held> all, KvHash at) {
-        Map<Integer, List<String>> groups = new HashMap<>();
-        all.forEach(held -> held.hashes().stream().filter(hash -> hash.revision() == at.revision()
-                && hash.compactRevision() == at.compactRevision()).forEach(hash ->
-                groups.computeIfAbsent(hash.hash(), _ -> new ArrayList<>()).add(held.member())));
-        return groups.values();
+    private static Map<Subject, Map<Record, List<String>>> holdersByValue(List<Held> all) {
+        Map<Subject, Map<Record, List<String>>> subjects = new TreeMap<>(Subject.NEWEST_FIRST);
+        for (Held held : all) {
+            BiConsumer<Subject, Record> add = (subject, value) -> subjects
+                    .computeIfAbsent(subject, _ -> new HashMap<>())
+                    .computeIfAbsent(value, _ -> new ArrayList<>()).add(held.member());
+            held.hashes().forEach(hash ->
+                    add.accept(new Subject(hash.revision(), false, hash.compactRevision()), hash));
+            held.digests().forEach(digest ->
+                    add.accept(new Subject(digest.compactRevision(), true, 0), digest));
+        }
+        return subjects;
     }
 }

@@ -1,23 +1,24 @@
 package kv.member.upkeep;
 
 import com.google.gson.Gson;
-import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import kv.member.cluster.peer.Network;
+import kv.store.engine.Digest;
 import kv.store.engine.KvHash;
 import kv.transport.peer.client.PeerAnswer;
-import kv.transport.peer.client.PeerRequest;
 
-/// The hashes of its latest compactions, which a member serves on its peer port. etcd's
-/// `/members/hashkv` would read all data if the member does not hold the hash; this page never
-/// reads any. Stateless.
+/// The digests and hashes of its latest compactions, which a member serves on its peer port. etcd's
+/// `/members/hashkv` would read all data if the member does not hold the hash; these pages never
+/// read any. Stateless.
 public final class HeldHashes {
 
-    /// The path on the peer port.
+    /// The path of etcd's hashes, which are all that earlier releases of kvd compare.
     public static final String PATH = "/members/compaction-hashes";
+
+    /// The path of the digests.
+    public static final String DIGESTS_PATH = "/members/digests";
 
     private static final int OK = 200;
 
@@ -31,17 +32,27 @@ public final class HeldHashes {
                     hash.compactRevision()}).toArray(long[][]::new));
     }
 
-    /// Asks a member. The result is empty if it does not respond, or runs etcd or an earlier kvd.
-    public static CompletableFuture<List<KvHash>> ask(
-            Network network, List<String> peerUrls, long timeoutMs) {
-        return network.askAny(peerUrls.stream().map(URI::create).toList(),
-                        url -> new PeerRequest("GET", url, PATH, Map.of(), new byte[0], timeoutMs))
-                .thenApply(HeldHashes::parse).exceptionally(_ -> List.of());
+    /// The page for these digests: an array of value, compact revision and revision each.
+    public static String digestsText(List<Digest> digests) {
+        return new Gson().toJson(digests.stream().map(digest ->
+                new long[] {digest.value(), digest.compactRevision(), digest.revision()})
+                .toArray(long[][]::new));
     }
 
-    private static List<KvHash> parse(PeerAnswer answer) {
-        return answer.status() != OK ? List.of()
-                : Stream.of(new Gson().fromJson(answer.text(), long[][].class))
-                        .map(row -> new KvHash((int) row[0], row[1], row[2])).toList();
+    /// Asks a member. A page that it does not serve, or not in time, counts as empty.
+    ///
+    /// @param get requests a path from the member
+    static CompletableFuture<HashWatch.Held> ask(
+            String member, Function<String, CompletableFuture<PeerAnswer>> get) {
+        return parse(get.apply(PATH), row -> new KvHash((int) row[0], row[1], row[2])).thenCombine(
+                parse(get.apply(DIGESTS_PATH), row -> new Digest(row[0], row[1], row[2])),
+                (hashes, digests) -> new HashWatch.Held(member, hashes, digests));
+    }
+
+    private static <T> CompletableFuture<List<T>> parse(
+            CompletableFuture<PeerAnswer> page, Function<long[], T> row) {
+        return page.thenApply(answer -> answer.status() != OK ? List.<T>of()
+                : Stream.of(new Gson().fromJson(answer.text(), long[][].class)).map(row).toList())
+                .exceptionally(_ -> List.of());
     }
 }

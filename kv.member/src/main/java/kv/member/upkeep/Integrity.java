@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.CorruptionConfig;
 import kv.member.loop.Loop;
-import kv.store.engine.KvHash;
+import kv.store.engine.CompactionHashes;
 import kv.store.mvcc.MvccStore;
 
 /// The checks for damage that raise no alarm, and what they have found. Any thread.
@@ -30,10 +30,10 @@ public final class Integrity {
         this.store = store;
         this.peers = peers;
         hashes = new HashWatch(
-                () -> leads.getAsBoolean() && !own().isEmpty(), () -> peers.askHeld(own()));
+                () -> leads.getAsBoolean() && !holdsNone(), () -> peers.askHeld(own()));
         metrics.gauge("kvd_members_with_different_data", "At the leader: the number of"
-                + " members whose hash of a compaction differs from that of the others.", Map.of(),
-                () -> hashes.result().different().size());
+                + " members whose digest of a compaction differs from that of the others.",
+                Map.of(), () -> hashes.result().different().size());
         files = Optional.of(config.filesNs()).filter(ns -> ns > 0)
                 .map(ns -> new FileVerification(ns, verified, metrics));
         loops.add(hashes.loop(config.compactionsNs()));
@@ -49,13 +49,17 @@ public final class Integrity {
     /// result yet.
     public CompletableFuture<Boolean> differs() {
         Optional<String> self = peers.ownName();
-        return own().isEmpty() ? CompletableFuture.completedFuture(false)
+        return holdsNone() ? CompletableFuture.completedFuture(false)
                 : peers.askHeld(own()).thenApply(all ->
                         self.filter(HashWatch.compare(all).different()::contains).isPresent());
     }
 
-    private List<KvHash> own() {
-        return store.committer().hashes().newestFirst();
+    private boolean holdsNone() {
+        return own().digests().isEmpty() && own().newestFirst().isEmpty();
+    }
+
+    private CompactionHashes own() {
+        return store.committer().hashes();
     }
 
     /// The answer to `/kvd/integrity`.

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.Network;
 import kv.member.log.Log;
+import kv.store.engine.CompactionHashes;
 import kv.store.engine.KvHash;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerIdentity;
@@ -54,16 +55,22 @@ public final class PeerHashes {
         return all(asked);
     }
 
-    /// Collects the hashes that all members hold from their compactions.
+    /// Collects the digests and hashes that all members hold from their compactions.
     ///
     /// @param own those of this member
-    CompletableFuture<List<HashWatch.Held>> askHeld(List<KvHash> own) {
+    CompletableFuture<List<HashWatch.Held>> askHeld(CompactionHashes own) {
         return all(membership.get().members().stream()
                 .filter(member -> !member.peerUrls().isEmpty())
-                .map(member -> (member.id() == selfId ? CompletableFuture.completedFuture(own)
-                        : HeldHashes.ask(network, member.peerUrls(), timeoutMs))
-                        .thenApply(held -> new HashWatch.Held(name(member), held)))
+                .map(member -> member.id() == selfId
+                        ? CompletableFuture.completedFuture(
+                                new HashWatch.Held(name(member), own.newestFirst(), own.digests()))
+                        : HeldHashes.ask(name(member), path -> get(member, path)))
                 .toList());
+    }
+
+    private CompletableFuture<PeerAnswer> get(MemberRow member, String path) {
+        return network.askAny(member.peerUrls().stream().map(URI::create).toList(),
+                url -> PeerRequest.get(url, path, timeoutMs));
     }
 
     /// The name of this member in [#askHeld]; empty if it is no member.

@@ -14,7 +14,7 @@
 /// members' hashes ([MemberHash]). [PeerHashes] fetches those of other members, and
 /// [CorruptionMonitor] schedules the checks. [CorruptionChecks] connects them to a member.
 ///
-/// kvd adds two that raise no alarm: [HashWatch] always compares the hashes that members already
+/// kvd adds two that raise no alarm: [HashWatch] always compares the digests that members already
 /// hold ([HeldHashes]), and [FileVerification] reads the member's own files. [Integrity] creates
 /// both, and reports what they have found.
 ///

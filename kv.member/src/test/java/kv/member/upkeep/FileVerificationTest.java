@@ -9,15 +9,19 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.api.spi.storage.StorageReads;
-import kv.api.spi.storage.Table;
 import kv.member.loop.Clock;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
 import kv.store.file.DiskFiles;
+import kv.store.mvcc.Headers;
+import kv.store.mvcc.MvccOptions;
+import kv.store.mvcc.MvccStore;
+import kv.store.mvcc.WriteTxn;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
@@ -29,36 +33,15 @@ import org.junit.jupiter.api.io.TempDir;
 class FileVerificationTest {
 
     private static final long HOUR_NS = Duration.ofHours(1).toNanos();
-    private static final int ROWS = 20;
 
-    private final List<Integer> read = new ArrayList<>();
+    private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
+            MvccOptions.defaults(), Headers.REVISION_ONLY);
     private WalDirectory log;
     private FileVerification verification;
     private long nowNs;
 
     @TempDir
     Path temp;
-
-    /// Has rows of half a MiB in the table of keys.
-    private final class Rows implements StorageReads {
-
-        private final byte[] value = new byte[1 << 19];
-
-        @Override
-        public byte[] get(Table table, byte[] key) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-            for (int row = 0; table == Table.KEY && row < ROWS; row++) {
-                byte[] key = {(byte) row};
-                if (Arrays.compare(key, from) >= 0 && read.add(row) && !visitor.row(key, value)) {
-                    return;
-                }
-            }
-        }
-    }
 
     @BeforeEach
     void writeThreeSegments() {
@@ -70,30 +53,61 @@ class FileVerificationTest {
                 wal.sync();
             }
         }
-        verification = new FileVerification(HOUR_NS, new FileVerification.Parts(Rows::new, log,
-                Clock.SYSTEM, (step, _) -> step.run()), MetricRegistry.none());
+        start();
     }
 
-    /// Runs until the loop waits for its next pass, and returns how long this one took.
-    private Duration pass() {
+    private void start() {
+        verification = new FileVerification(HOUR_NS, new FileVerification.Parts(store::view, temp,
+                log, Clock.SYSTEM, (step, _) -> step.run()), MetricRegistry.none());
+        turn();
+    }
+
+    private void turn() {
+        verification.doWork(nowNs);
+        nowNs = verification.nextDeadlineNs();
+    }
+
+    private void putMebibyte() {
+        WriteTxn txn = store.begin(store.appliedIndex() + 1, 1);
+        txn.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"))
+                .setValue(ByteString.copyFrom(new byte[1 << 20])).build());
+        txn.end();
+        store.seal();
+        store.committer().finishBatches(store::appliedIndex);
+        store.publish();
+    }
+
+    /// Runs until the loop waits for its next pass, and returns how many seconds this one took.
+    private long pass() {
         long startNs = nowNs;
         long lastNs;
         do {
             lastNs = nowNs;
-            verification.doWork(nowNs);
-            nowNs = verification.nextDeadlineNs();
-        } while (nowNs < startNs + HOUR_NS);
-        return Duration.ofNanos(lastNs - startNs);
+            turn();
+        } while (nowNs - lastNs < HOUR_NS / 2);
+        return Duration.ofNanos(lastNs - startNs).toSeconds();
     }
 
     @Test
-    void eachPassReadsEveryRowOnceAndSlowly() {
-        assertTrue(pass().toMillis() > 1500, "13 MiB at 8 MiB/s");
-        assertEquals(ROWS, read.size());
-        assertEquals(ROWS, read.stream().distinct().count());
-        pass();
-        assertEquals(2 * ROWS, read.size());
+    void aPassReadsAMebibyteASecondAndContinuesAfterARestart() throws IOException {
+        Files.createDirectory(temp.resolve("member"));
+        long empty = pass();
+        IntStream.range(0, 32).forEach(_ -> putMebibyte());
+        assertEquals(empty + 64, pass(), "each row is read twice");
+        IntStream.range(0, 61).forEach(_ -> turn());
+        start();
+        assertEquals(empty + 4, pass());
+        assertEquals(empty + 64, pass());
         assertEquals(Optional.empty(), verification.damage());
+    }
+
+    @Test
+    void aPassLeavesOutWhatIsWrittenAfterItsBeginning() {
+        putMebibyte();
+        long whole = pass();
+        turn();
+        putMebibyte();
+        assertEquals(whole - 1, pass());
     }
 
     @Test

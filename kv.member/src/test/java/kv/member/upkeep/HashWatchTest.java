@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import kv.member.loop.Loop;
 import kv.member.upkeep.HashWatch.Held;
 import kv.member.upkeep.HashWatch.Result;
+import kv.store.engine.Digest;
 import kv.store.engine.KvHash;
 import org.junit.jupiter.api.Test;
 
@@ -17,9 +18,14 @@ class HashWatchTest {
     private static final KvHash GOOD_10 = new KvHash(1, 10, -1);
     private static final KvHash BAD_10 = new KvHash(2, 10, -1);
     private static final KvHash GOOD_20 = new KvHash(3, 20, 10);
+    private static final Digest DIGEST_20 = new Digest(5, 20, 25);
 
     private static Held held(String member, KvHash... hashes) {
-        return new Held(member, List.of(hashes));
+        return new Held(member, List.of(hashes), List.of());
+    }
+
+    private static Held held(String member, Digest digest, KvHash... hashes) {
+        return new Held(member, List.of(hashes), List.of(digest));
     }
 
     private static Result compare(Held... members) {
@@ -32,6 +38,22 @@ class HashWatchTest {
                 compare(held("a", BAD_10), held("b", GOOD_10), held("c", GOOD_10)));
         assertEquals(new Result(10, List.of("c"), true), compare(held("a", GOOD_20, GOOD_10),
                 held("b", GOOD_20, GOOD_10), held("c", BAD_10)));
+    }
+
+    @Test
+    void aDigestDiffersInItsValueOrItsRevision() {
+        for (Digest bad : List.of(new Digest(6, 20, 25), new Digest(5, 20, 24))) {
+            assertEquals(new Result(20, List.of("b"), true), compare(held("a", DIGEST_20, GOOD_10),
+                    held("b", bad, GOOD_10), held("c", DIGEST_20)));
+        }
+    }
+
+    @Test
+    void anEarlierReleaseIsComparedByHashesAndNeverWithADigest() {
+        assertEquals(Result.NONE, compare(held("a", DIGEST_20), held("old", new KvHash(1, 20, 0))));
+        assertEquals(new Result(20, List.of("a"), true), compare(
+                held("a", new Digest(6, 20, 25), new KvHash(4, 20, 10)),
+                held("b", DIGEST_20, GOOD_20), held("old", GOOD_20)));
     }
 
     @Test

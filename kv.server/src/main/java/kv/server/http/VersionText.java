@@ -16,13 +16,14 @@ public final class VersionText {
         return fields(Version.ETCD, member) + "}";
     }
 
-    /// The response on the peer port, with additional fields for kvd's own version, level and
-    /// room. They let kvd members recognise each other; etcd ignores them.
+    /// The response on the peer port, with additional fields for kvd's own version, level, room
+    /// and needs. They let kvd members recognise each other; etcd ignores them.
     public static String forPeers(RunningMember member) {
         Program.Room room = member.room();
         return fields(member.reportedVersion(), member)
                 + ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
+                + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
                 + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}";
     }

@@ -51,6 +51,16 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public String digests() {
+        return "[]";
+    }
+
+    @Override
+    public boolean needsHashes() {
+        return false;
+    }
+
+    @Override
     public String compactionHashes() {
         return "[]";
     }

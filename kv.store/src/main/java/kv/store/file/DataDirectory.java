@@ -22,6 +22,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/keys.index        the key index, saved while running and at a stop
 ///   <data-dir>/member/keys.index.tmp    the next such file, until it replaces that one
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
+///   <data-dir>/member/verification      how far the background verification has come
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
 ///   <data-dir>/member/restored.txt      the history and index from which it was restored
@@ -181,6 +182,11 @@ public final class DataDirectory implements AutoCloseable {
     public static List<Path> revisionTimes(Path directory) {
         Path member = directory.resolve("member");
         return List.of(member.resolve("revision.times"), member.resolve("revision.times.tmp"));
+    }
+
+    /// The file with the position of an unfinished verification.
+    public static Path verification(Path directory) {
+        return directory.resolve("member").resolve("verification");
     }
 
     /// The file with the limits that an operator has set for clients.

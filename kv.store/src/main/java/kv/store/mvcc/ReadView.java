@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
+import kv.store.engine.RowCheck;
 import kv.store.lease.Lessor;
 import kv.store.range.ExpectedRows;
 import kv.store.range.Interval;
@@ -247,6 +248,11 @@ public final class ReadView {
         return new ReadView(applied, new KeyReads(reads.index(), reads.revision(),
                 reads.compactRevision(), rows, reads.pins(), reads.responses()),
                 tables, users, lessor, newest);
+    }
+
+    /// Runs a [RowCheck#step] on this state. Reads from disk.
+    public boolean verify(RowCheck check, int bytes) {
+        return check.step(reads(), bytes);
     }
 
     KeyReads reads() {

@@ -8,11 +8,13 @@ import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 
 /// Verifies the checksums of a log that is in use, in short steps. It leaves out the newest
-/// segment, whose end cannot be told from damage while it is written. One thread at a time.
+/// segment, whose end cannot be told from damage while it is written, and those that follow after
+/// the first step, because the log may grow faster than it is checked. One thread at a time.
 public final class SegmentCheck {
 
     private final WalDirectory directory;
     private long sequence;
+    private long endSequence = Long.MAX_VALUE;
     private long offset;
     private RunningChecksum checksum = new RunningChecksum(0);
     private Optional<String> damage = Optional.empty();
@@ -27,7 +29,9 @@ public final class SegmentCheck {
     /// @return false when nothing is left
     public boolean step(int bytes) {
         List<SegmentName> all = directory.segments();
-        Optional<SegmentName> next = all.stream().limit(Math.max(0, all.size() - 1))
+        endSequence = Math.min(endSequence, all.isEmpty() ? 0 : all.getLast().sequence());
+        Optional<SegmentName> next = all.stream()
+                .filter(segment -> segment.sequence() < endSequence)
                 .filter(segment -> segment.sequence() >= sequence).findFirst();
         next.ifPresent(segment -> check(segment, bytes));
         return next.isPresent();

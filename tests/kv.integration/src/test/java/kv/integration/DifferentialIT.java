@@ -60,7 +60,9 @@ class DifferentialIT {
         for (int episode = 0; episode < EPISODES; episode++) {
             Path folder = Files.createDirectory(directory.resolve("episode" + episode));
             try (Member etcd = Member.etcd(folder.resolve("etcd")).start();
-                    Member kvd = Member.kvd(folder.resolve("kvd")).start()) {
+                    Member kvd = Member.kvd(folder.resolve("kvd"))
+                            // Only a newer etcd is asked for the hashes of past compactions.
+                            .start("--feature-gates=CompactHashCheck=" + !isOld())) {
                 Rpc theirs = etcd.rpc();
                 Rpc ours = kvd.rpc();
                 WatchedPair watched = new WatchedPair(

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kv.harness.HostedMember;
@@ -36,6 +37,10 @@ class GoldenReplayIT {
     /// lease might expire before a step that still expects it.
     private static final long PACE_MS = 1_800;
     private static final int ATTEMPTS = 5;
+
+    /// The recordings that ask for the hashes of past compactions, which kvd has only with a gate.
+    private static final Set<String> HASHING =
+            Set.of("kv-compact", "maintenance", "random-1", "random-2", "random-3");
 
     @TempDir
     private Path directory;
@@ -105,7 +110,8 @@ class GoldenReplayIT {
         long pauseMs = 0;
         long tookNs;
         try (var server = HostedMember.start(directory.resolve("run-" + attempt),
-                        "--storage-engine=" + engine, flags(head));
+                        "--storage-engine=" + engine, flags(head),
+                        "--feature-gates=CompactHashCheck=" + HASHING.contains(scenario));
                 var replay = new Replay(server.clientUrl())) {
             long startNs = System.nanoTime();
             Differences differences = Differences.of(scenario, head, replay.saved());

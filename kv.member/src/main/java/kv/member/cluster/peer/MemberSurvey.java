@@ -30,6 +30,8 @@ public final class MemberSurvey {
     private final Function<List<URI>, CompletableFuture<Optional<Program>>> remote;
     private final LongUnaryOperator linkedSinceNs;
     private final Map<Long, Response> responses = new ConcurrentHashMap<>();
+    /// Unlike a response, this is kept while a member is down.
+    private final Map<Long, Boolean> needsHashes = new ConcurrentHashMap<>();
     private volatile Consumer<Programs> listener = _ -> { };
 
     /// @param linkedSinceNs when the link to the member was established, as of the request
@@ -93,9 +95,17 @@ public final class MemberSurvey {
     private CompletableFuture<Void> ask(MemberRow member) {
         long sinceNs = linkedSinceNs.applyAsLong(member.id());
         return remote.apply(member.peerUrls().stream().map(URI::create).toList())
-                .thenAccept(program -> program.ifPresentOrElse(
-                        known -> responses.put(member.id(), new Response(known, sinceNs)),
-                        () -> responses.remove(member.id())));
+                .thenAccept(program -> program.ifPresentOrElse(known -> {
+                    responses.put(member.id(), new Response(known, sinceNs));
+                    needsHashes.put(member.id(), known.needsHashes());
+                }, () -> responses.remove(member.id())));
+    }
+
+    /// Whether another member [Program#needsHashes()], by its last response. One that has never
+    /// responded may need them, unless it has never started, and so has no client URLs.
+    public boolean othersNeedHashes() {
+        return membership.get().members().stream().anyMatch(member -> member.id() != selfId
+                && needsHashes.getOrDefault(member.id(), !member.clientUrls().isEmpty()));
     }
 
     /// The programs of the members that responded when they were last asked.

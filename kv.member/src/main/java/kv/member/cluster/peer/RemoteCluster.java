@@ -36,6 +36,9 @@ public final class RemoteCluster {
     /// See [#KVD_DATA_LIMIT].
     public static final String KVD_DATA_NEEDED = "kvdDataNeeded";
 
+    /// The field of that response with [Program#needsHashes()], which is true without it.
+    public static final String KVD_NEEDS_HASHES = "kvdNeedsHashes";
+
     private static final int OK = 200;
 
     private final Network network;
@@ -75,7 +78,9 @@ public final class RemoteCluster {
                     ? OptionalInt.of(json.has(KVD_LEVEL) ? json.get(KVD_LEVEL).getAsInt() : 0)
                     : OptionalInt.empty();
             return Release.parse(json.get("etcdserver").getAsString())
-                    .map(release -> new Program(release, level, room(json)));
+                    .map(release -> new Program(release, level, room(json),
+                            !json.has(KVD_NEEDS_HASHES)
+                                    || json.get(KVD_NEEDS_HASHES).getAsBoolean()));
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
                 | NumberFormatException e) {
             return Optional.empty();

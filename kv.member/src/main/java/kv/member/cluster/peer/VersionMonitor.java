@@ -83,6 +83,12 @@ public final class VersionMonitor implements Loop {
         replayed = true;
     }
 
+    /// Whether a compaction should compute etcd's hash for other members. Not in the replay of the
+    /// log, which would wait for it; nobody counts on hashes from before a start. Any thread.
+    public boolean othersNeedHashes() {
+        return replayed && survey.othersNeedHashes();
+    }
+
     private void decide(long leading, Programs programs) {
         agreement.update(programs);
         List<Optional<PeerVersion>> versions = cluster.membership().members().stream()

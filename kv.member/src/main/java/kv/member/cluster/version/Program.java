@@ -12,7 +12,10 @@ import kv.transport.peer.PeerVersion;
 /// @param release the release of etcd that it is, or that kvd reports
 /// @param level the level of kvd, which is 0 if it announces none; empty for etcd
 /// @param room its memory for data; empty for etcd and for releases of kvd without a limit
-public record Program(Release release, OptionalInt level, Optional<Room> room) {
+/// @param needsHashes whether it may compare etcd's hashes of compactions: it has no digests, or
+///     `CompactHashCheck` is on
+public record Program(
+        Release release, OptionalInt level, Optional<Room> room, boolean needsHashes) {
 
     /// The level of this release of kvd. A release that adds a kind of entry or a rule of apply
     /// raises it, and uses the addition only when [Programs#allHave(int)] that level.
@@ -25,9 +28,9 @@ public record Program(Release release, OptionalInt level, Optional<Room> room) {
     public record Room(long limitBytes, long neededBytes) {
     }
 
-    /// Creates a program that reports no room.
+    /// Creates a program that reports nothing else.
     public Program(Release release, OptionalInt level) {
-        this(release, level, Optional.empty());
+        this(release, level, Optional.empty(), true);
     }
 
     /// This release of kvd.

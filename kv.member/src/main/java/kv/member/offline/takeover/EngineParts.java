@@ -28,6 +28,7 @@ final class EngineParts {
         parts.add(DataDirectory.savedIndex(directory.root()));
         parts.add(DataDirectory.unfinishedIndex(directory.root()));
         parts.addAll(DataDirectory.revisionTimes(directory.root()));
+        parts.add(DataDirectory.verification(directory.root()));
         return parts.stream().filter(files::exists).toList();
     }
 

@@ -1,6 +1,8 @@
 package kv.member.cluster.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,21 @@ class MemberSurveyTest {
         assertEquals(OptionalInt.of(0), level(LEVEL_0));
         assertEquals(OptionalInt.of(2), level(LEVEL_2));
         assertEquals(OptionalInt.empty(), level(ETCD));
+    }
+
+    @Test
+    void hashesAreNeededUnlessAMemberHasLastSaidNoOrHasNeverStarted() {
+        assertFalse(survey.othersNeedHashes());
+        members = members.with(new MemberRow(3, member(3).peerUrls(), false, "c", List.of("url")));
+        assertTrue(survey.othersNeedHashes(), "never heard of");
+        String no = LEVEL_2.replace("}", ",\"kvdNeedsHashes\":false}");
+        for (String last : List.of(no, ETCD, LEVEL_0, LEVEL_2, no.replace("false", "true"), no)) {
+            for (String now : List.of(last, "")) {
+                response = now;
+                survey.ask();
+                assertEquals(!last.equals(no), survey.othersNeedHashes(), last);
+            }
+        }
     }
 
     @Test

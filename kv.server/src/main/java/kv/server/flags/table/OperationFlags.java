@@ -96,8 +96,8 @@ final class OperationFlags {
                     "Settings of the storage engine: name=value, separated by commas."),
             served("memory-limit", TEXT, "", "Memory that the member may use, such as 512m or 4g;"
                     + " that of the machine or container if empty."),
-            served("verify-files-interval", DURATION, "0s", "Interval of a slow verification of"
-                    + " this member's files in the background; 0s for none."),
+            served("verify-files-interval", DURATION, "24h0m0s", "Interval of a slow verification"
+                    + " of this member's files in the background; 0s for none."),
             served("plugin-dir", TEXT, "", "Directory with plugins: jars, or directories of jars; "
                     + "the directory plugins/ of the installation if empty."),
             served("plugin-option", WORDS, "", "Settings of plugins: NAME.KEY=VALUE, separated by "

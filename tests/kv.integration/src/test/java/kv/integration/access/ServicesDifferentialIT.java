@@ -83,7 +83,10 @@ class ServicesDifferentialIT {
                 {"rpc": "etcdserverpb.KV/Range", "req": {"key": "YQ=="}}""").getAsJsonObject();
 
         static Side start(Path folder, Program program) throws IOException {
-            Cluster cluster = new Cluster(folder, "--bcrypt-cost=4").add(MEMBERS, program).start();
+            // With the gate, kvd has the hashes of past compactions too.
+            Object gate = program.isKvd() ? "--feature-gates=CompactHashCheck=true" : List.of();
+            Cluster cluster =
+                    new Cluster(folder, "--bcrypt-cost=4", gate).add(MEMBERS, program).start();
             Saved saved = new Saved();
             return new Side(cluster, cluster.members().stream()
                     .map(member -> new Replay(member.clientUrl(), saved)).toList());

@@ -36,6 +36,7 @@ class EtcdctlOutputsIT {
         List<String> intended = Files.readAllLines(RECORDED.resolve("differences.tsv"));
         List<String> wrong = new ArrayList<>();
         try (var server = HostedMember.start(directory.resolve(scene), "--bcrypt-cost=4",
+                        "--feature-gates=CompactHashCheck=true", // for hashkv of compactions
                         "--name=m1", "--initial-cluster=m1=http://127.0.0.1:0");
                 EmbeddedKvsh kvsh = new EmbeddedKvsh()) {
             String endpoint = server.clientUrl().getAuthority();

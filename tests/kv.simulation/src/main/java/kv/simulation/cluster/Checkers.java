@@ -2,6 +2,7 @@ package kv.simulation.cluster;
 
 import kv.simulation.checker.ClientChecker;
 import kv.simulation.checker.CommittedLog;
+import kv.simulation.checker.CompactionChecker;
 import kv.simulation.checker.GivenUpChecker;
 import kv.simulation.checker.LeaseChecker;
 import kv.simulation.checker.MemberObserver;
@@ -13,7 +14,7 @@ import kv.simulation.world.World;
 /// The checkers of one run, without those for watchers, because each watch client has its own.
 record Checkers(CommittedLog committedLog, RaftChecker raft, ClientChecker clients,
         LeaseChecker leases, GivenUpChecker givenUp, SameDataChecker sameData,
-        MemoryChecker memory) {
+        MemoryChecker memory, CompactionChecker compactions) {
 
     /// @param fastest how much faster than simulated time a member's clock may run, in per mille
     /// @param dataBytes the memory for data of each member
@@ -22,7 +23,8 @@ record Checkers(CommittedLog committedLog, RaftChecker raft, ClientChecker clien
         CommittedLog committedLog = new CommittedLog(world, leases::ends);
         return new Checkers(committedLog, new RaftChecker(world, committedLog),
                 new ClientChecker(world, committedLog.model()), leases, new GivenUpChecker(world),
-                new SameDataChecker(world), new MemoryChecker(world, committedLog, dataBytes));
+                new SameDataChecker(world), new MemoryChecker(world, committedLog, dataBytes),
+                new CompactionChecker(world));
     }
 
     MemberObserver observer(int machine) {

@@ -184,6 +184,9 @@ final class Cluster {
                 "--snapshot-count", Integer.toString(snapshotCount),
                 "--snapshot-catchup-entries",
                 Integer.toString(hasPast ? ALL_ENTRIES : catchUpEntries)));
+        flags.add("--verify-files-interval=1s");
+        // One member's gate makes all compute etcd's hash of each compaction.
+        flags.add("--feature-gates=CompactHashCheck=" + (number == 0 && catchUpEntries % 2 == 0));
         flags.addAll(commonFlags);
         flags.addAll(List.of(more));
         flags.addAll(plant.flags());

@@ -361,6 +361,8 @@ final class Machine implements NetworkHost, Clock {
             if (up()) {
                 running.observer().look(running.member());
                 shared.checkers().memory().look(number, running.member());
+                shared.checkers().compactions()
+                        .look(number, running.member().state().store().committer());
             }
         } catch (PowerLoss lost) {
             crash("loses power in the midst of a write");

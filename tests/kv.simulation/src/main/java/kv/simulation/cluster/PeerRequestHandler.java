@@ -41,6 +41,7 @@ final class PeerRequestHandler {
                     + Version.ETCD + "\",\"etcdcluster\":\""
                     + member.state().cluster().membership().version()
                     + "\",\"" + RemoteCluster.KVD + "\":\"simulated\",\""
+                    + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes() + ",\""
                     + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}"));
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));

@@ -26,7 +26,7 @@ import kv.member.backup.BackupWriter;
 import kv.member.cluster.peer.Network;
 import kv.member.loop.Wakeup;
 import kv.simulation.backup.MapTarget;
-import kv.store.engine.KvHash;
+import kv.store.engine.Digest;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
@@ -50,7 +50,7 @@ final class BackedUpMember implements BackupTarget, Network {
     /// Runs while a snapshot is being stored.
     Runnable duringSnapshot = () -> { };
     /// What other members say about their compactions.
-    List<KvHash> hashesOfOthers = List.of();
+    List<Digest> digestsOfOthers = List.of();
 
     private final MapTarget stored;
     private final ArrayDeque<Runnable> jobs = new ArrayDeque<>();
@@ -121,14 +121,14 @@ final class BackedUpMember implements BackupTarget, Network {
         }
     }
 
-    /// Compacts all history, and returns the member's hash of it.
-    KvHash compact() throws Exception {
+    /// Compacts all history, and returns the member's digest of it.
+    Digest compact() throws Exception {
         long revision = revision();
         users.call("etcdserverpb.KV/Compact",
                 CompactionRequest.newBuilder().setRevision(revision).build(), "");
         var hashes = world.member().state().store().committer().hashes();
-        await(() -> hashes.find(revision).isPresent());
-        return hashes.find(revision).orElseThrow();
+        await(() -> hashes.digest(revision).isPresent());
+        return hashes.digest(revision).orElseThrow();
     }
 
     void addLearner(String url) throws Exception {
@@ -143,10 +143,10 @@ final class BackedUpMember implements BackupTarget, Network {
 
     @Override
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
-        String rows = hashesOfOthers.stream().map(hash -> List.of(
-                Integer.toUnsignedLong(hash.hash()), hash.revision(), hash.compactRevision()))
+        String rows = digestsOfOthers.stream().map(digest -> List.of(
+                digest.value(), digest.compactRevision(), digest.revision()))
                 .toList().toString();
-        return !request.path().equals(RunningMember.HASHES_PATH) ? Network.NONE.ask(request)
+        return !request.path().equals(RunningMember.DIGESTS_PATH) ? Network.NONE.ask(request)
                 : CompletableFuture.completedFuture(PeerAnswer.of(200, Map.of(),
                         rows.getBytes(StandardCharsets.UTF_8)));
     }

@@ -16,7 +16,7 @@ import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 import kv.simulation.backup.MapTarget;
 import kv.simulation.backup.Restored;
-import kv.store.engine.KvHash;
+import kv.store.engine.Digest;
 import kv.store.mvcc.ReadView;
 import kv.store.wal.EncodedEntry;
 import org.junit.jupiter.api.Test;
@@ -170,9 +170,9 @@ class BackupWriterTest {
         member.pass(HOUR);
         final List<Piece> good = only().snapshots();
         assertEquals(2, good.size());
-        KvHash own = member.compact();
-        member.hashesOfOthers =
-                List.of(new KvHash(own.hash() + 1, own.revision(), own.compactRevision()));
+        Digest own = member.compact();
+        member.digestsOfOthers =
+                List.of(new Digest(own.value() + 1, own.compactRevision(), own.revision()));
 
         member.put(1, 10);
         member.pass(HOUR);
@@ -181,7 +181,7 @@ class BackupWriterTest {
         assertEquals(3, restore(only()).keyCount(), "the log goes on");
         assertTrue(member.writer.metrics().report().get("differs").getAsBoolean());
 
-        member.hashesOfOthers = List.of(own);
+        member.digestsOfOthers = List.of(own);
         member.pass(HOUR);
         assertEquals(member.revision(), only().snapshots().getLast().revision());
         assertFalse(member.writer.metrics().report().get("differs").getAsBoolean());

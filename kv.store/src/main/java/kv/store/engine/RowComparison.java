@@ -1,0 +1,77 @@
+package kv.store.engine;
+
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import kv.api.spi.storage.Table;
+import kv.store.index.Hit;
+import kv.store.range.InconsistentStore;
+import kv.store.range.KeyReads;
+import kv.store.schema.KeyValueCodec;
+import kv.store.schema.MetaRows;
+import kv.store.schema.RevisionKey;
+
+/// Compares rows of an engine that is in use with the key index. A digest is computed from the
+/// index, so it cannot show what has happened to a row since it was indexed. Any thread.
+final class RowComparison {
+
+    private final KeyReads state;
+    /// Up to this revision, the engine may still have rows of keys that the index has forgotten.
+    private final long compacting;
+
+    /// Must be created before the rows are read.
+    ///
+    /// @param state its compact revision is pinned
+    RowComparison(KeyReads state) {
+        this.state = state;
+        long finished = MetaRows.revision(state.rows().engine()
+                .get(Table.META, MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION)), -1);
+        compacting = finished < state.compactRevision() ? state.compactRevision() : -1;
+    }
+
+    /// Checks a row up to the state's revision. It may be unknown to the index only if it has no
+    /// effect: if a later change hides it from all readers, or if it deletes what does not exist.
+    void requireIndexed(byte[] row, byte[] value, int valueSize) {
+        long main = RevisionKey.main(row);
+        Hit hit = state.index()
+                .newest(key(row, value, valueSize), Math.max(main, state.compactRevision()));
+        int order = hit == null ? -1 : Arrays.compareUnsigned(rowOf(hit), row);
+        boolean absent = hit == null || hit.tombstone();
+        if (order > 0 || absent && (RevisionKey.tombstone(row) || main <= compacting)) {
+            return;
+        }
+        if (order < 0) {
+            throw damage(row, "is not in the key index");
+        }
+        if (hit.checksum() != Hit.checksum(value, 0, valueSize)) {
+            throw damage(row, "has changed since it was written");
+        }
+    }
+
+    /// Checks a version that is the newest one at the compact revision, or later.
+    void requireStored(Hit version) {
+        boolean compacted = version.tombstone() && version.main() <= state.compactRevision();
+        if (!compacted && !state.rows().pendingSince(version.main())
+                && state.rows().engine().get(Table.KEY, rowOf(version)) == null) {
+            throw damage(rowOf(version), "is missing");
+        }
+    }
+
+    private static byte[] key(byte[] row, byte[] value, int valueSize) {
+        try {
+            return KeyValueCodec.read(value, 0, valueSize).key();
+        } catch (UncheckedIOException malformed) {
+            throw damage(row, "cannot be decoded");
+        }
+    }
+
+    private static byte[] rowOf(Hit version) {
+        return RevisionKey.of(version.main(), version.sub(), version.tombstone());
+    }
+
+    private static InconsistentStore damage(byte[] row, String problem) {
+        return new InconsistentStore("The storage engine's row of revision "
+                + RevisionKey.main(row) + "." + RevisionKey.sub(row) + " " + problem
+                + ". Next: replace this member, or restore a backup if it is the only one;"
+                + " a restart would serve the rows as they are.");
+    }
+}

@@ -1,0 +1,67 @@
+package kv.simulation.checker;
+
+import com.google.protobuf.ByteString;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
+import kv.simulation.world.World;
+import kv.store.engine.Digest;
+import kv.store.engine.EngineCommitter;
+import kv.store.schema.KeyValueCodec;
+import kv.store.schema.MetaRows;
+import kv.store.schema.RevisionKey;
+
+/// Checks that a compaction has the same digest at all members, and leaves the same rows and no
+/// dead one. It uses the rows alone, not the key index. Confined to the simulation's thread.
+public final class CompactionChecker {
+
+    private static final byte[] FINISHED = MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION);
+
+    private final World world;
+    private final Map<Long, Digest> digests = new HashMap<>();
+    private final Map<Long, Integer> rowsLeft = new HashMap<>();
+    private final Map<Integer, Long> finishedByMachine = new HashMap<>();
+
+    public CompactionChecker(World world) {
+        this.world = world;
+    }
+
+    /// Called after each turn of a member.
+    public void look(int machine, EngineCommitter store) {
+        long finished = MetaRows.revision(store.engine().get(Table.META, FINISHED), -1);
+        if (!Long.valueOf(finished).equals(finishedByMachine.put(machine, finished))) {
+            store.hashes().digests().forEach(digest -> compare(machine, digest));
+            int left = countRows(machine, store.engine(), finished);
+            long scheduled = MetaRows.revision(store.engine()
+                    .get(Table.META, MetaRows.key(MetaRows.SCHEDULED_COMPACT_REVISION)), -1);
+            // A snapshot or a restart may show the next compaction half done.
+            world.invariants().require(scheduled != finished
+                            || rowsLeft.computeIfAbsent(finished, _ -> left) == left,
+                    "same compaction, same rows", () -> "m" + machine + " has " + left
+                            + " rows up to " + finished + ", not " + rowsLeft.get(finished));
+        }
+    }
+
+    private void compare(int machine, Digest own) {
+        Digest first = digests.computeIfAbsent(own.compactRevision(), _ -> own);
+        world.invariants().require(first.equals(own), "same compaction, same digest",
+                () -> "m" + machine + " has " + own + ", but another had " + first);
+    }
+
+    private int countRows(int machine, StorageReads engine, long compacted) {
+        Set<ByteString> keys = new HashSet<>();
+        engine.scan(Table.KEY, new byte[0], RevisionKey.of(compacted + 1, 0), (row, value) -> {
+            ByteString key = ByteString.copyFrom(KeyValueCodec.key(value));
+            boolean dead = !keys.add(key)
+                    || RevisionKey.tombstone(row) && RevisionKey.main(row) < compacted;
+            world.invariants().require(!dead, "a compaction leaves no dead row",
+                    () -> "m" + machine + " has compacted " + compacted + ", but has one of "
+                            + key.toStringUtf8() + " at or before " + RevisionKey.main(row));
+            return true;
+        });
+        return keys.size();
+    }
+}
