@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import kv.bench.contest.Contest;
@@ -121,6 +122,8 @@ public final class PodsCommand implements Callable<Integer> {
             rig.load().listPods();
             turn.read(Measure.PODS_LIST_TIME, meter.seconds());
             turn.read(Measure.PODS_LIST_CPU, meter.cpuSeconds());
+            turn.progress().accept(
+                    String.format(Locale.ROOT, "  generator %.2f s", meter.ownSeconds()));
         }
     }
 
