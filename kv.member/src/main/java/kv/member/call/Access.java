@@ -22,6 +22,7 @@ import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.CallContext;
+import kv.member.log.FaultText;
 import kv.member.log.Log;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
@@ -139,7 +140,7 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
 
     /// The refusal as its caller may see it.
     KvException shown(TrackedCall call, KvException refusal) {
-        KvException forUsers = TrackedCall.forUsers(refusal);
+        KvException forUsers = FaultText.forUsers(refusal);
         try {
             if (forUsers != refusal) {
                 view.get().access(callers.of(call)).root();

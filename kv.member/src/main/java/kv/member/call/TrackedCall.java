@@ -13,14 +13,13 @@ import kv.member.call.audit.LeaseKeys;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.traffic.Source;
 import kv.member.call.traffic.StageTimes;
+import kv.member.log.FaultText;
 import kv.member.loop.Clock;
 import kv.store.auth.AuthState;
 
 /// One call from its arrival to its end: who makes it, and where its time goes. The [Gate] creates
 /// it, and the service gets it as its context. One thread at a time takes notes on it.
 public class TrackedCall implements CallContext, ClientLimits.Use {
-
-    private static final String INTERNAL = "internal error: ";
 
     private final CallContext context;
     private final CallOrigin origin;
@@ -60,14 +59,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     /// What a client gets for an exception: a refusal as it is, any other as an internal error.
     public static KvException refusal(RuntimeException thrown) {
         return thrown instanceof KvException refusal ? refusal
-                : new KvException(StatusCode.UNKNOWN, INTERNAL + thrown.getMessage());
-    }
-
-    /// A refusal as callers without the role root get it. The text of an exception may have paths
-    /// of the member, or keys of others.
-    static KvException forUsers(KvException refusal) {
-        return refusal.getMessage().startsWith(INTERNAL) ? new KvException(refusal.status(),
-                INTERNAL + "only root sees the error; it is in the member's log") : refusal;
+                : FaultText.refusal(StatusCode.UNKNOWN, thrown);
     }
 
     /// The one clock of the call: when it has arrived, and where its time has gone.

@@ -19,6 +19,7 @@ import kv.api.StatusCode;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.member.log.FaultText;
 import kv.member.log.Log;
 
 /// Serves `GET` and `POST /kvd/NAME`. The response is a JSON object. A refusal is a text, with its
@@ -29,9 +30,6 @@ public final class LocalCalls implements HttpHandler {
     private static final String JSON = "application/json";
     private static final int MAX_REQUEST_BYTES = 64 << 10;
     private static final int MAX_RUNNING = 32;
-    /// Not empty, because that would mean that there is no error.
-    private static final String HIDDEN_ERROR =
-            "only root sees the error; it is in the member's log";
 
     private final String memberId;
     private final Access access;
@@ -169,7 +167,7 @@ public final class LocalCalls implements HttpHandler {
         JsonObject shown = new JsonObject();
         answer.asMap().forEach(shown::add);
         if (shown.has("error") && !shown.get("error").getAsString().isEmpty()) {
-            shown.addProperty("error", HIDDEN_ERROR);
+            shown.addProperty("error", FaultText.HIDDEN);
         }
         byte[] body = body(shown);
         access.sent(exchange, user, body.length);
@@ -216,8 +214,8 @@ public final class LocalCalls implements HttpHandler {
             }
             case Throwable fault -> {
                 LOG.failure("a call has failed", fault);
-                yield new KvException(StatusCode.INTERNAL,
-                        "internal error: " + (root ? fault.getMessage() : HIDDEN_ERROR));
+                KvException refusal = FaultText.refusal(StatusCode.INTERNAL, fault);
+                yield root ? refusal : FaultText.forUsers(refusal);
             }
         };
     }
