@@ -32,6 +32,9 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     /// Less than the second whose bytes may be sent at once, so that the whole rate can be used.
     private static final long PAUSE_MS = 500;
+    /// The pause after a look in vain. With equal pauses, the streams under one limit would keep
+    /// their order, and the first would always take what the time has paid for.
+    private static final long NEXT_PAUSE_MS = 310;
     /// A limit does not make these unready. The first two hold the store until they are sent, and a
     /// watch must still answer requests.
     private static final Set<String> NEVER_PAUSED = Set.of(MaintenanceMethods.SNAPSHOT.fullName(),
@@ -104,19 +107,23 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     /// Looks again after a pause, because the limit may also be changed or lifted.
     @Override
     public boolean takesEvents() {
+        return takesEventsOrPauses(PAUSE_MS);
+    }
+
+    private boolean takesEventsOrPauses(long pauseMs) {
         if (!external() || !gate.limits().outOfBytes(this)) {
             return true;
         }
         if (!paused) {
             paused = true;
-            gate.clock().after(PAUSE_MS, () -> loop().execute(this::resume));
+            gate.clock().after(pauseMs, () -> loop().execute(this::resume));
         }
         return false;
     }
 
     private void resume() {
         paused = false;
-        if (!cancelled() && takesEvents()) {
+        if (!cancelled() && takesEventsOrPauses(NEXT_PAUSE_MS)) {
             whenReady.run();
         }
     }

@@ -5,15 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -40,15 +47,18 @@ import kv.api.spi.authentication.Identity;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.audit.Audit;
 import kv.member.call.limit.ClientLimits;
+import kv.member.call.limit.LimitCalls;
 import kv.member.call.traffic.Traffic;
 import kv.member.loop.Clock;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
+import kv.store.file.DiskFiles;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 
 class GateTest {
 
@@ -72,7 +82,20 @@ class GateTest {
     private boolean learner;
     private boolean loginKnown = true;
 
-    private final Clock clock = new Clock() {
+    private final TestClock clock = new TestClock();
+    private final Gate gate = newGate();
+
+    private final class TestClock implements Clock {
+        private final Queue<Map.Entry<Long, Runnable>> timers =
+                new PriorityQueue<>(Map.Entry.comparingByKey());
+
+        void runUntil(long endNs) {
+            while (nowNs < endNs) {
+                nowNs = timers.element().getKey();
+                timers.remove().getValue().run();
+            }
+        }
+
         @Override
         public long nowNs() {
             return nowNs;
@@ -82,9 +105,12 @@ class GateTest {
         public long unixMs() {
             return 0;
         }
-    };
 
-    private final Gate gate = newGate();
+        @Override
+        public void after(long delayMs, Runnable task) {
+            timers.add(Map.entry(nowNs + TimeUnit.MILLISECONDS.toNanos(delayMs), task));
+        }
+    }
 
     private Gate newGate() {
         var metrics = new Seconds();
@@ -178,7 +204,7 @@ class GateTest {
             reply.next(WatchResponse.getDefaultInstance());
             reply.next(WatchResponse.getDefaultInstance());
             return null;
-        }, CallOrigin.CLIENT).watch(ANY, new SlowStream<>());
+        }, CallOrigin.CLIENT).watch(ANY, new SlowStream<>(SECOND_NS));
         assertEquals(Map.of(SENDING + "control_stream_duration_seconds{}", 1.0,
                 SENDING + "progress_duration_seconds{}", 2.0), seconds);
     }
@@ -250,7 +276,7 @@ class GateTest {
         guarded(WatchService.class, (_, reply) -> {
             reply.next(WatchResponse.getDefaultInstance());
             return null;
-        }, CallOrigin.CLIENT).watch(call, new SlowStream<>());
+        }, CallOrigin.CLIENT).watch(call, new SlowStream<>(SECOND_NS));
         call.cancel();
         assertEquals(List.of("response", "end: context canceled"), traced);
     }
@@ -261,7 +287,7 @@ class GateTest {
         guarded(WatchService.class, (_, reply) -> {
             reply.fail(refusal);
             return null;
-        }, CallOrigin.CLIENT).watch(ClientCall.unlimited(), new SlowStream<>());
+        }, CallOrigin.CLIENT).watch(ClientCall.unlimited(), new SlowStream<>(SECOND_NS));
         // Only the first end has an effect.
         assertEquals("end: " + refusal.getMessage(), traced.getFirst());
     }
@@ -276,7 +302,7 @@ class GateTest {
 
             @Override
             public Optional<ReplyStream<PutResponse>> inParts(long sizeBytes, long keyCount) {
-                return Optional.of(new SlowStream<>());
+                return Optional.of(new SlowStream<>(SECOND_NS));
             }
 
             @Override
@@ -295,8 +321,7 @@ class GateTest {
         assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 0.0), seconds);
     }
 
-    @Test
-    void onlyRootSeesTheTextOfAnInternalError() {
+    private void enableUsers() {
         WriteTxn txn = store.begin(1, 1);
         List.of("root", "ann").forEach(name -> txn.userEdits()
                 .addUser(AuthUserAddRequest.newBuilder().setName(name).build()));
@@ -304,6 +329,41 @@ class GateTest {
         txn.userEdits().enable();
         txn.end();
         store.publish();
+    }
+
+    /// Each response takes the bytes of a second.
+    @Test
+    void streamsUnderOneLimitOfBytesTakeTurns(@TempDir Path folder) throws IOException {
+        enableUsers();
+        var events = WatchResponse.newBuilder().setCancelReason("x".repeat(998)).build();
+        new LimitCalls(DiskFiles.INSTANCE, Files.writeString(folder.resolve("limits.json"),
+                "[{user: ann, bytes_per_second: 1000}]"), gate.limits());
+        List<String> sent = new ArrayList<>();
+        List<Runnable> senders = new ArrayList<>();
+        for (String name : List.of("first", "second")) {
+            guarded(WatchService.class, (call, reply) -> {
+                senders.add(() -> {
+                    while (TrackedCall.of(call).takesEvents()) {
+                        reply.next(events);
+                        sent.add(name);
+                    }
+                });
+                reply.onReady(senders.getLast());
+                return null;
+            }, CallOrigin.CLIENT).watch(ANY.with(Map.of("token", "ann")), new SlowStream<>(0));
+        }
+        for (Runnable sender : senders) {
+            sender.run();
+            nowNs++;
+        }
+        clock.runUntil(60 * SECOND_NS);
+        assertEquals(60, sent.size(), 1);
+        assertEquals(30, Collections.frequency(sent, "second"), 15);
+    }
+
+    @Test
+    void onlyRootSeesTheTextOfAnInternalError() {
+        enableUsers();
         var fault = new IllegalStateException("/var/lib/kvd");
         for (String user : List.of("root", "ann")) {
             ClientCall caller = ANY.with(Map.of("token", user));
@@ -359,8 +419,13 @@ class GateTest {
         }
     }
 
-    /// A reply stream that needs a second to write each response.
+    /// A reply stream that needs some time to write each response.
     private final class SlowStream<M extends MessageLite> implements ReplyStream<M> {
+        private final long writeNs;
+
+        SlowStream(long writeNs) {
+            this.writeNs = writeNs;
+        }
 
         @Override
         public boolean ready() {
@@ -374,7 +439,7 @@ class GateTest {
 
         @Override
         public void next(M message) {
-            nowNs += SECOND_NS;
+            nowNs += writeNs;
         }
 
         @Override

@@ -27,13 +27,14 @@ final class Allowance {
     private final Map<Spared, TokenBucket> reserves = new ConcurrentHashMap<>();
 
     /// Calls of which a few pass beside the limit. Each kind has its own reserve, so that a client
-    /// who repeats its login keeps out neither health checks nor other users.
+    /// who repeats its login keeps out neither health checks, other users nor holders of leases.
     sealed interface Spared {
 
         enum Call implements Spared { ALARM, LOCAL_PASSWORD }
 
         /// @param user empty for all names that are no user's, so that nobody can add reserves
-        record Login(String user) implements Spared {
+        /// @param renewing whether its connection renews leases
+        record Login(String user, boolean renewing) implements Spared {
         }
     }
 

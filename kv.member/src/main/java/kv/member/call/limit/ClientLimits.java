@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -28,11 +29,15 @@ public final class ClientLimits {
     /// The key that `endpoint health` reads.
     private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
     private static final int MAX_HOSTS = 1_024;
+    private static final int MAX_RENEWING = 1_024;
+    private static final String RENEWAL = "etcdserverpb.Lease/LeaseKeepAlive";
 
     private final Clock clock;
     private final Supplier<AuthState> accounts;
     /// The results of [Subject#host(String)], which is too slow for each call and watch event.
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
+    /// The connections under a limit that have lately asked to renew a lease.
+    private final Set<String> renewing = ConcurrentHashMap.newKeySet();
     private volatile Map<String, Allowance> users = Map.of();
     private volatile Map<String, Allowance> addresses = Map.of();
     /// Keeps the metric from falling when a limit is replaced. Guarded by this object's lock.
@@ -46,6 +51,9 @@ public final class ClientLimits {
 
         /// The caller's host, without the port.
         String address();
+
+        /// The caller's host and port, which tell its connection from others.
+        String peer();
 
         /// The full name of the method, such as `etcdserverpb.KV/Put`.
         String method();
@@ -110,11 +118,15 @@ public final class ClientLimits {
     private void count(Use call, MessageLite request, boolean mayRefuse) {
         Allowance user = ofUser(call);
         Allowance address = ofAddress(call.address());
-        if (user == null && address == null || exempt(call)) {
+        if (user == null && address == null) {
+            return;
+        }
+        if (exempt(call)) {
+            noteRenewal(call);
             return;
         }
         long nowNs = clock.nowNs();
-        Spared kind = spared(request);
+        Spared kind = spared(call);
         if (kind != null && (user == null || user.reserve(kind, nowNs).tryUse(nowNs))
                 && (address == null || address.reserve(kind, nowNs).tryUse(nowNs))) {
             return;
@@ -128,11 +140,22 @@ public final class ClientLimits {
         use(user, address, 1, request == null ? 0 : request.getSerializedSize());
     }
 
+    /// Forgetting all does little harm: a renewal whose token has expired comes here too, just
+    /// before the login.
+    private void noteRenewal(Use call) {
+        if (call.method().equals(RENEWAL)) {
+            if (renewing.size() >= MAX_RENEWING) {
+                renewing.clear();
+            }
+            renewing.add(call.peer());
+        }
+    }
+
     /// Counts a response.
     public void sent(Use call, long bytes) {
         Allowance user = ofUser(call);
         Allowance address = ofAddress(call.address());
-        if ((user != null || address != null) && !exempt(call) && spared(call.request()) == null) {
+        if ((user != null || address != null) && !exempt(call) && spared(call) == null) {
             use(user, address, 0, bytes);
         }
     }
@@ -200,11 +223,12 @@ public final class ClientLimits {
     /// health check needs both, and the renewals of a lease need a new login from time to time.
     ///
     /// @return null for all others
-    private Spared spared(MessageLite request) {
-        return switch (request) {
+    private Spared spared(Use call) {
+        return switch (call.request()) {
             case AlarmRequest _ -> Spared.Call.ALARM;
             case AuthenticateRequest login -> new Spared.Login(
-                    accounts.get().account(login.getName()).isPresent() ? login.getName() : "");
+                    accounts.get().account(login.getName()).isPresent() ? login.getName() : "",
+                    renewing.contains(call.peer()));
             case null, default -> null;
         };
     }
@@ -215,7 +239,7 @@ public final class ClientLimits {
             case StatusRequest _, MemberListRequest _ -> true;
             case RangeRequest range ->
                     range.getKey().equals(HEALTH_KEY) && range.getRangeEnd().isEmpty();
-            case null, default -> call.method().equals("etcdserverpb.Lease/LeaseKeepAlive")
+            case null, default -> call.method().equals(RENEWAL)
                     || call.method().startsWith("grpc.health.");
         };
     }

@@ -36,7 +36,12 @@ public record LocalLogin(Access access, Logins logins, ClientLimits limits)
     private record Use(HttpExchange exchange, String user) implements ClientLimits.Use {
         @Override
         public String address() {
-            return Source.host(exchange.peer());
+            return Source.host(peer());
+        }
+
+        @Override
+        public String peer() {
+            return exchange.peer();
         }
 
         @Override

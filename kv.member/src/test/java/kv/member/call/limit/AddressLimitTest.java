@@ -4,18 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.protobuf.MessageLite;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.member.loop.Clock;
+import kv.plugin.storage.heap.HeapEngine;
+import kv.plugin.storage.heap.HeapState;
+import kv.store.auth.AuthState;
+import kv.store.rows.TableRows;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AddressLimitTest implements Clock {
     private static final String BLOCKED = "[fe80::1%2]:41022";
 
-    private final ClientLimits limits = new ClientLimits(this, null);
+    private final AuthState users = AuthState.of(TableRows.load(new HeapEngine(HeapState.EMPTY)));
+    private final ClientLimits limits = new ClientLimits(this, () -> users);
     private long nowNs;
+
+    private record Call(String user, String address, String peer, String method,
+            MessageLite request) implements ClientLimits.Use {
+
+        Call(int port, String method, MessageLite request) {
+            this("", "[fe80::1]", "[fe80::1]:" + port, "etcdserverpb." + method, request);
+        }
+    }
 
     @Override
     public long nowNs() {
@@ -27,11 +44,35 @@ class AddressLimitTest implements Clock {
         return 0;
     }
 
-    @Test
-    void aBlockedAddressMaySendAnyNumberOfRightPasswordsButFewWrongOnes() {
+    @BeforeEach
+    void block() {
         limits.use(List.of(limits.allow(new Limit(
                 new Subject(Subject.Kind.ADDRESS, "fe80:0:0:0:0:0:0:1"),
                 OptionalLong.of(0), OptionalLong.empty()))));
+    }
+
+    private void logIn(int port) {
+        limits.admit(new Call(port, "Auth/Authenticate", AuthenticateRequest.getDefaultInstance()));
+    }
+
+    private void useUpLogins(int port) {
+        for (int i = 0; i < 10; i++) {
+            logIn(port);
+        }
+        assertThrows(KvException.class, () -> logIn(port));
+    }
+
+    @Test
+    void aFloodOfLoginsLeavesSomeToAConnectionThatRenewsLeases() {
+        useUpLogins(1);
+        assertThrows(KvException.class, () -> logIn(2));
+        limits.received(new Call(2, "Lease/LeaseKeepAlive", null),
+                LeaseKeepAliveRequest.getDefaultInstance());
+        useUpLogins(2);
+    }
+
+    @Test
+    void aBlockedAddressMaySendAnyNumberOfRightPasswordsButFewWrongOnes() {
         for (int i = 0; i < 100; i++) {
             limits.admitPassword(BLOCKED).run();
             limits.admitPassword("[fe80::2]:41022");
