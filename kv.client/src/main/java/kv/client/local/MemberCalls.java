@@ -38,11 +38,13 @@ import kv.client.call.Caller;
 /// @param context creates the context of a call, with the user's token or [#password]
 /// @param logsInAgain whether the caller repeats a call with a new token. It is then refused if any
 ///     member does not know the token, as after its restart
+/// @param limit the time for the list of members, and again for their answers
 public record MemberCalls(ClientSession session, List<String> endpoints,
-        Supplier<ClientCall> context, boolean logsInAgain) {
+        Supplier<ClientCall> context, boolean logsInAgain, Duration limit) {
 
     /// A first call also loads classes and connects, which is slow on a busy machine.
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(10);
+
     private static final long AFTER_FIRST_MS = 2_000;
     private static final Set<ErrorCode> ABOUT_CALLER = Set.of(ErrorCode.USER_EMPTY,
             ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION, ErrorCode.AUTH_FAILED,
@@ -51,7 +53,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     /// For a caller that cannot log in again by itself.
     public MemberCalls(
             ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
-        this(session, endpoints, context, false);
+        this(session, endpoints, context, false, DEFAULT_LIMIT);
     }
 
     /// The metadata with which each member checks a password itself, for when there is no quorum
@@ -109,7 +111,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
 
     /// etcd lists its members only through gRPC, and that takes no password.
     private List<Member> members(ClientCall call) {
-        Supplier<ClientCall> limited = () -> ClientCall.within(LIMIT).with(call.metadata());
+        Supplier<ClientCall> limited = () -> ClientCall.within(limit).with(call.metadata());
         if (call.metadata("authorization").isEmpty() || endpoints.isEmpty()) {
             return new Caller(session.services(), limited).ask(ClusterService.class,
                     ClusterService::memberList, MemberListRequest.getDefaultInstance())
@@ -151,7 +153,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
         List<String> urls = new ArrayList<>(member.getClientURLsList());
         endpoints.stream().filter(endpoint -> !urls.contains(endpoint)).forEach(urls::add);
         String path = "/kvd/" + name + "?member=" + Long.toHexString(member.getID());
-        ClientCall limited = ClientCall.within(LIMIT).with(call.metadata());
+        ClientCall limited = ClientCall.within(limit).with(call.metadata());
         KvException first = null;
         for (String url : urls) {
             try {

@@ -109,7 +109,8 @@ public final class Connection implements AutoCloseable {
 
     /// Sets the endpoints for the next call. Closes a session to other endpoints.
     public synchronized void target(ClientOptions target, CommandTimeout limit) {
-        if (!target.equals(options)) {
+        // The first comparison of records generates classes, which a single command can do without.
+        if (options == null || !target.equals(options)) {
             close();
             options = target;
         }
@@ -279,7 +280,8 @@ public final class Connection implements AutoCloseable {
         return withValidToken(() -> {
             ClientCall call = signedForMembers();
             return calls.apply(new MemberCalls(
-                    session(), options.endpoints(), () -> call, login().isPresent()));
+                    session(), options.endpoints(), () -> call, login().isPresent(),
+                    timeout.given() ? timeout.limit() : MemberCalls.DEFAULT_LIMIT));
         });
     }
 

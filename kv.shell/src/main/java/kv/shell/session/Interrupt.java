@@ -9,6 +9,7 @@ import org.jline.utils.Signals;
 public final class Interrupt implements AutoCloseable {
 
     private final AtomicBoolean pressed = new AtomicBoolean();
+    private final Thread thread = Thread.currentThread();
     private final Connection connection;
     private final Runnable action;
     private final boolean holder;
@@ -44,6 +45,11 @@ public final class Interrupt implements AutoCloseable {
         pressed.set(true);
         connection.interrupted(true);
         action.run();
+    }
+
+    /// The thread that runs the command.
+    Thread thread() {
+        return thread;
     }
 
     boolean endsAtSigterm() {

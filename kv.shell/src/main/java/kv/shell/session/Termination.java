@@ -1,6 +1,8 @@
 package kv.shell.session;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,24 +91,37 @@ public final class Termination {
         COMMANDS.remove(command);
     }
 
-    /// Runs on a thread of its own. Normally the main thread ends the process before it does.
+    /// Runs on a thread of its own. Only the first signal counts.
     private static void handle(String name, IntConsumer end) {
-        if (begin(name)) {
+        begin(name).ifPresent(commands -> {
             awaitPrograms();
-            new CompletableFuture<>().completeOnTimeout(null, GRACE_S, TimeUnit.SECONDS).join();
-        }
-        end.accept(CODES.get(name));
+            awaitThreads(commands);
+            end.accept(CODES.get(name));
+        });
     }
 
-    /// Returns whether a command has to clean up.
-    private static synchronized boolean begin(String name) {
+    /// The thread of a command in the background ends with it. That of any other is the main
+    /// thread, which ends the process itself.
+    private static void awaitThreads(Set<Interrupt> commands) {
+        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(GRACE_S);
+        try {
+            for (Interrupt command : commands) {
+                command.thread().join(Duration.ofNanos(endNs - System.nanoTime()));
+            }
+        } catch (InterruptedException _) {
+            // The process ends at once.
+        }
+    }
+
+    /// Returns the commands that have to clean up; empty after an earlier signal.
+    private static synchronized Optional<Set<Interrupt>> begin(String name) {
         if (requested()) {
-            return true;
+            return Optional.empty();
         }
         Set<Interrupt> running = Set.copyOf(COMMANDS);
         regular = name.equals("TERM") && running.stream().anyMatch(Interrupt::endsAtSigterm);
         signal = name;
         running.forEach(Interrupt::press);
-        return !running.isEmpty();
+        return Optional.of(running);
     }
 }

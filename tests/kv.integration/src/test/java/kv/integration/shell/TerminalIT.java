@@ -193,6 +193,17 @@ class TerminalIT {
     }
 
     @Test
+    void sigtermAtThePromptEndsTheShellAfterItsJobs() throws IOException {
+        start("sh -c 'echo $$ >~/pid; exec \"$@\"' sh");
+        screen.type("lock held &", "Enter");
+        screen.await("held/");
+        ProcessHandle.of(Long.parseLong(Files.readString(home.resolve("pid")).strip()))
+                .orElseThrow().destroy();
+        screen.await("left with code 143");
+        assertTrue(screen.text().contains("[1] ended: lock held"), screen.text());
+    }
+
+    @Test
     void worksOnADumbTerminal() throws IOException {
         start("TERM=dumb");
         screen.type("put dumb 1; get dumb", "Enter");

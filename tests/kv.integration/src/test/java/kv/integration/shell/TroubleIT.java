@@ -35,7 +35,7 @@ class TroubleIT {
             Trouble.SIGHUP, "lock, program",
             Trouble.RESTART, "lock.*|elect.*|watch|make-mirror|monitor",
             Trouble.ALARM_NO_RIGHTS, "endpoint .*|lock|snapshot save",
-            Trouble.TIMEOUT, "get.*|snapshot save|lease keep-alive, once");
+            Trouble.TIMEOUT, "get.*|snapshot save|lease keep-alive, once|slow|audit|limit .*");
     private static final int AT_A_TIME = 3;
 
     @TempDir
