@@ -1,8 +1,10 @@
 package kv.member.consensus;
 
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kv.raft.Status;
 import kv.raft.model.Entry;
@@ -25,8 +27,12 @@ final class LogRetention {
     static final long SMALL_SNAPSHOT_BYTES = 64L << 20;
 
     private final long leastEntries;
+    private final int electionTicks;
     private final Set<Long> recovering = new HashSet<>();
     private final ArrayDeque<Mark> marks = new ArrayDeque<>();
+    /// For each member, the tick of its last response to a heartbeat.
+    private final Map<Long, Long> heardAt = new HashMap<>();
+    private long ticks;
     private long writtenBytes;
 
     /// The total number of bytes that were written to the log when `last` was its last entry.
@@ -34,8 +40,20 @@ final class LogRetention {
     }
 
     /// @param leastEntries number of entries that are always kept, even if no member is behind
-    LogRetention(long leastEntries) {
+    /// @param electionTicks a member that is silent for longer is not active
+    LogRetention(long leastEntries, int electionTicks) {
         this.leastEntries = leastEntries;
+        this.electionTicks = electionTicks;
+    }
+
+    void tick() {
+        ticks++;
+        heardAt.values().removeIf(tick -> ticks - tick > electionTicks);
+    }
+
+    /// Called when a member has responded to a heartbeat.
+    void heard(long member) {
+        heardAt.put(member, ticks);
     }
 
     /// Called when entries have been written to the log.
@@ -67,7 +85,7 @@ final class LogRetention {
         if (!far) {
             recovering.remove(peer.id());
         }
-        if (!peer.recentActive() && (far || !cheaperThanSnapshot(peer.match(), storedBytes))) {
+        if (!active(peer) && (far || !cheaperThanSnapshot(peer.match(), storedBytes))) {
             return index;
         }
         return far && !recovering.contains(peer.id()) ? index - MAX_ENTRIES : peer.match();
@@ -77,6 +95,13 @@ final class LogRetention {
         long bytesBefore = marks.stream().filter(mark -> mark.last() <= match)
                 .mapToLong(Mark::writtenBytes).max().orElse(0);
         return writtenBytes - bytesBefore < storedBytes - SMALL_SNAPSHOT_BYTES;
+    }
+
+    /// The Raft core clears its flag at each check of the quorum, also for a healthy member. A cut
+    /// before that member's next response would cost it a snapshot.
+    private boolean active(Status.Peer peer) {
+        return peer.recentActive()
+                || heardAt.containsKey(peer.id()) && peer.flow() != Status.Flow.REFUSED;
     }
 
     private long affordableAfter(long last) {

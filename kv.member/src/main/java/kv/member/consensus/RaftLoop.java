@@ -89,7 +89,7 @@ public final class RaftLoop implements Loop {
         this.writes = new LogWrites(outputs::write);
         this.committed = new CommittedEntries(
                 outputs, log.initialState().hardState().commit());
-        this.catchUp = new LogRetention(timing.catchUpEntries());
+        this.catchUp = new LogRetention(timing.catchUpEntries(), timing.electionTicks());
         this.waiting = new WaitingProposals(registry, outputs::timeout);
         this.proposals = new ProposalQueue(wakeup, outputs::engineBehind);
         this.reads = new Mailbox<>(wakeup);
@@ -203,6 +203,7 @@ public final class RaftLoop implements Loop {
             lateHeartbeat(nowNs - nextTickNs - timing.tickNs());
         }
         node.tick();
+        catchUp.tick();
         state.contact().tick(nowNs, timing.electionTicks() * timing.tickNs(), state.view(),
                 state.commitIndex());
         if (node.leadsAlone() && !waiting.awaitsApply(node.term())) {
@@ -269,6 +270,8 @@ public final class RaftLoop implements Loop {
                 taken.run();
                 if (message instanceof Message.InstallSnapshot snapshot) {
                     discardIfRejected(snapshot.snapshot());
+                } else if (message instanceof Message.HeartbeatResponse) {
+                    catchUp.heard(message.from());
                 }
             }
             case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);

@@ -20,7 +20,7 @@ class LogRetentionTest {
     private static final long LEAST = 5_000;
     private static final long FAR = LogRetention.MAX_ENTRIES + LEAST;
 
-    private final LogRetention catchUp = new LogRetention(LEAST);
+    private final LogRetention catchUp = new LogRetention(LEAST, 1);
     private long storedBytes = LogRetention.SMALL_SNAPSHOT_BYTES;
 
     private record Sized(int sizeBytes) implements Payload {
@@ -55,6 +55,16 @@ class LogRetentionTest {
     @Test
     void keepsNothingForAnInactiveMemberOfASmallStore() {
         assertEquals(95_000, cut(100_000, Flow.PROBE, 10, 11, false));
+    }
+
+    @Test
+    void keepsEntriesBetweenACheckOfTheQuorumAndTheNextResponse() {
+        catchUp.heard(2);
+        catchUp.tick();
+        assertEquals(10, cut(100_000, Flow.REPLICATE, 10, 11, false));
+        assertEquals(95_000, cut(100_000, Flow.REFUSED, 10, 11, false));
+        catchUp.tick();
+        assertEquals(95_000, cut(100_000, Flow.REPLICATE, 10, 11, false));
     }
 
     /// While a snapshot is being sent, a million more entries may be written. If the leader did not
