@@ -108,7 +108,7 @@ public final class MemberLoops {
         SnapshotInstall install = new SnapshotInstall(new SnapshotInstall.Parts(world.files(),
                 config.member().memberDirectory().resolve("snap"), state.engines(),
                 state.store(), apply, engine, retired, raft::tell,
-                state.cluster().standingRules()::forEtcd));
+                state.cluster().standingRules()::forEtcd), world.memory().plan());
         MemberMetrics.bind(world.metrics(), install);
         outputs.install = install;
         outputs.wal = wal;
@@ -151,8 +151,14 @@ public final class MemberLoops {
             }
 
             @Override
-            public SnapshotSink receive(kv.api.pb.raftpb.Message header) throws IOException {
-                return install.receive(header);
+            public boolean takesRows() {
+                return install.takesRows();
+            }
+
+            @Override
+            public SnapshotSink receive(kv.api.pb.raftpb.Message header, boolean rows)
+                    throws IOException {
+                return install.receive(header, rows);
             }
         };
     }

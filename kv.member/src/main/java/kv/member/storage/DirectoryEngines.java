@@ -5,13 +5,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.consensus.RecoveredLog;
+import kv.member.log.Log;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
@@ -31,6 +32,8 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
 
     /// Ends the name of a snapshot file that is being received.
     public static final String UNFINISHED = ".tmp";
+
+    private static final Log LOG = Log.of(DirectoryEngines.class);
 
     private final FileAccess files;
     private final DataDirectory directory;
@@ -201,19 +204,20 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     }
 
     @Override
-    public StorageEngine prepare(WalPosition at, Consumer<StorageEngine> fill) throws IOException {
+    public StorageEngine prepare(WalPosition at) throws IOException {
         Path place = found.engineAt(at);
         files.deleteTree(place);
-        StorageEngine engine = open(place);
-        try {
-            fill.accept(engine);
-        } catch (RuntimeException | Error failed) {
-            discard(at);
-            throw failed;
-        }
-        files.syncDirectory(place);
+        return open(place);
+    }
+
+    @Override
+    public void filled(WalPosition at) throws IOException {
+        files.syncDirectory(found.engineAt(at));
         files.syncDirectory(directory.memberDirectory());
-        return engine;
+        if (durable()) {
+            files.delete(found.snapshotAt(at));
+            files.syncDirectory(directory.snapDirectory());
+        }
     }
 
     @Override
@@ -232,7 +236,19 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     @Override
     public void discard(WalPosition at) {
         Path place = found.engineAt(at);
-        close(opened -> opened.files().equals(place));
+        try {
+            close(opened -> opened.files().equals(place));
+        } catch (StorageException broken) {
+            LOG.warn("failed to close a discarded storage engine", "error", broken.getMessage());
+        }
+        try {
+            // Without the snapshot's file, a remainder of the engine would count as complete.
+            files.deleteTree(place);
+            files.syncDirectory(directory.memberDirectory());
+            files.delete(found.snapshotAt(at));
+        } catch (IOException failed) {
+            throw BrokenStore.naming(place, failed);
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import kv.api.spi.storage.StorageProvider;
 import kv.member.cluster.ConfStates;
 import kv.member.cluster.version.ApplyRules;
 import kv.raft.model.SnapshotMeta;
+import kv.store.bolt.EngineLoader;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.wal.Wal;
@@ -69,7 +70,7 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
                 .flatMap(name -> snapshotPosition(name).stream()), log);
         if (newest.isPresent()) {
             WalSnapshot at = newest.get();
-            LoadedSnapshot.load(files, snapshotAt(at.position()), engine,
+            LoadedSnapshot.load(files, snapshotAt(at.position()), new EngineLoader(engine),
                     new SnapshotMeta(at.index(), at.term(), ConfStates.decode(at.confState())),
                     Optional.empty(), ApplyRules.CURRENT);
         }
@@ -92,7 +93,7 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
                 ? SnapshotName.parse(name.substring(prefix.length())) : Optional.empty();
     }
 
-    private Path snapshotAt(WalPosition at) {
+    Path snapshotAt(WalPosition at) {
         return directory.snapDirectory().resolve(snapshotName(at));
     }
 

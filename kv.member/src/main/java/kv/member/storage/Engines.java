@@ -1,7 +1,6 @@
 package kv.member.storage;
 
 import java.io.IOException;
-import java.util.function.Consumer;
 import kv.api.spi.storage.StorageEngine;
 import kv.store.wal.WalPosition;
 
@@ -26,20 +25,22 @@ public interface Engines {
     /// engine that replaces it. Any thread.
     String name(StorageEngine engine);
 
-    /// Creates a second engine and loads data into it. It is durable on return. The name of its
-    /// directory contains its position in the log; the next start ignores it unless the log has a
-    /// snapshot record for this position. This takes long, so it must run on a thread that nothing
-    /// else waits for.
+    /// Creates a second, empty engine. The name of its directory contains its position in the log.
+    /// The next start ignores it unless the log has a snapshot record for this position, and the
+    /// snapshot's file is gone. So that file must exist until the engine is [#filled].
     ///
-    /// @param fill loads the data into the new engine and syncs it
     /// @throws IOException if the engine cannot be created
-    StorageEngine prepare(WalPosition at, Consumer<StorageEngine> fill) throws IOException;
+    StorageEngine prepare(WalPosition at) throws IOException;
+
+    /// Called when the prepared engine is loaded and synced. Makes its directory durable, and then
+    /// deletes the snapshot's file if the engine is [#durable].
+    void filled(WalPosition at) throws IOException;
 
     /// Makes the prepared engine the current one. Atomic, and durable on return. The log must
     /// contain the snapshot record for its position. Called on kvd-engine.
     void adopt(WalPosition at);
 
-    /// Closes and deletes the prepared engine, which is not needed. Does nothing if there is none.
+    /// Closes and deletes the prepared engine and then the snapshot's file, as far as they exist.
     void discard(WalPosition at);
 
     /// Closes a replaced engine and deletes its files.

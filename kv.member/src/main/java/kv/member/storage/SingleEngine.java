@@ -1,7 +1,6 @@
 package kv.member.storage;
 
 import java.io.IOException;
-import java.util.function.Consumer;
 import kv.api.spi.storage.StorageEngine;
 import kv.store.wal.WalPosition;
 
@@ -26,8 +25,13 @@ record SingleEngine(StorageEngine current) implements Engines {
     }
 
     @Override
-    public StorageEngine prepare(WalPosition at, Consumer<StorageEngine> fill) throws IOException {
+    public StorageEngine prepare(WalPosition at) throws IOException {
         throw new IOException("this member cannot install snapshots");
+    }
+
+    @Override
+    public void filled(WalPosition at) {
+        throw new IllegalStateException("no engine was prepared");
     }
 
     @Override

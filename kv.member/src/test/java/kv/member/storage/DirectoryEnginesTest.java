@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.api.spi.storage.StorageEngine;
+import java.util.stream.Stream;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.plugin.storage.rocksdb.RocksProvider;
@@ -47,7 +47,7 @@ class DirectoryEnginesTest {
             wal.saveSnapshot(new WalSnapshot(AT.index(), AT.term(), ByteString.EMPTY));
         }
         try (DirectoryEngines engines = open()) {
-            engines.prepare(AT, StorageEngine::sync);
+            engines.prepare(AT).sync();
         }
     }
 
@@ -77,7 +77,7 @@ class DirectoryEnginesTest {
         WalPosition later = new WalPosition(3, 1);
         String name;
         try (DirectoryEngines engines = open()) {
-            name = engines.name(engines.prepare(later, StorageEngine::sync));
+            name = engines.name(engines.prepare(later));
             assertNotEquals(name, engines.name(engines.current()));
             engines.adopt(later);
         }
@@ -85,6 +85,19 @@ class DirectoryEnginesTest {
                 DiskFiles.INSTANCE, directory, ENGINE, StorageOptions.small(), log)) {
             assertEquals(name, engines.name(engines.current()));
         }
+    }
+
+    /// A member that stops closes its engines while a snapshot may still be arriving.
+    @Test
+    void isDeletedWithItsSourceFileAlsoIfItIsClosed() throws IOException {
+        WalPosition later = new WalPosition(3, 1);
+        DirectoryEngines engines = open();
+        Path file = directory.snapDirectory().resolve(DirectoryEngines.fileName(later));
+        Files.createFile(file);
+        Path place = directory.memberDirectory().resolve(engines.name(engines.prepare(later)));
+        engines.close();
+        engines.discard(later);
+        assertEquals(List.of(), Stream.of(file, place).filter(Files::exists).toList());
     }
 
     /// A snapshot record for the position does not prove that the engine is complete: the member

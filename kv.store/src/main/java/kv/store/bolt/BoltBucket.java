@@ -114,7 +114,7 @@ public final class BoltBucket {
         List<BoltBucket> within = new ArrayList<>();
         walk(seen, FIRST, (leaf, i, key) -> {
             if (!leaf.bucket(i)) {
-                leaf.value(i);
+                leaf.checkValue(i);
             } else if (inline != null || depth > MAX_DEPTH) {
                 throw leaf.damage(i, key, "a bucket where none is allowed");
             } else {

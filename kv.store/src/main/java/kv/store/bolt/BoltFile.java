@@ -150,7 +150,7 @@ public final class BoltFile implements AutoCloseable {
 
     private BitSet freePages(BitSet seen) {
         long id = meta.freelist();
-        ByteBuffer page = slots(id, seen);
+        ByteBuffer page = slots(id, seen, ByteBuffer.allocate(0));
         if (Short.toUnsignedInt(page.getShort(8)) != PageLayout.FREELIST) {
             throw damage(id, "page that should be the list of free pages but is not");
         }
@@ -175,17 +175,19 @@ public final class BoltFile implements AutoCloseable {
     }
 
     /// Reads a tree page and marks it as seen; it must not have been seen before.
-    Page page(long id, BitSet seen) {
-        ByteBuffer bytes = slots(id, seen);
+    ///
+    /// @param spare holds the page if it is large enough
+    Page page(long id, BitSet seen, ByteBuffer spare) {
+        ByteBuffer bytes = slots(id, seen, spare);
         return new Page(file.path(), id * meta.pageSize(), bytes);
     }
 
-    private ByteBuffer slots(long id, BitSet seen) {
+    private ByteBuffer slots(long id, BitSet seen, ByteBuffer spare) {
         if (id < PageLayout.META_PAGES || id >= meta.highWater() || id > Integer.MAX_VALUE) {
             throw new BoltDamage(file.path(), 0, "a reference to invalid page "
                     + Long.toUnsignedString(id) + " of " + meta.highWater());
         }
-        ByteBuffer first = readWhole(id, meta.pageSize());
+        ByteBuffer first = readUpTo(id, meta.pageSize(), spare.clear());
         if (first.getLong(0) != id) {
             throw damage(id, "page " + id + " has page number "
                     + Long.toUnsignedString(first.getLong(0)));
@@ -201,12 +203,15 @@ public final class BoltFile implements AutoCloseable {
         }
         seen.set((int) id, end);
         pagesRead.accept(slots * meta.pageSize());
-        return slots == 1 ? first : readWhole(id, (int) slots * meta.pageSize());
+        return slots == 1 ? first : readUpTo(id, (int) slots * meta.pageSize(), first);
     }
 
-    private ByteBuffer readWhole(long id, int length) {
-        ByteBuffer bytes = read(file, id * meta.pageSize(), length);
-        if (bytes.limit() < length) {
+    /// Continues to read a page, of which `begun` has the bytes before its position.
+    private ByteBuffer readUpTo(long id, int length, ByteBuffer begun) {
+        ByteBuffer bytes = begun.capacity() >= length ? begun.limit(length)
+                : ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN).put(begun.flip());
+        file.read(bytes, id * meta.pageSize() + bytes.position());
+        if (bytes.hasRemaining()) {
             throw damage(id, "page that extends past the end of the file");
         }
         return bytes;

@@ -10,17 +10,23 @@ import kv.api.spi.storage.Table;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
 
-/// Copies the content of an etcd database file into a new storage engine. Needs memory for a batch
-/// of about 4 MiB and one row. One thread.
+/// Fills a new storage engine with the rows of a state, from an etcd database file or from another
+/// member. Needs memory for one batch and one row. One thread.
 ///
 /// The engine's consistent index is 0 until the last commit. If loading is interrupted, the
 /// directory must be deleted, so the caller should rename it to its final name only afterwards.
 public final class EngineLoader {
 
+    /// The order in which tables are loaded, and sent to other members, so it must not change.
+    /// Table `key` is last, because its index depends on the compaction that table `meta` names.
+    public static final List<Table> ORDER = List.of(Table.ALARM, Table.AUTH, Table.AUTH_ROLES,
+            Table.AUTH_USERS, Table.CLUSTER, Table.LEASE, Table.MEMBERS, Table.MEMBERS_REMOVED,
+            Table.META, Table.KEY);
+
     private static final long BATCH_BYTES = 4L << 20;
 
     private final StorageEngine engine;
-    private final Contents contents;
+    private final RowSink observer;
     private final LongConsumer progress;
     private LoadBatch batch;
     private long loadedBytes;
@@ -47,9 +53,27 @@ public final class EngineLoader {
     public record Row(Table table, byte[] key, byte[] value) {
     }
 
-    private EngineLoader(StorageEngine engine, Contents contents, LongConsumer progress) {
+    /// Receives rows. The arrays never change afterwards.
+    public interface RowSink {
+
+        /// Called for each row; within a table in ascending order, and for table `key` last.
+        void row(Table table, byte[] key, byte[] value);
+    }
+
+    /// @param engine an empty engine, to which nothing else may write
+    /// @param observer sees each row of the state, so that nobody has to read it back
+    public EngineLoader(StorageEngine engine, RowSink observer) {
+        this(engine, observer, _ -> { });
+    }
+
+    /// Creates a loader without an observer.
+    public EngineLoader(StorageEngine engine) {
+        this(engine, (_, _, _) -> { });
+    }
+
+    private EngineLoader(StorageEngine engine, RowSink observer, LongConsumer progress) {
         this.engine = engine;
-        this.contents = contents;
+        this.observer = observer;
         this.progress = progress;
         next(0);
     }
@@ -61,10 +85,42 @@ public final class EngineLoader {
     /// @throws BoltDamage if the file is damaged or is not an etcd database
     public static void load(
             BoltFile file, StorageEngine engine, Contents contents, LongConsumer progress) {
-        EngineLoader loader = new EngineLoader(engine, contents, progress);
-        loader.buckets(file);
-        contents.added().forEach(row -> loader.add(row.table(), row.key(), row.value()));
-        loader.next(contents.consistentIndex());
+        new EngineLoader(engine, (_, _, _) -> { }, progress).load(file, contents);
+    }
+
+    /// Loads the content of a file, and finishes.
+    ///
+    /// @throws BoltDamage if the file is damaged or is not an etcd database
+    public void load(BoltFile file, Contents contents) {
+        Set<Table> copied = tables(file);
+        copied.removeAll(contents.left());
+        ORDER.stream().filter(copied::contains).forEach(table ->
+                new BoltRows(file).scan(table, new byte[0], null, (key, value) -> {
+                    row(table, key, value);
+                    return true;
+                }));
+        finish(contents);
+    }
+
+    /// Checks and loads the next row of the state. The arrays must not change afterwards.
+    ///
+    /// @throws IllegalArgumentException if a row of table `key` has an invalid key
+    /// @throws java.io.UncheckedIOException if it has an invalid value
+    public void row(Table table, byte[] key, byte[] value) {
+        if (table == Table.KEY) {
+            if (!RevisionKey.valid(key) || RevisionKey.main(key) < 0) {
+                throw new IllegalArgumentException("a key that is not a revision");
+            }
+            KeyValueCodec.read(value, 0, value.length);
+        }
+        observer.row(table, key, value);
+        add(table, key, value);
+    }
+
+    /// Loads the additional rows, sets the consistent index and syncs the engine.
+    public void finish(Contents contents) {
+        contents.added().forEach(row -> add(row.table(), row.key(), row.value()));
+        next(contents.consistentIndex());
         engine.sync();
     }
 
@@ -76,32 +132,17 @@ public final class EngineLoader {
         engine.commit(batch);
     }
 
-    private void buckets(BoltFile file) {
-        BoltBucket root = file.root();
+    private static Set<Table> tables(BoltFile file) {
         Set<Table> present = EnumSet.noneOf(Table.class);
-        for (byte[] name : root.names()) {
-            Table table = Table.ofBucket(new String(name, StandardCharsets.UTF_8))
-                    .orElseThrow(() -> file.damage(0, "a bucket unknown to etcd: "
-                            + new String(name, StandardCharsets.UTF_8)));
-            present.add(table);
-            if (!contents.left().contains(table)) {
-                root.bucket(name).orElseThrow().forEach((key, value) -> row(table, key, value));
-            }
+        for (byte[] name : file.root().names()) {
+            String bucket = new String(name, StandardCharsets.UTF_8);
+            present.add(Table.ofBucket(bucket)
+                    .orElseThrow(() -> file.damage(0, "a bucket unknown to etcd: " + bucket)));
         }
         if (!present.contains(Table.KEY) || !present.contains(Table.META)) {
             throw file.damage(0, "not an etcd database: bucket key or meta is missing");
         }
-    }
-
-    private boolean row(Table table, byte[] key, byte[] value) {
-        if (table == Table.KEY) {
-            if (!RevisionKey.valid(key)) {
-                throw new IllegalArgumentException("a key that is not a revision");
-            }
-            KeyValueCodec.read(value, 0, value.length);
-        }
-        add(table, key, value);
-        return true;
+        return present;
     }
 
     private void add(Table table, byte[] key, byte[] value) {

@@ -2,6 +2,7 @@ package kv.store.bolt;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /// A tree page that was read from the file. All accesses are checked against the end of the page,
@@ -56,6 +57,16 @@ final class Page {
         return copy(i, start(i) + keySize(i), valueSize(i));
     }
 
+    /// Fails where [#value] would, without making a copy.
+    void checkValue(int i) {
+        checkEnd(i, start(i) + keySize(i) + valueSize(i));
+    }
+
+    /// Gives up the memory of the page, which must not be used afterwards.
+    ByteBuffer release() {
+        return bytes;
+    }
+
     /// Whether an element of a leaf is a nested bucket.
     boolean bucket(int i) {
         return (bytes.getInt(element(i)) & PageLayout.BUCKET) != 0;
@@ -100,12 +111,15 @@ final class Page {
         return Integer.toUnsignedLong(bytes.getInt(element(i) + 12));
     }
 
-    private byte[] copy(int i, long start, long size) {
-        if (start + size > bytes.limit()) {
+    private void checkEnd(int i, long end) {
+        if (end > bytes.limit()) {
             throw damage(element(i), "an element that extends past the end of its page");
         }
-        byte[] copy = new byte[(int) size];
-        bytes.get((int) start, copy);
-        return copy;
+    }
+
+    private byte[] copy(int i, long start, long size) {
+        checkEnd(i, start + size);
+        int from = bytes.arrayOffset() + (int) start;
+        return Arrays.copyOfRange(bytes.array(), from, from + (int) size);
     }
 }

@@ -1,5 +1,6 @@
 package kv.store.bolt;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -17,11 +18,13 @@ final class TreeWalk {
     private final byte[] from;
     private final Visitor visitor;
     private byte[] last;
+    /// The memory of the previous leaf, for the next page.
+    private ByteBuffer spare = ByteBuffer.allocate(0);
 
     /// Receives the elements of leaves.
     interface Visitor {
 
-        /// Called for each element.
+        /// Called for each element. The leaf is only valid during the call.
         ///
         /// @return false to end the traversal
         boolean element(Page leaf, int i, byte[] key);
@@ -60,8 +63,14 @@ final class TreeWalk {
         if (depth > MAX_DEPTH) {
             throw file.damage(id, "a tree deeper than " + MAX_DEPTH + " pages");
         }
-        Page page = file.page(id, seen);
-        return page.leaf() ? elements(page, bounds) : branches(page, bounds, depth);
+        Page page = file.page(id, seen, spare);
+        if (!page.leaf()) {
+            spare = ByteBuffer.allocate(0);
+            return branches(page, bounds, depth);
+        }
+        boolean more = elements(page, bounds);
+        spare = page.release();
+        return more;
     }
 
     private boolean branches(Page page, Bounds bounds, int depth) {

@@ -12,8 +12,8 @@ import kv.store.lease.Lessor;
 import kv.store.memory.Footprint;
 import kv.store.memory.Share;
 import kv.store.range.KeyReads;
+import kv.store.restore.BuiltIndex;
 import kv.store.restore.Restored;
-import kv.store.restore.SavedIndex;
 import kv.store.rows.PendingBatch;
 import kv.store.rows.PendingBatches;
 import kv.store.rows.ValueCache;
@@ -57,8 +57,8 @@ public final class EngineState {
     ///
     /// @param lessor receives the leases when this state replaces the current one; null to create a
     ///     new lessor
-    static EngineState open(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
-            Headers headers, Lessor lessor) {
+    static EngineState open(StorageEngine engine, Optional<? extends BuiltIndex> saved,
+            MvccOptions options, Headers headers, Lessor lessor) {
         Restored restored = Restored.from(
                 engine, saved, options.minLeaseTtlSeconds(), options.memory().plan());
         return new EngineState(engine, restored, lessor, options, headers);

@@ -14,6 +14,8 @@ import kv.store.memory.Footprint;
 import kv.store.memory.Share;
 import kv.store.range.InconsistentStore;
 import kv.store.range.Pins;
+import kv.store.restore.BuiltIndex;
+import kv.store.restore.LoadedKeys;
 import kv.store.restore.Restored;
 import kv.store.restore.SavedIndex;
 import kv.store.rows.PendingBatch;
@@ -108,20 +110,27 @@ public final class MvccStore {
         }
     }
 
-    /// Checks an engine that will replace the current one. Its state is loaded at once only if the
-    /// current one is so small that the heap has room for both. Any thread; takes long.
+    /// Begins the key index of a snapshot from another member, if the current state is so small
+    /// that the heap has room for both. Any thread.
+    public Optional<LoadedKeys> secondIndex() {
+        return footprint.usedBytes() <= options.memory().bytes(Share.RECOVERY)
+                ? Optional.of(new LoadedKeys(options.memory().plan())) : Optional.empty();
+    }
+
+    /// Checks an engine that will replace the current one. Any thread; takes long.
     ///
     /// @param engine an engine that contains a snapshot from another member and nothing else
-    public Prepared prepare(StorageEngine engine) {
-        if (footprint.usedBytes() <= options.memory().bytes(Share.RECOVERY)) {
-            return new Prepared(engine, load(engine));
+    /// @param keys the [#secondIndex] with all its rows; without it, the state is loaded later
+    public Prepared prepare(StorageEngine engine, Optional<LoadedKeys> keys) {
+        if (keys.isPresent()) {
+            return new Prepared(engine, load(engine, keys.map(LoadedKeys::finish)));
         }
         Restored.check(engine);
         return new Prepared(engine, null);
     }
 
-    private EngineState load(StorageEngine engine) {
-        return EngineState.open(engine, Optional.empty(), options, headers, lessor());
+    private EngineState load(StorageEngine engine, Optional<BuiltIndex> index) {
+        return EngineState.open(engine, index, options, headers, lessor());
     }
 
     /// Replaces the current state by a prepared one. Reads in progress continue on the old engine;
@@ -141,7 +150,7 @@ public final class MvccStore {
         EngineState next = prepared.state;
         if (next == null) {
             view = old.release(newest);
-            next = load(prepared.engine);
+            next = load(prepared.engine, Optional.empty());
         }
         next.takeLeases();
         state = next;

@@ -13,7 +13,6 @@ import kv.store.memory.MemoryPlan;
 import kv.store.memory.Share;
 import kv.store.rows.TableRows;
 import kv.store.rows.UnfinishedRevision;
-import kv.store.schema.KeyValueCodec;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.MetaRows;
 
@@ -29,13 +28,13 @@ import kv.store.schema.MetaRows;
 public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
         long compactRevision, long finishedRevision) {
 
-    private record Keys(KeyIndex index, long revision) {
+    record Keys(KeyIndex index, long revision) implements BuiltIndex {
     }
 
     /// Reads all tables of an engine.
     ///
     /// @param saved takes the place of table `key`
-    public static Restored from(StorageReads engine, Optional<SavedIndex> saved,
+    public static Restored from(StorageReads engine, Optional<? extends BuiltIndex> saved,
             long minLeaseTtlSeconds, MemoryPlan plan) {
         return from(engine, minLeaseTtlSeconds, plan, keys -> saved
                 .map(found -> new Keys(found.index(), found.revision()))
@@ -68,6 +67,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
     }
 
     /// Decodes all rows as [#from] does, and fails where it would, but keeps none in memory.
+    /// Leaves out table `key`, which is checked while it is loaded.
     public static void check(StorageReads engine) {
         TableRows tables = TableRows.load(engine);
         AuthState.of(tables);
@@ -75,11 +75,6 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
         mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
         engine.scanBriefly(Table.LEASE, new byte[0], null, (key, keySize, value, valueSize) -> {
             LeaseRow.decode(Arrays.copyOf(value, valueSize));
-            return true;
-        });
-        engine.scanBriefly(Table.KEY, new byte[0], null, (key, keySize, value, valueSize) -> {
-            RestoredKeys.main(key, keySize);
-            KeyValueCodec.read(value, 0, valueSize);
             return true;
         });
     }

@@ -95,6 +95,20 @@ final class RestoredKeys {
         return loader.finish();
     }
 
+    /// Begins a scan whose rows the caller passes in, in ascending order.
+    Scan fed() {
+        Scan all = new Scan();
+        all.width = Long.MAX_VALUE;
+        return all;
+    }
+
+    /// Returns the index of the rows that a scan was [#fed].
+    KeyIndex finish(Scan fed) {
+        finished(fed.last, NO_ROW);
+        fed.sorter.flush();
+        return loader.finish();
+    }
+
     /// The main revision in the key of a row.
     ///
     /// @throws InconsistentStore if the key is not a revision
@@ -140,7 +154,7 @@ final class RestoredKeys {
     }
 
     /// The slices of one thread.
-    private final class Scan implements Runnable {
+    final class Scan implements Runnable {
 
         private final VersionSorter sorter = loader.sorter();
         private long width = FIRST_WIDTH;
@@ -182,7 +196,7 @@ final class RestoredKeys {
             return following != NO_ROW;
         }
 
-        private boolean row(byte[] key, int keySize, byte[] value, int valueSize) {
+        boolean row(byte[] key, int keySize, byte[] value, int valueSize) {
             long main = main(key, keySize);
             if (main - first >= width) {
                 following = main;

@@ -23,7 +23,8 @@ import kv.store.rows.UnfinishedRevision;
 /// @param revision the newest revision of the store
 /// @param origin that of the file
 /// @param later the rows that were read from the engine
-public record SavedIndex(KeyIndex index, long revision, IndexOrigin origin, RowCount later) {
+public record SavedIndex(KeyIndex index, long revision, IndexOrigin origin, RowCount later)
+        implements BuiltIndex {
 
     /// Writes the file and syncs it. Any thread.
     ///

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ import kv.plugin.storage.heap.HeapState;
 import kv.store.index.IndexRoot;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.range.InconsistentStore;
 import kv.store.range.ReadBudget;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +76,7 @@ class StoredDataMemoryTest {
                         atScan.getAndSet(() -> { }).run();
                     }
                     return method.invoke(engine, arguments);
-                }));
+                }), behind.store.secondIndex());
         assertEquals(KEYS, behind.store.view().range(ALL).count());
         atScan.set(meanwhile);
         behind.store.replaceBy(prepared);
@@ -129,13 +129,14 @@ class StoredDataMemoryTest {
         StorageEngine engine = (StorageEngine) Proxy.newProxyInstance(
                 StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class},
                 (_, method, arguments) -> {
-                    if (method.getName().equals("scanBriefly") && arguments[0] == Table.KEY) {
+                    if (method.getName().equals("scanBriefly") && arguments[0] == Table.LEASE) {
                         ((StorageEngine.BriefVisitor) arguments[3])
-                                .row(new byte[3], 3, new byte[0], 0);
+                                .row(new byte[3], 3, new byte[] {-1}, 1);
                     }
                     return method.invoke(invalid, arguments);
                 });
-        assertThrows(InconsistentStore.class, () -> behind.store.prepare(engine));
+        assertThrows(UncheckedIOException.class,
+                () -> behind.store.prepare(engine, behind.store.secondIndex()));
         assertEquals(KEYS, behind.store.view().range(ALL).count());
     }
 

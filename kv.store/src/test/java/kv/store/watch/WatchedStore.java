@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -14,10 +15,12 @@ import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageEngine;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
+import kv.store.bolt.EngineLoader;
 import kv.store.mvcc.Headers;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
+import kv.store.restore.LoadedKeys;
 
 /// A store and event loops that run in single steps on the thread of the test.
 final class WatchedStore {
@@ -129,6 +132,12 @@ final class WatchedStore {
     /// @param whileLoading runs once, if the new keys are loaded after the old ones were dropped
     void replaceBy(WatchedStore other, Runnable whileLoading) {
         Queue<Runnable> due = new ArrayDeque<>(List.of(whileLoading));
+        Optional<LoadedKeys> keys = store.secondIndex();
+        keys.ifPresent(loaded -> EngineLoader.ORDER.forEach(table ->
+                other.engine.scan(table, new byte[0], null, (key, value) -> {
+                    loaded.row(table, key, value);
+                    return true;
+                })));
         store.replaceBy(store.prepare((StorageEngine) Proxy.newProxyInstance(
                 StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class},
                 (_, method, arguments) -> {
@@ -137,7 +146,7 @@ final class WatchedStore {
                         due.remove().run();
                     }
                     return method.invoke(other.engine, arguments);
-                })));
+                }), keys));
         index = other.index;
         store.watch().turn(nowNs);
     }

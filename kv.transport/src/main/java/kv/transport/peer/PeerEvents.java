@@ -22,6 +22,18 @@ public interface PeerEvents {
         throw new IOException("this member does not accept snapshots");
     }
 
+    /// Whether this member takes a snapshot in the form of [SnapshotSource#rows()].
+    default boolean takesSnapshotRows() {
+        return false;
+    }
+
+    /// Like [#snapshot], for a snapshot in the form of [SnapshotSource#rows()].
+    ///
+    /// @throws IOException if the snapshot is refused; the message is the reason
+    default SnapshotSink snapshotRows(Message header) throws IOException {
+        throw new IOException("this member accepts snapshots only as database files");
+    }
+
     /// Whether the member `id` was removed from the cluster. Ids are never used again.
     boolean removed(long id);
 

@@ -1,5 +1,7 @@
 package kv.transport.peer;
 
+import java.util.Iterator;
+import java.util.Optional;
 import kv.api.pb.raftpb.Message;
 
 /// A snapshot to send. Called by one thread at a time, which may block. [#end] is always called,
@@ -19,7 +21,13 @@ public interface SnapshotSource {
     /// @return the number of bytes; less than the length of `target` only at the end
     int read(byte[] target);
 
-    /// Whether [#open()] or [#read(byte[])] failed only because the storage engine was closed.
+    /// The same state as pieces of compressed rows, which are read only on demand. They are sent
+    /// instead of the database if the receiver takes them. By default there are none.
+    default Optional<Iterator<byte[]>> rows() {
+        return Optional.empty();
+    }
+
+    /// Whether reading the state failed only because the storage engine was closed.
     boolean isClosed(RuntimeException failure);
 
     /// Called when the transfer has ended.

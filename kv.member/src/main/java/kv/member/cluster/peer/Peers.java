@@ -43,10 +43,13 @@ public final class Peers implements PeerEvents, AutoCloseable {
         /// Sends a snapshot, and reports whether it arrived.
         void send(Message.InstallSnapshot request);
 
+        /// Whether a snapshot may come as rows instead of a database file.
+        boolean takesRows();
+
         /// Called when a member begins to send a snapshot.
         ///
         /// @throws IOException if the snapshot is refused
-        SnapshotSink receive(kv.api.pb.raftpb.Message header) throws IOException;
+        SnapshotSink receive(kv.api.pb.raftpb.Message header, boolean rows) throws IOException;
     }
 
     /// @param self id of this member
@@ -120,12 +123,26 @@ public final class Peers implements PeerEvents, AutoCloseable {
 
     @Override
     public SnapshotSink snapshot(kv.api.pb.raftpb.Message header) throws IOException {
+        return receive(header, false);
+    }
+
+    @Override
+    public boolean takesSnapshotRows() {
+        return snapshots.takesRows();
+    }
+
+    @Override
+    public SnapshotSink snapshotRows(kv.api.pb.raftpb.Message header) throws IOException {
+        return receive(header, true);
+    }
+
+    private SnapshotSink receive(kv.api.pb.raftpb.Message header, boolean rows) throws IOException {
         if (header.getTo() != self || removed(header.getFrom())) {
             throw new IOException("refused a snapshot from member "
                     + Long.toHexString(header.getFrom()) + " to "
                     + Long.toHexString(header.getTo()));
         }
-        return snapshots.receive(header);
+        return snapshots.receive(header, rows);
     }
 
     /// Logs that another member has lost entries that it had acknowledged.

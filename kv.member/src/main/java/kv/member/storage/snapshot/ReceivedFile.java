@@ -12,8 +12,8 @@ import kv.store.file.StoreFile;
 import kv.store.wal.WalPosition;
 import kv.transport.peer.SnapshotSink;
 
-/// The file of a snapshot that is being received. It has a temporary name until it is complete and
-/// synced. Used by one thread.
+/// The file of a snapshot that is being received. It has a temporary name until it is complete.
+/// Used by one thread.
 final class ReceivedFile implements SnapshotSink {
 
     private static final Log LOG = Log.of(ReceivedFile.class);
@@ -22,6 +22,7 @@ final class ReceivedFile implements SnapshotSink {
     private final Path directory;
     private final Path unfinished;
     private final Path finished;
+    private final boolean kept;
     private final Load load;
     private final Runnable onFailure;
     private final StoreFile file;
@@ -36,8 +37,12 @@ final class ReceivedFile implements SnapshotSink {
         void file(Path whole) throws IOException;
     }
 
-    ReceivedFile(FileAccess files, Path directory, WalPosition at, Load load, Runnable onFailure)
-            throws IOException {
+    /// @param kept whether a start reads the file. Otherwise it is not synced, so that it may be
+    ///     deleted before it has reached the disk
+    /// @param onFailure deletes the complete file and its engine
+    ReceivedFile(FileAccess files, Path directory, WalPosition at, boolean kept, Load load,
+            Runnable onFailure) throws IOException {
+        this.kept = kept;
         this.files = files;
         this.directory = directory;
         this.load = load;
@@ -60,14 +65,15 @@ final class ReceivedFile implements SnapshotSink {
     @Override
     public void finish() throws IOException {
         try {
-            file.syncAll();
+            if (kept) {
+                file.syncAll();
+            }
             file.close();
             files.rename(unfinished, finished);
             files.syncDirectory(directory);
-            load.file(finished);
+            LoadStep.run(() -> load.file(finished));
         } catch (IOException | RuntimeException | Error failed) {
-            files.delete(unfinished);
-            discard(finished);
+            discard();
             throw failed;
         }
     }
@@ -77,14 +83,14 @@ final class ReceivedFile implements SnapshotSink {
         LOG.warn("failed to receive a database snapshot", "file", unfinished.getFileName(),
                 "received-bytes", written, "reason", reason);
         file.close();
-        discard(unfinished);
+        discard();
     }
 
-    private void discard(Path path) {
+    private void discard() {
         try {
-            files.delete(path);
+            files.delete(unfinished);
         } catch (IOException failed) {
-            throw BrokenStore.naming(path, failed);
+            throw BrokenStore.naming(unfinished, failed);
         } finally {
             onFailure.run();
         }

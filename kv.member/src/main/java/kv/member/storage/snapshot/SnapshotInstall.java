@@ -1,14 +1,12 @@
 package kv.member.storage.snapshot;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
-import kv.api.spi.storage.StorageException;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.BadMessage;
 import kv.member.cluster.peer.RaftMessageDecoder;
@@ -23,11 +21,14 @@ import kv.member.storage.LoadedSnapshot;
 import kv.raft.model.Message;
 import kv.raft.model.SnapshotMeta;
 import kv.store.auth.AuthState;
+import kv.store.bolt.EngineLoader;
 import kv.store.engine.EngineCommitter;
-import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.memory.MemoryPlan;
 import kv.store.mvcc.EngineState;
 import kv.store.mvcc.MvccStore;
+import kv.store.restore.LoadedKeys;
 import kv.store.wal.WalPosition;
 import kv.transport.peer.SnapshotSink;
 
@@ -38,6 +39,7 @@ public final class SnapshotInstall {
     private static final Log LOG = Log.of(SnapshotInstall.class);
 
     private final Parts parts;
+    private final long maxBlockBytes;
     private final AtomicReference<Incoming> incoming = new AtomicReference<>();
     private volatile boolean applying;
 
@@ -57,8 +59,10 @@ public final class SnapshotInstall {
             Consumer<RaftEvent> raft, Supplier<ApplyRules> rules) {
     }
 
-    public SnapshotInstall(Parts parts) {
+    public SnapshotInstall(Parts parts, MemoryPlan plan) {
         this.parts = parts;
+        // Only a single row can make a block large. While it is loaded, it exists three times.
+        maxBlockBytes = RowEncoder.BLOCK_BYTES + plan.heapBytes() / 4;
     }
 
     /// A snapshot that is being received or installed.
@@ -79,11 +83,18 @@ public final class SnapshotInstall {
         return applying;
     }
 
-    /// Called when a member begins to send a snapshot. Any thread.
+    /// Whether a snapshot may come as rows. An engine without files needs a database file, from
+    /// which each start loads it.
+    public boolean takesRows() {
+        return parts.engines().durable();
+    }
+
+    /// Called when a member begins to send a snapshot. Any thread that may block.
     ///
-    /// @return the receiver of the file
+    /// @param rows whether it comes as rows instead of a database file
+    /// @return the receiver of its bytes
     /// @throws IOException if another snapshot is in progress, or the message is invalid
-    public SnapshotSink receive(kv.api.pb.raftpb.Message header) throws IOException {
+    public SnapshotSink receive(kv.api.pb.raftpb.Message header, boolean rows) throws IOException {
         Incoming one;
         try {
             one = new Incoming(RaftMessageDecoder.snapshot(header));
@@ -99,66 +110,85 @@ public final class SnapshotInstall {
         if (!incoming.compareAndSet(null, one)) {
             throw new IOException("another snapshot is being installed");
         }
+        if (one.at.index() <= parts.store().view().appliedIndex()) {
+            // An installation has just ended, perhaps in the directory that this one would use.
+            incoming.set(null);
+            return receive(header, rows);
+        }
         LOG.info("receiving database snapshot", "remote-member-id",
                 Long.toHexString(header.getFrom()), "incoming-snapshot-index", one.at.index());
         try {
-            return new ReceivedFile(parts.files(), parts.directory(), one.at,
-                    file -> load(one, members, file), () -> incoming.set(null));
-        } catch (IOException failed) {
-            incoming.set(null);
+            return rows ? receiveRows(one, members.orElseThrow(
+                            () -> new IOException("the snapshot's message lists no members")))
+                    : new ReceivedFile(parts.files(), parts.directory(), one.at,
+                            !parts.engines().durable(), file -> load(one, members, file),
+                            () -> discard(one));
+        } catch (IOException | RuntimeException failed) {
+            discard(one);
             throw failed;
         }
     }
 
-    /// Loads the file into a new engine (step 2 in the package documentation). Runs on the thread
-    /// that receives the snapshot.
-    private void load(Incoming one, Optional<Membership> members, Path file) throws IOException {
-        SnapshotMeta meta = one.message.snapshot();
-        try {
-            StorageEngine engine =
-                    parts.engines().prepare(one.at, empty -> fill(empty, file, meta, members));
-            one.state = parts.store().prepare(engine);
-            if (parts.engines().durable()) {
-                // Deleting the file marks the engine as completely loaded, see DirectoryEngines.
-                parts.files().delete(file);
-                parts.files().syncDirectory(parts.directory());
-            }
-        } catch (UncheckedIOException damaged) {
-            throw damaged.getCause();
-        } catch (StorageException | IllegalArgumentException failed) {
-            parts.engines().discard(one.at);
-            throw new IOException(failed.getMessage(), failed);
-        }
-        LOG.info("received and loaded database snapshot", "incoming-snapshot-index", meta.index());
-        parts.raft().accept(new RaftEvent.Received(one.message, () -> { }));
+    private SnapshotSink receiveRows(Incoming one, Membership members) throws IOException {
+        // An empty file marks the engine as incomplete, see Engines.prepare.
+        parts.files().createDurably(parts.directory());
+        parts.files().open(parts.directory().resolve(DirectoryEngines.fileName(one.at)),
+                OpenMode.CREATE).close();
+        parts.files().syncDirectory(parts.directory());
+        NewState next = new NewState(one);
+        return new ReceivedRows(next.loader, maxBlockBytes, cluster -> {
+            next.loader.finish(LoadedSnapshot.received(
+                    cluster, members, one.message.snapshot(), parts.rules().get()));
+            next.offer();
+        }, () -> discard(one));
     }
 
-    private void fill(
-            StorageEngine empty, Path file, SnapshotMeta meta, Optional<Membership> members) {
-        try {
-            LoadedSnapshot.load(parts.files(), file, empty, meta, members, parts.rules().get());
-        } catch (IOException damaged) {
-            throw new UncheckedIOException(damaged);
+    private void load(Incoming one, Optional<Membership> members, Path file) throws IOException {
+        NewState next = new NewState(one);
+        LoadedSnapshot.load(parts.files(), file, next.loader, one.message.snapshot(), members,
+                parts.rules().get());
+        next.offer();
+    }
+
+    /// The engine and the key index that a snapshot is loaded into (step 2 in the package
+    /// documentation). Confined to the thread that receives the snapshot.
+    private final class NewState {
+
+        private final Incoming one;
+        private final Optional<LoadedKeys> keys = parts.store().secondIndex();
+        private final StorageEngine engine;
+        private final EngineLoader loader;
+
+        NewState(Incoming one) throws IOException {
+            this.one = one;
+            engine = parts.engines().prepare(one.at);
+            loader = keys.map(index -> new EngineLoader(engine, index::row))
+                    .orElseGet(() -> new EngineLoader(engine));
+        }
+
+        /// Checks the loaded state, and passes the snapshot to the Raft core.
+        void offer() throws IOException {
+            one.state = parts.store().prepare(engine, keys);
+            parts.engines().filled(one.at);
+            LOG.info("received and loaded database snapshot",
+                    "incoming-snapshot-index", one.at.index());
+            parts.raft().accept(new RaftEvent.Received(one.message, () -> { }));
         }
     }
 
     /// Discards a snapshot that the Raft core did not accept. Any thread.
     public void ignore(SnapshotMeta snapshot) {
         Incoming one = incoming.get();
-        if (one != null && one.message.snapshot().equals(snapshot)) {
-            parts.engine().run(() -> {
-                parts.engines().discard(one.at);
-                delete(parts.directory().resolve(DirectoryEngines.fileName(one.at)));
-                incoming.set(null);
-            });
+        if (one != null && one.state != null && one.message.snapshot().equals(snapshot)) {
+            parts.engine().run(() -> discard(one));
         }
     }
 
-    private void delete(Path file) {
+    private void discard(Incoming one) {
         try {
-            parts.files().delete(file);
-        } catch (IOException failed) {
-            throw BrokenStore.naming(file, failed);
+            parts.engines().discard(one.at);
+        } finally {
+            incoming.set(null);
         }
     }
 

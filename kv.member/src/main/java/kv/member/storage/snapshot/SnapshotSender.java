@@ -1,6 +1,7 @@
 package kv.member.storage.snapshot;
 
 import com.google.protobuf.ByteString;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,6 +79,7 @@ public final class SnapshotSender {
         private final StateSnapshot snapshot;
         private final kv.api.pb.raftpb.Message header;
         private BoltStream file;
+        private long sizeBytes;
 
         Source(Message.InstallSnapshot request, StateSnapshot snapshot, Membership members) {
             this.request = request;
@@ -99,10 +101,36 @@ public final class SnapshotSender {
         public long open() {
             file = reading(() -> BoltStream.of(
                     new RowsWithoutCheckpoints(snapshot.rows()), () -> false).orElseThrow());
+            sizeBytes = file.sizeBytes();
+            announce("bytes", sizeBytes);
+            return sizeBytes;
+        }
+
+        private void announce(String field, Object value) {
             LOG.info("sending database snapshot", "snapshot-index",
                     header.getSnapshot().getMetadata().getIndex(),
-                    "remote-peer-id", Long.toHexString(request.to()), "bytes", file.sizeBytes());
-            return file.sizeBytes();
+                    "remote-peer-id", Long.toHexString(request.to()), field, value);
+        }
+
+        @Override
+        public Optional<Iterator<byte[]>> rows() {
+            RowEncoder blocks = new RowEncoder(new RowsWithoutCheckpoints(snapshot.rows()));
+            return Optional.of(new Iterator<>() {
+                @Override
+                public boolean hasNext() {
+                    return blocks.hasNext();
+                }
+
+                @Override
+                public byte[] next() {
+                    if (sizeBytes == 0) {
+                        announce("compression", "lz4");
+                    }
+                    byte[] block = reading(blocks::next);
+                    sizeBytes += block.length;
+                    return block;
+                }
+            });
         }
 
         @Override
@@ -132,7 +160,7 @@ public final class SnapshotSender {
         public void end(boolean arrived, String reason) {
             snapshot.close();
             if (arrived) {
-                LOG.info("sent database snapshot to writer", "bytes", file.sizeBytes());
+                LOG.info("sent database snapshot to writer", "bytes", sizeBytes);
                 LOG.info("sent database snapshot", "snapshot-index",
                         header.getSnapshot().getMetadata().getIndex(),
                         "remote-peer-id", Long.toHexString(request.to()));

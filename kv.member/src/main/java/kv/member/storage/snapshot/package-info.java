@@ -3,12 +3,13 @@
 /// [SnapshotStreams] manages those for `Maintenance.Snapshot` and cancels stalled ones;
 /// [SnapshotSending] sends a single one.
 ///
-/// [SnapshotSender] sends the current state to a member as a database file when the Raft core
-/// requests it. [SnapshotInstall] installs one in these steps, each durable before the next:
+/// [SnapshotSender] sends the current state to a member when the Raft core requests it: as
+/// compressed rows ([RowEncoder]), or else as a database file. [SnapshotInstall] installs one in
+/// these steps. For rows, the first two overlap; the others are each durable before the next:
 ///
 /// ```
-///   1  file received, synced and verified            kvd-snapshot-receive
-///   2  loaded into a new engine                      kvd-snapshot-receive
+///   1  received and verified                         kvd-snapshot-receive
+///   2  loaded into a new engine, which is synced     kvd-snapshot-receive
 ///      the Raft core accepts it                      kvd-raft
 ///   3  snapshot record in the log                    kvd-wal
 ///   4  its state and engine become the member's      kvd-apply, then kvd-engine

@@ -80,7 +80,7 @@ class LoggedRulesTest {
                 var takenOver = new HeapEngine(HeapState.EMPTY);
                 var received = new HeapEngine(HeapState.EMPTY)) {
             EngineLoader.load(file, takenOver, read.contents(file), _ -> { });
-            LoadedSnapshot.load(DiskFiles.INSTANCE, read.database(), received,
+            LoadedSnapshot.load(DiskFiles.INSTANCE, read.database(), new EngineLoader(received),
                     new SnapshotMeta(read.at().index(), read.at().term(),
                             read.members().configuration()),
                     Optional.of(read.members()), ApplyRules.CURRENT);

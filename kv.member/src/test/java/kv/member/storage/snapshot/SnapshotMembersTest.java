@@ -30,6 +30,7 @@ import kv.plugin.storage.heap.HeapState;
 import kv.raft.model.ConfState;
 import kv.raft.model.NodeIds;
 import kv.raft.model.SnapshotMeta;
+import kv.store.bolt.EngineLoader;
 import kv.store.file.DiskFiles;
 import kv.store.rows.TableRows;
 import kv.store.schema.MemberRow;
@@ -101,7 +102,7 @@ class SnapshotMembersTest {
             Files.copy(packed, file);
         }
         try (var engine = new HeapEngine(HeapState.EMPTY)) {
-            LoadedSnapshot.load(DiskFiles.INSTANCE, file, engine,
+            LoadedSnapshot.load(DiskFiles.INSTANCE, file, new EngineLoader(engine),
                     new SnapshotMeta(9, 2, CONFIGURATION),
                     Optional.of(receive(3, document(MEMBERS))), standing);
             Membership stored = MemberTables.listed(TableRows.load(engine));

@@ -13,11 +13,17 @@ import kv.transport.peer.PeerIdentity;
 /// `POST /raft/snapshot`: receives a raft message followed by a database, in a body of any length.
 /// The response is sent when the database is loaded or has been found unusable.
 ///
+/// `POST /raft/snapshot/rows` has compressed rows in place of the database. A sender asks with
+/// `GET` first. Members that do not take them, such as etcd's, respond to both with status 404, so
+/// none can mistake them for a database.
+///
 /// Each reception needs a thread, a queue and disk space, so only a few run at the same time.
 /// Further senders get status 503 and try again later.
 final class SnapshotHandler implements StreamedHandler {
 
-    private static final String PATH = "/raft/snapshot";
+    static final String PATH = "/raft/snapshot";
+    static final String ROWS_PATH = "/raft/snapshot/rows";
+
     private static final int MAX_RECEPTIONS = 4;
 
     private final NettyPeerLinks links;
@@ -38,12 +44,18 @@ final class SnapshotHandler implements StreamedHandler {
 
     @Override
     public Set<String> prefixes() {
-        return Set.of(PATH);
+        return Set.of(PATH, ROWS_PATH);
     }
 
     @Override
     public void handle(HttpExchange exchange) {
-        if (!check.acceptsPost(exchange, PATH, text -> refuse(exchange, 412, text))) {
+        boolean rows = exchange.path().equals(ROWS_PATH) && events.takesSnapshotRows();
+        if (rows && exchange.method().equals("GET")) {
+            exchange.respond(204, Map.of(), new byte[0]);
+            return;
+        }
+        String path = rows ? ROWS_PATH : PATH;
+        if (!check.acceptsPost(exchange, path, text -> refuse(exchange, 412, text))) {
             return;
         }
         if (!receptions.tryAcquire()) {
@@ -51,9 +63,9 @@ final class SnapshotHandler implements StreamedHandler {
             return;
         }
         long sender = RequestCheck.sender(exchange).filter(links::knows).orElse(0L);
-        new SnapshotReception(
-                (ChannelExchange) exchange, self, events, counts.from(sender), receptions::release)
-                .begin();
+        new SnapshotReception((ChannelExchange) exchange, self,
+                rows ? events::snapshotRows : events::snapshot, counts.from(sender),
+                receptions::release).begin();
     }
 
     private void refuse(HttpExchange exchange, int status, String text) {

@@ -13,29 +13,37 @@ import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kv.transport.peer.SnapshotSource;
 import kv.transport.peer.client.Dialer;
+import kv.transport.peer.client.PeerRequest;
 
-/// Sends one snapshot on its own connection and thread. The thread reads a piece, waits until it is
-/// sent, and gives up if the receiver has accepted nothing for a minute.
+/// Sends one snapshot on its own connection and thread. The thread reads a few pieces ahead of the
+/// connection, and gives up if the receiver has accepted nothing for a minute.
 final class SnapshotPost {
 
-    private static final String PATH = "/raft/snapshot";
     private static final int PIECE_BYTES = 256 << 10;
+    /// Lets the thread read while the event loop encrypts, or serves other connections.
+    private static final int MAX_UNSENT_BYTES = 1 << 20;
     private static final int MAX_ANSWER_BYTES = 1 << 20;
     private static final int NO_CONTENT = 204;
 
     private static final long AGAIN_MS = 1_000;
+    private static final long ASK_MS = 10_000;
 
     /// Timeout while the receiver accepts no data, in milliseconds.
     private static final long STALL_MS = 60_000;
@@ -49,6 +57,12 @@ final class SnapshotPost {
     private final SnapshotCounts counts;
     private final Runnable onEnd;
     private final CompletableFuture<FullAnswer> answer = new CompletableFuture<>();
+    private final Queue<Unsent> unsent = new ArrayDeque<>();
+    private long unsentBytes;
+    private long sentBytes;
+
+    private record Unsent(ChannelFuture write, int sizeBytes) {
+    }
 
     private record FullAnswer(int status, String text) {
     }
@@ -108,13 +122,21 @@ final class SnapshotPost {
 
     private void send(URI url)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        long database = snapshot.open();
+        Optional<Iterator<byte[]>> rows = snapshot.rows();
+        boolean asRows = rows.isPresent() && takesRows(url);
+        long database = asRows ? 0 : snapshot.open();
         Channel channel = peer.links().dialer().dial(url, new HttpClientCodec(),
                 new HttpObjectAggregator(MAX_ANSWER_BYTES), new Waiting()).get();
         try {
-            sendAll(url, channel, database);
+            if (asRows) {
+                sendRows(url, channel, rows.get());
+            } else {
+                sendDatabase(url, channel, database);
+            }
+            awaitUnsent(0);
+            sent(channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
             requireTaken(answer.get(
-                    STALL_MS + TimeUnit.SECONDS.toMillis(database / BYTES_PER_SECOND),
+                    STALL_MS + TimeUnit.SECONDS.toMillis(sentBytes / BYTES_PER_SECOND),
                     TimeUnit.MILLISECONDS));
         } finally {
             channel.close();
@@ -127,28 +149,67 @@ final class SnapshotPost {
         }
     }
 
-    private void sendAll(URI url, Channel channel, long database)
+    private boolean takesRows(URI url) throws InterruptedException, ExecutionException {
+        return peer.links().client().ask(PeerRequest.get(url, SnapshotHandler.ROWS_PATH, ASK_MS))
+                .get().status() == NO_CONTENT;
+    }
+
+    private void sendRows(URI url, Channel channel, Iterator<byte[]> rows)
             throws IOException, InterruptedException, ExecutionException {
-        byte[] header = snapshot.header().toByteArray();
-        var request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, PATH);
+        HttpRequest request = request(url, SnapshotHandler.ROWS_PATH);
+        HttpUtil.setTransferEncodingChunked(request, true);
+        channel.write(request);
+        channel.writeAndFlush(new DefaultHttpContent(message()));
+        while (rows.hasNext()) {
+            write(channel, Unpooled.wrappedBuffer(rows.next()));
+        }
+    }
+
+    private void sendDatabase(URI url, Channel channel, long database)
+            throws IOException, InterruptedException, ExecutionException {
+        ByteBuf message = message();
+        HttpRequest request = request(url, SnapshotHandler.PATH);
+        HttpUtil.setContentLength(request, message.readableBytes() + database);
+        channel.write(request);
+        channel.write(new DefaultHttpContent(message));
+        while (sentBytes + unsentBytes < database) {
+            byte[] piece = new byte[PIECE_BYTES];
+            write(channel, Unpooled.wrappedBuffer(piece, 0, snapshot.read(piece)));
+        }
+    }
+
+    private HttpRequest request(URI url, String path) {
+        var request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, path);
         peer.self().requestHeaders().forEach(request.headers()::set);
         request.headers().set(HttpHeaderNames.HOST, Dialer.hostHeader(url))
-                .set(HttpHeaderNames.CONTENT_TYPE, "application/octet-stream")
-                .set(HttpHeaderNames.CONTENT_LENGTH, Long.BYTES + header.length + database);
-        channel.write(request);
-        ByteBuf before = Unpooled.buffer(Long.BYTES + header.length);
-        before.writeLong(header.length).writeBytes(header);
-        channel.write(new DefaultHttpContent(before));
-        byte[] piece = new byte[PIECE_BYTES];
-        long left = database;
-        while (left > 0) {
-            int read = snapshot.read(piece);
-            left -= read;
-            sent(channel.writeAndFlush(new DefaultHttpContent(
-                    Unpooled.wrappedBuffer(Arrays.copyOf(piece, read)))));
-            peer.counts().sentBytes().add(read);
+                .set(HttpHeaderNames.CONTENT_TYPE, "application/octet-stream");
+        return request;
+    }
+
+    /// The raft message, with which the body begins.
+    private ByteBuf message() {
+        byte[] header = snapshot.header().toByteArray();
+        return Unpooled.buffer(Long.BYTES + header.length)
+                .writeLong(header.length).writeBytes(header);
+    }
+
+    private void write(Channel channel, ByteBuf piece)
+            throws IOException, InterruptedException, ExecutionException {
+        int size = piece.readableBytes();
+        unsent.add(new Unsent(channel.writeAndFlush(new DefaultHttpContent(piece)), size));
+        unsentBytes += size;
+        awaitUnsent(MAX_UNSENT_BYTES);
+    }
+
+    private void awaitUnsent(long maxBytes)
+            throws IOException, InterruptedException, ExecutionException {
+        while (unsentBytes > maxBytes) {
+            Unsent oldest = unsent.remove();
+            sent(oldest.write);
+            unsentBytes -= oldest.sizeBytes;
+            sentBytes += oldest.sizeBytes;
+            peer.counts().sentBytes().add(oldest.sizeBytes);
         }
-        sent(channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
     }
 
     /// Waits until a piece is written to the connection. Fails if the receiver has already refused

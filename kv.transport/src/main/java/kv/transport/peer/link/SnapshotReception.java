@@ -11,7 +11,6 @@ import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
 import kv.transport.http.ChannelExchange;
 import kv.transport.http.PlainText;
-import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.SnapshotSink;
 
@@ -29,7 +28,7 @@ final class SnapshotReception {
 
     private final ChannelExchange exchange;
     private final PeerIdentity self;
-    private final PeerEvents events;
+    private final Receiver receiver;
     private final SnapshotCounts counts;
     private final Runnable onEnd;
     private final LinkedBlockingQueue<Piece> queue = new LinkedBlockingQueue<>();
@@ -41,12 +40,18 @@ final class SnapshotReception {
     private record Piece(byte[] bytes, boolean last) {
     }
 
+    /// Accepts or refuses a snapshot by its raft message.
+    interface Receiver {
+
+        SnapshotSink begin(Message header) throws IOException;
+    }
+
     /// @param onEnd called once, after the response
-    SnapshotReception(ChannelExchange exchange, PeerIdentity self, PeerEvents events,
+    SnapshotReception(ChannelExchange exchange, PeerIdentity self, Receiver receiver,
             SnapshotCounts counts, Runnable onEnd) {
         this.exchange = exchange;
         this.self = self;
-        this.events = events;
+        this.receiver = receiver;
         this.counts = counts;
         this.onEnd = onEnd;
     }
@@ -99,7 +104,9 @@ final class SnapshotReception {
         boolean last = false;
         while (!last) {
             Piece piece = next();
-            if (queuedBytes.addAndGet(-piece.bytes.length) < MAX_QUEUED_BYTES / 2) {
+            long left = queuedBytes.addAndGet(-piece.bytes.length);
+            // Only when the mark is crossed, because it wakes the event loop.
+            if (left < MAX_QUEUED_BYTES / 2 && left + piece.bytes.length >= MAX_QUEUED_BYTES / 2) {
                 exchange.rest(false);
             }
             take(ByteBuffer.wrap(piece.bytes));
@@ -136,7 +143,7 @@ final class SnapshotReception {
         if (header != null && sink == null) {
             fill(header, bytes);
             if (!header.hasRemaining()) {
-                sink = events.snapshot(decode(header.array()));
+                sink = receiver.begin(decode(header.array()));
             }
         }
         if (sink != null && bytes.hasRemaining()) {

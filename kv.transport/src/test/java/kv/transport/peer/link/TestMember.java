@@ -2,6 +2,7 @@ package kv.transport.peer.link;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -44,6 +45,8 @@ final class TestMember implements PeerEvents, AutoCloseable {
     final List<Runnable> untaken = new ArrayList<>();
     final Set<Long> removed = ConcurrentHashMap.newKeySet();
     final Set<Long> unreachable = ConcurrentHashMap.newKeySet();
+    final ByteArrayOutputStream snapshotBytes = new ByteArrayOutputStream();
+    volatile boolean takesRows;
     volatile boolean expelled;
     volatile boolean takes = true;
     private final Listener listener;
@@ -127,14 +130,24 @@ final class TestMember implements PeerEvents, AutoCloseable {
         }
     }
 
-    /// Accepts a snapshot and ignores its content.
+    @Override
+    public boolean takesSnapshotRows() {
+        return takesRows;
+    }
+
+    @Override
+    public SnapshotSink snapshotRows(Message header) {
+        return snapshot(header);
+    }
+
+    /// Accepts a snapshot and records its content.
     @Override
     public SnapshotSink snapshot(Message header) {
         heard.add(header);
         return new SnapshotSink() {
             @Override
             public void write(ByteBuffer bytes) {
-                bytes.position(bytes.limit());
+                snapshotBytes.write(bytes.array(), bytes.position(), bytes.remaining());
             }
 
             @Override

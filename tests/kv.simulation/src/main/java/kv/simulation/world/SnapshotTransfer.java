@@ -1,8 +1,8 @@
 package kv.simulation.world;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import kv.transport.peer.SnapshotSink;
 import kv.transport.peer.SnapshotSource;
@@ -11,7 +11,7 @@ import kv.transport.peer.SnapshotSource;
 /// with the connection.
 final class SnapshotTransfer {
 
-    private static final int PIECE_BYTES = 3_000;
+    private static final int PIECE_BYTES = 500;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final SimulatedNetwork network;
@@ -31,9 +31,9 @@ final class SnapshotTransfer {
 
     void begin() {
         try {
-            content = new byte[(int) source.open()];
-            int read = source.read(content);
-            content = network.arriving(Arrays.copyOf(content, read));
+            ByteArrayOutputStream rows = new ByteArrayOutputStream();
+            source.rows().orElseThrow().forEachRemaining(rows::writeBytes);
+            content = network.arriving(rows.toByteArray());
         } catch (IllegalStateException closed) {
             end(false, closed.toString());
             return;
@@ -44,7 +44,7 @@ final class SnapshotTransfer {
 
     private void receive() {
         try {
-            sink = network.events(to).snapshot(source.header());
+            sink = network.events(to).snapshotRows(source.header());
         } catch (IOException refused) {
             answer(false, refused.getMessage());
             return;

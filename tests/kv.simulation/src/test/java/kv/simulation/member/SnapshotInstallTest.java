@@ -18,13 +18,21 @@ import kv.simulation.disk.PowerLoss;
 import kv.simulation.member.SnapshotReceiver.Outcome;
 import kv.transport.peer.SnapshotSink;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member receives a snapshot and loses power meanwhile. This is repeated with a power failure at
 /// each change that the member makes to its disk.
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 class SnapshotInstallTest {
 
     private static final int MAX_CHANGES = 400;
-    private static final int SEEDS = 20;
+    private static final int SEEDS = 10;
+
+    @Parameter
+    boolean rows;
 
     @Test
     void aPowerFailureLeavesTheOldOrTheNewState() throws Exception {
@@ -46,10 +54,10 @@ class SnapshotInstallTest {
     /// Runs the test once for each change of the disk.
     ///
     /// @return the number of power failures
-    private static int atEveryChange(Before before) throws Exception {
+    private int atEveryChange(Before before) throws Exception {
         int lost = 0;
         for (int change = 0; change < MAX_CHANGES; change++) {
-            SnapshotReceiver receiver = new SnapshotReceiver(change);
+            SnapshotReceiver receiver = new SnapshotReceiver(change, rows);
             receiver.start();
             before.of(receiver);
             long old = receiver.revision();
@@ -76,7 +84,7 @@ class SnapshotInstallTest {
 
     private static Outcome take(SnapshotReceiver receiver) throws Exception {
         try {
-            return receiver.take(SnapshotReceiver.database());
+            return receiver.take(receiver.database());
         } catch (PowerLoss lost) {
             return receiver.acknowledged() ? Outcome.ACKNOWLEDGED : Outcome.BROKEN_OFF;
         }
@@ -94,36 +102,37 @@ class SnapshotInstallTest {
 
     @Test
     void aDamagedSnapshotIsRejectedAndTheNextAccepted() throws Exception {
-        SnapshotReceiver receiver = new SnapshotReceiver(1);
+        SnapshotReceiver receiver = new SnapshotReceiver(1, rows);
         receiver.start();
-        byte[] damaged = SnapshotReceiver.database();
+        byte[] damaged = receiver.database();
         damaged[damaged.length / 2] ^= 1;
         damaged[damaged.length / 2 + 16] ^= 1;
-        byte[] cut = java.util.Arrays.copyOf(damaged, damaged.length - 4096);
+        byte[] cut = java.util.Arrays.copyOf(damaged, damaged.length - 1);
         for (byte[] useless : List.of(cut, new byte[0], new byte[100_000])) {
             assertThrows(IOException.class, () -> receiver.take(useless));
+            assertEquals(1, receiver.engineDirectories());
         }
-        assertEquals(Outcome.TAKEN, receiver.take(SnapshotReceiver.database()));
+        assertEquals(Outcome.TAKEN, receiver.take(receiver.database()));
         requireTaken(receiver, "after damaged snapshots");
     }
 
     @Test
     void aSecondConcurrentSnapshotIsRejected() throws Exception {
-        SnapshotReceiver receiver = new SnapshotReceiver(1);
+        SnapshotReceiver receiver = new SnapshotReceiver(1, rows);
         receiver.start();
         SnapshotSink first = receiver.begin();
         assertThrows(IOException.class, receiver::begin);
         first.write(ByteBuffer.wrap(new byte[10]));
         first.abandon("the sender is gone");
-        assertEquals(Outcome.TAKEN, receiver.take(SnapshotReceiver.database()));
+        assertEquals(Outcome.TAKEN, receiver.take(receiver.database()));
     }
 
     /// A leader that does not know the member's newer state may send an old snapshot.
     @Test
     void anOldSnapshotIsAcknowledgedWithoutInstallingIt() throws Exception {
-        SnapshotReceiver receiver = new SnapshotReceiver(1);
+        SnapshotReceiver receiver = new SnapshotReceiver(1, rows);
         receiver.start();
-        receiver.take(SnapshotReceiver.database());
+        receiver.take(receiver.database());
         receiver.forgetSentMessages();
         assertEquals(Outcome.TAKEN, receiver.take(new byte[9]));
     }
@@ -131,23 +140,23 @@ class SnapshotInstallTest {
     /// In the snapshot authentication is off.
     @Test
     void tokensEndAsIfTheSkippedEntriesHadBeenApplied() throws Exception {
-        SnapshotReceiver receiver = new SnapshotReceiver(1);
+        SnapshotReceiver receiver = new SnapshotReceiver(1, rows);
         receiver.start();
         Tokens tokens = receiver.member().state().tokens();
         var users = Tokens.Accounts.of(receiver.member().state().store().view().users());
         tokens.issue("token", 2, "ann");
         assertTrue(tokens.find("token.1", users).isPresent());
-        receiver.take(SnapshotReceiver.database());
+        receiver.take(receiver.database());
         assertTrue(tokens.find("token.1", users).isEmpty());
     }
 
     @Test
     void readsOfTheOldStateCanFinish() throws Exception {
-        SnapshotReceiver receiver = new SnapshotReceiver(1);
+        SnapshotReceiver receiver = new SnapshotReceiver(1, rows);
         receiver.start();
         receiver.followUntilTerm1Ends();
         var view = receiver.member().state().store().view();
-        receiver.take(SnapshotReceiver.database());
+        receiver.take(receiver.database());
         assertEquals(SnapshotReceiver.REVISION, view.range(RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("k2")).build()).revision());
         assertEquals(Optional.empty(), view.rangeInline(RangeRequest.newBuilder()
@@ -162,7 +171,7 @@ class SnapshotInstallTest {
     @Test
     void snapshotsRequestedDuringAnInstallAreServed() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
-            SnapshotReceiver receiver = new SnapshotReceiver(seed);
+            SnapshotReceiver receiver = new SnapshotReceiver(seed, rows);
             receiver.start();
             receiver.followUntilTerm1Ends();
             AtomicInteger ordered = new AtomicInteger();
@@ -175,7 +184,7 @@ class SnapshotInstallTest {
                     snapshot.close();
                 });
             }));
-            receiver.take(SnapshotReceiver.database());
+            receiver.take(receiver.database());
             receiver.rest();
             assertTrue(ordered.get() > 0);
             assertEquals(ordered.get(), served.get(), "seed " + seed);

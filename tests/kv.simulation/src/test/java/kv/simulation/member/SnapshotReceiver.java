@@ -6,10 +6,10 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +36,7 @@ import kv.member.config.ServerConfig;
 import kv.member.consensus.RaftEvent;
 import kv.member.loop.Loop;
 import kv.member.storage.DirectoryEngines;
+import kv.member.storage.snapshot.RowEncoder;
 import kv.raft.Status;
 import kv.raft.model.ConfState;
 import kv.raft.model.SnapshotMeta;
@@ -50,6 +51,7 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
 import kv.store.schema.MemberRow;
+import kv.store.schema.V2Document;
 import kv.store.wal.WalDirectory;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
@@ -73,6 +75,7 @@ final class SnapshotReceiver {
             new SnapshotMeta(INDEX, TERM, ConfState.ofVoters(SELF, LEADER));
     private static final List<MemberRow> MEMBERS = List.of(row(SELF), row(LEADER));
 
+    private final boolean rows;
     private final RandomGenerator random;
     private final SimulatedDisk disk;
     private final CrashingHeaps heaps;
@@ -86,7 +89,9 @@ final class SnapshotReceiver {
     /// The results of sending a snapshot.
     enum Outcome { BROKEN_OFF, ACKNOWLEDGED, TAKEN }
 
-    SnapshotReceiver(long seed) {
+    /// @param rows whether snapshots come as rows, or as database files
+    SnapshotReceiver(long seed, boolean rows) {
+        this.rows = rows;
         random = new SplittableRandom(seed);
         disk = new SimulatedDisk(seed);
         heaps = new CrashingHeaps(disk, seed);
@@ -105,7 +110,7 @@ final class SnapshotReceiver {
     }
 
     /// Creates the leader's database, which contains three keys.
-    static byte[] database() {
+    byte[] database() {
         StorageEngine engine = new CrashingHeap(0).open(Path.of("/"), StorageOptions.small());
         MvccStore store =
                 MvccStore.open(engine, MvccOptions.defaults(), Headers.REVISION_ONLY);
@@ -120,6 +125,9 @@ final class SnapshotReceiver {
         store.publish();
         store.seal();
         store.committer().finishBatches(() -> INDEX);
+        if (rows) {
+            return new RowEncoder(engine).next();
+        }
         BoltStream file = BoltStream.of(engine, () -> false).orElseThrow();
         byte[] bytes = new byte[(int) file.sizeBytes()];
         file.read(bytes, 0, bytes.length);
@@ -184,17 +192,25 @@ final class SnapshotReceiver {
     }
 
     SnapshotSink begin() throws IOException {
-        return member.loops().peers().snapshot(Message.newBuilder().setType(MessageType.MsgSnap)
-                .setTo(SELF).setFrom(LEADER).setTerm(TERM)
-                .setSnapshot(WireSnapshots.of(PLACE)).build());
+        byte[] members = rows ? V2Document.of(MEMBERS, Set.of(), "", INDEX) : new byte[0];
+        Message header = Message.newBuilder().setType(MessageType.MsgSnap)
+                .setTo(SELF).setFrom(LEADER).setTerm(TERM).setSnapshot(
+                        WireSnapshots.of(PLACE).toBuilder().setData(ByteString.copyFrom(members)))
+                .build();
+        PeerEvents peers = member.loops().peers();
+        return rows ? peers.snapshotRows(header) : peers.snapshot(header);
     }
 
     /// Sends a snapshot and waits for its acknowledgement.
     Outcome take(byte[] database) throws IOException {
         SnapshotSink sink = begin();
-        for (int at = 0; at < database.length; at += 5000) {
-            sink.write(ByteBuffer.wrap(
-                    Arrays.copyOfRange(database, at, Math.min(at + 5000, database.length))));
+        try {
+            for (int at = 0; at < database.length; at += 5000) {
+                sink.write(ByteBuffer.wrap(database, at, Math.min(5000, database.length - at)));
+            }
+        } catch (IOException refused) {
+            sink.abandon(refused.getMessage());
+            throw refused;
         }
         sink.finish();
         for (int n = 0; n < MAX_TURNS && !acknowledged(); n++) {

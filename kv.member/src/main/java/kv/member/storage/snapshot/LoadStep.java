@@ -1,0 +1,21 @@
+package kv.member.storage.snapshot;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import kv.api.spi.storage.StorageException;
+
+/// A part of loading a snapshot into a new engine.
+interface LoadStep {
+
+    void load() throws IOException;
+
+    /// Runs a step. An invalid row or a failure of the new engine only refuses the snapshot,
+    /// because the member's own state is intact.
+    static void run(LoadStep step) throws IOException {
+        try {
+            step.load();
+        } catch (UncheckedIOException | StorageException | IllegalArgumentException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+    }
+}
