@@ -63,10 +63,15 @@ class AlteredRowsTest {
         return live;
     }
 
+    private static Map<byte[], byte[]> rows(StorageEngine engine) {
+        Map<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+        engine.scan(Table.KEY, new byte[0], null, (key, value) -> rows.put(key, value) == null);
+        return rows;
+    }
+
     /// Writes all rows again, because an engine takes them only in ascending order.
     private static void alter(StorageEngine engine, byte[] row, byte[] value) {
-        Map<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-        engine.scan(Table.KEY, new byte[0], null, (key, old) -> rows.put(key, old) == null);
+        Map<byte[], byte[]> rows = rows(engine);
         engine.commit(EngineBatch.deleting(List.copyOf(rows.keySet()), null, engine.lastCommit()));
         rows.compute(row, (_, _) -> value);
         engine.commit(new Rows(engine.lastCommit().sequence() + 1,
@@ -135,14 +140,18 @@ class AlteredRowsTest {
             }
         }
         assertTrue(passes > 100, "passes: " + passes);
+        live.apply(put("last"));
+        live.apply(txn -> txn.compact(txn.revision()));
+        live.settle();
+        assertEquals(live.view().keyCount(), rows(live.store().committer().engine()).size());
     }
 
     private static void act(LiveStore live, Random random) {
         int choice = random.nextInt(500);
         long revision = live.view().revision() - random.nextInt(5);
-        if (choice == 0) {
+        if (choice < 4) {
             live.crash();
-        } else if (choice < 8 && revision > Math.max(0, live.view().compactRevision())) {
+        } else if (choice < 12 && revision > Math.max(0, live.view().compactRevision())) {
             live.apply(txn -> txn.compact(revision));
         } else if (choice < 30) {
             live.apply(deletePrefix("k" + random.nextInt(4)));
