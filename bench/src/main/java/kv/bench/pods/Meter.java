@@ -1,5 +1,9 @@
 package kv.bench.pods;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -17,14 +21,17 @@ final class Meter {
     private final double cpu;
     private final double read;
     private final double diskRead;
-    private final double written;
+    private final double dirtied;
+    private final long written = bytesToDisks();
 
     /// The costs of one write. CPU time is that of all members, and bytes are those of each.
     ///
     /// @param readKb what system calls have read, also from the page cache
+    /// @param writtenKb what the whole machine has sent to its disks
+    /// @param dirtiedKb the pages that a member has changed in its files
     /// @param ownMillis CPU time of the load generator
     record Spent(LoadResult writes, double cpuMillis, double readKb, double diskReadKb,
-            double writtenKb, double ownMillis) {
+            double writtenKb, double dirtiedKb, double ownMillis) {
 
         double p99() {
             return writes.millisAt(99);
@@ -33,8 +40,9 @@ final class Meter {
         @Override
         public String toString() {
             String costs = cpuMillis == 0 ? "" : String.format(Locale.ROOT,
-                    ", CPU %.3f ms, written %.1f KB, read %.1f KB, from disk %.1f KB",
-                    cpuMillis, writtenKb, readKb, diskReadKb);
+                    ", CPU %.3f ms, to disk %.1f KB, dirtied %.1f KB, read %.1f KB,"
+                            + " from disk %.1f KB",
+                    cpuMillis, writtenKb, dirtiedKb, readKb, diskReadKb);
             return String.format(Locale.ROOT,
                     "%,.0f writes/s, p50 %.1f ms, p99 %.1f ms%s; generator %.3f ms",
                     writes.throughput(), writes.millisAt(50), p99(), costs, ownMillis)
@@ -48,7 +56,18 @@ final class Meter {
         this.cpu = sum(ProcessCosts::cpuSeconds);
         this.read = sum(ProcessCosts::bytesRead);
         this.diskRead = sum(ProcessCosts::bytesFromDisk);
-        this.written = sum(ProcessCosts::bytesToDisk);
+        this.dirtied = sum(ProcessCosts::bytesDirtied);
+    }
+
+    private static long bytesToDisks() {
+        try {
+            return 1024 * Files.readAllLines(Path.of("/proc/vmstat")).stream()
+                    .filter(line -> line.startsWith("pgpgout "))
+                    .mapToLong(line -> Long.parseLong(line.split(" ")[1]))
+                    .findFirst().orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private double sum(ToDoubleFunction<ProcessCosts> quantity) {
@@ -74,6 +93,7 @@ final class Meter {
         return new Spent(writes, cpuSeconds() * millis,
                 (sum(ProcessCosts::bytesRead) - read) * kilobytes,
                 (sum(ProcessCosts::bytesFromDisk) - diskRead) * kilobytes,
-                (sum(ProcessCosts::bytesToDisk) - written) * kilobytes, ownSeconds() * millis);
+                (bytesToDisks() - written) * kilobytes,
+                (sum(ProcessCosts::bytesDirtied) - dirtied) * kilobytes, ownSeconds() * millis);
     }
 }

@@ -69,8 +69,9 @@ public record ProcessCosts(long pid) {
         return number("io", "read_bytes:");
     }
 
-    /// Bytes of the pages that the process has changed in files on a disk.
-    public long bytesToDisk() {
+    /// Bytes of the pages that the process has changed in files on a disk. Linux counts a whole
+    /// folio, which may have a megabyte, even if it writes only one block of it.
+    public long bytesDirtied() {
         return number("io", "write_bytes:");
     }
 
