@@ -1,11 +1,12 @@
 package kv.transport.tls;
 
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
 import javax.net.ssl.SSLEngine;
 import kv.transport.tls.chain.Purpose;
 import kv.transport.tls.file.Certificates;
 
-/// The settings of Java's TLS that exist only for the whole process. Java reads its properties
+/// The settings of Java's TLS. Most exist only for the whole process, as properties that Java reads
 /// before the first handshake.
 final class JavaTls {
 
@@ -13,11 +14,21 @@ final class JavaTls {
     /// itself, because its own connections are affected too.
     static final String OWNS_PROCESS = "kvd.tls.process";
 
+    /// The data in a full record of TLS 1.3: Java subtracts the type and its padding from 16 KiB.
+    static final int RECORD_BYTES = (16 << 10) - 1 - 16;
+
     private static final String MAX_CHAIN = "jdk.tls.maxCertificateChainLength";
     private static final int MAX_CLIENT_CHAIN = 8;
     private static final int MAX_SERVER_CHAIN = 10;
 
     private JavaTls() {
+    }
+
+    /// Netty would pass 16 KiB at a time, and copy the next data behind what Java has left of them.
+    static SslHandler handler(SSLEngine engine) {
+        SslHandler handler = new SslHandler(engine);
+        handler.setWrapDataSize(RECORD_BYTES);
+        return handler;
     }
 
     /// The most certificates that the other side may send, with either library. Java's properties

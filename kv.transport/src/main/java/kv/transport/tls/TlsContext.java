@@ -211,7 +211,7 @@ public final class TlsContext {
     /// @param applicationProtocols protocols offered by ALPN, the preferred one first. If the
     ///        client supports none of them, the connection continues without an ALPN protocol.
     public SslHandler accept(boolean asksClients, List<String> applicationProtocols) {
-        return new SslHandler(engine(asksClients, applicationProtocols));
+        return JavaTls.handler(engine(asksClients, applicationProtocols));
     }
 
     /// Like [#accept(boolean, List)], but with BoringSSL if that suits the client. The handler must
@@ -225,7 +225,7 @@ public final class TlsContext {
                 .filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
                         || BoringTls.invitedBy(hello))
                 .flatMap(tls -> tls.accept(asksClients, applicationProtocols))
-                .orElseGet(() -> new SslHandler(engine(java, asksClients, applicationProtocols)));
+                .orElseGet(() -> JavaTls.handler(engine(java, asksClients, applicationProtocols)));
     }
 
     /// Creates the server side of a TLS connection, for servers that do not use Netty.
@@ -257,7 +257,7 @@ public final class TlsContext {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         engine.setSSLParameters(parameters);
-        return new SslHandler(engine);
+        return JavaTls.handler(engine);
     }
 
     /// Like [#connect], with BoringSSL and only for HTTP/1.1. BoringSSL refuses some valid

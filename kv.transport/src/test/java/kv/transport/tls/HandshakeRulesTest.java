@@ -8,7 +8,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -70,6 +72,23 @@ class HandshakeRulesTest {
         request.skipBytes(request.readUnsignedByte()); // the types of certificates
         assertEquals(SIGNATURES,
                 ByteBufUtil.hexDump(request.readSlice(request.readUnsignedShort())));
+        client.finishAndReleaseAll();
+        server.finishAndReleaseAll();
+    }
+
+    /// Another version of Java may pad differently.
+    @Test
+    void agreesOnRecordsThatTakeWhatTheHandlerPassesToJava() throws IOException {
+        SslHandler tls =
+                context("stranger", Set.of(), TlsProtocols.STANDARD).connect("127.0.0.1", 1);
+        var client = new EmbeddedChannel(tls);
+        var server = new EmbeddedChannel();
+        new TlsPort(context("server", Set.of(), TlsProtocols.STANDARD), true, false, false)
+                .secure(server, List.of(), () -> { });
+        server.writeInbound(sent(client));
+        client.writeInbound(sent(server));
+        assertEquals(JavaTls.RECORD_BYTES, tls.engine()
+                .wrap(ByteBuffer.allocate(1 << 16), ByteBuffer.allocate(1 << 16)).bytesConsumed());
         client.finishAndReleaseAll();
         server.finishAndReleaseAll();
     }
