@@ -137,8 +137,12 @@ public final class RangeChunks {
     /// The rows of the first `size` keys in the order of the request.
     private List<Slice> rows(KeyReads reads, List<Hit> hits, int size, ReadBudget budget) {
         if (RangeOrder.inKeyOrder(request)) {
+            // An estimate of the whole response, so that a large one passes by the cache.
+            long allKeys =
+                    Math.min(SelectedRows.limit(request), reads.count(range, reads.revision()));
             return hits.subList(0, size).stream().map(hit -> request.getKeysOnly()
-                    ? Slice.of(hit.encodeWithoutValue()) : reads.row(hit)).toList();
+                    ? Slice.of(hit.encodeWithoutValue())
+                    : reads.row(hit.main(), hit.sub(), allKeys * hit.rowBytes())).toList();
         }
         SelectedRows rows = SelectedRows.of(request, reads, at, budget);
         hits.forEach(rows::add);

@@ -29,6 +29,7 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
+import kv.store.memory.Share;
 import kv.store.range.InconsistentStore;
 import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
@@ -156,6 +157,23 @@ class MvccStoreTest {
         }
         assertEquals(live.view().range(ALL).toBuilder().getKvsList().stream()
                 .map(KeyValue::getKey).toList(), keys);
+    }
+
+    @Test
+    void aStreamedResponseThatExceedsTheCacheIsNotCopiedIntoIt() {
+        MvccOptions options = MvccOptions.defaults().withValueCacheBytes(1 << 16);
+        LiveStore cold = new LiveStore(options);
+        IntStream.range(0, 200).forEach(i -> cold.apply(txn -> txn.put(PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k" + i))
+                .setValue(ByteString.copyFrom(new byte[500])).build())));
+        cold.settle();
+        cold.crash();
+        long before = options.memory().usedBytes(Share.VALUE_CACHE);
+        cold.view().rangeStream(ALL, 10_000).next(Long.MAX_VALUE, UNLIMITED);
+        assertEquals(before, options.memory().usedBytes(Share.VALUE_CACHE));
+        cold.view().rangeStream(ALL.toBuilder().setLimit(5).build(), 10_000)
+                .next(Long.MAX_VALUE, UNLIMITED);
+        assertTrue(options.memory().usedBytes(Share.VALUE_CACHE) > before);
     }
 
     @Test
