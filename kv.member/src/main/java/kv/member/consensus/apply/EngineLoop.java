@@ -24,6 +24,8 @@ import kv.store.schema.MetaRows;
 public final class EngineLoop implements Loop {
 
     private static final long SIZE_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /// An engine may release space in the background, seconds after the last commit.
+    private static final int MEASURES_AFTER_COMPACTION = 20;
 
     private EngineCommitter committer;
     private final SyncPolicy policy;
@@ -35,7 +37,7 @@ public final class EngineLoop implements Loop {
     private Synced synced;
     private long syncDueNs = Long.MAX_VALUE;
     private long sizesNs;
-    private boolean measured = true;
+    private int measuresDue;
     private volatile StorageEngine.Sizes sizes;
 
     /// The last sync: the index of the last entry that it contains, and its time.
@@ -118,17 +120,18 @@ public final class EngineLoop implements Loop {
         }
         if (meter.compacted(committer, startNs)) {
             sync(); // the engine releases the space after it has written the deletions
+            measuresDue = MEASURES_AFTER_COMPACTION;
         }
         work += tasks.drain(1, Runnable::run);
         if (work > 0) {
             apply.wake();
             syncIfDue(nowNs);
-            measured = false;
+            measuresDue = Math.max(measuresDue, 1);
         }
         if (nowNs >= syncDueNs) {
             syncByTime();
         }
-        if (!measured && nowNs - sizesNs >= SIZE_AGE_NS) {
+        if (measuresDue > 0 && nowNs - sizesNs >= SIZE_AGE_NS) {
             measure();
             sizesNs = nowNs;
         }
@@ -137,7 +140,7 @@ public final class EngineLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        long sizesDueNs = measured ? Long.MAX_VALUE : sizesNs + SIZE_AGE_NS;
+        long sizesDueNs = measuresDue == 0 ? Long.MAX_VALUE : sizesNs + SIZE_AGE_NS;
         return Math.min(committer.nextDeadlineNs(), Math.min(syncDueNs, sizesDueNs));
     }
 
@@ -167,7 +170,7 @@ public final class EngineLoop implements Loop {
     private void syncByTime() {
         syncDueNs = Long.MAX_VALUE;
         engine().sync();
-        measured = false;
+        measuresDue = Math.max(measuresDue, 1);
     }
 
     private void sync() {
@@ -204,6 +207,6 @@ public final class EngineLoop implements Loop {
 
     private void measure() {
         sizes = engine().sizes();
-        measured = true;
+        measuresDue = Math.max(measuresDue - 1, 0);
     }
 }
