@@ -123,7 +123,10 @@ class SnapshotInstallTest {
         SnapshotSink first = receiver.begin();
         assertThrows(IOException.class, receiver::begin);
         first.write(ByteBuffer.wrap(new byte[10]));
+        assertEquals(1, receiver.snapshotFiles(), "an engine without it counts as complete");
         first.abandon("the sender is gone");
+        assertEquals(0, receiver.snapshotFiles());
+        assertEquals(1, receiver.engineDirectories());
         assertEquals(Outcome.TAKEN, receiver.take(receiver.database()));
     }
 

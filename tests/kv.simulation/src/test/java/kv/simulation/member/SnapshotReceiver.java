@@ -256,6 +256,12 @@ final class SnapshotReceiver {
                 .filter(name -> name.startsWith("heap")).count();
     }
 
+    /// The number of files of snapshots, complete or not.
+    long snapshotFiles() throws IOException {
+        return disk.list(config.member().memberDirectory().toAbsolutePath().resolve("snap"))
+                .stream().filter(name -> name.contains(".snap.db")).count();
+    }
+
     Member member() {
         return member;
     }
