@@ -46,6 +46,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     /// The snapshot from which an engine without files was loaded.
     private Optional<WalPosition> source = Optional.empty();
     private boolean writing;
+    private boolean closed;
 
     private record Opened(StorageEngine engine, Path files) {
     }
@@ -204,7 +205,10 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     }
 
     @Override
-    public StorageEngine prepare(WalPosition at) throws IOException {
+    public synchronized StorageEngine prepare(WalPosition at) throws IOException {
+        if (closed) {
+            throw new IOException("the member has stopped");
+        }
         Path place = found.engineAt(at);
         files.deleteTree(place);
         return open(place);
@@ -234,7 +238,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     }
 
     @Override
-    public void discard(WalPosition at) {
+    public synchronized void discard(WalPosition at) {
         Path place = found.engineAt(at);
         try {
             close(opened -> opened.files().equals(place));
@@ -272,9 +276,11 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         }
     }
 
-    /// Closes all engines. Their files stay.
+    /// Closes all engines. Their files stay. A stop does not await the thread that receives a
+    /// snapshot, so this waits while that thread opens or discards its engine.
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         synchronized (open) {
             open.forEach(opened -> opened.engine().close());
             open.clear();

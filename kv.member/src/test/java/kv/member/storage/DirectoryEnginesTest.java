@@ -2,6 +2,7 @@ package kv.member.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -98,6 +99,13 @@ class DirectoryEnginesTest {
         engines.close();
         engines.discard(later);
         assertEquals(List.of(), Stream.of(file, place).filter(Files::exists).toList());
+    }
+
+    @Test
+    void isNotOpenedAfterTheStop() throws IOException {
+        DirectoryEngines engines = open();
+        engines.close();
+        assertThrows(IOException.class, () -> engines.prepare(new WalPosition(3, 1)));
     }
 
     /// A snapshot record for the position does not prove that the engine is complete: the member
