@@ -154,6 +154,7 @@ class MemoryIT {
         member.kill();
         // The leader keeps its log for a member until that was silent for a whole round of checks.
         Await.pause(3L * SmallCluster.ELECTION_MS);
+        outgrowStoredData();
         for (int i = 0; i < MISSED_ENTRIES; i++) {
             cluster.change("KV/DeleteRange",
                     DeleteRangeRequest.newBuilder().setKey(Filling.text("hot/" + i)));
@@ -163,6 +164,16 @@ class MemoryIT {
         Await.until(member.name() + " has received a snapshot",
                 () -> member.metric("etcd_network_snapshot_receive_success") > 0);
         report("snapshot", "");
+    }
+
+    /// The leader also keeps entries that are smaller than its data. These ones store nothing.
+    private void outgrowStoredData() throws IOException {
+        double storedBytes = cluster.first().metric("etcd_mvcc_db_total_size_in_bytes");
+        var absent =
+                DeleteRangeRequest.newBuilder().setKey(Filling.text("-".repeat(Filling.MEGABYTE)));
+        for (long logged = 0; logged < storedBytes; logged += Filling.MEGABYTE) {
+            cluster.change("KV/DeleteRange", absent);
+        }
     }
 
     private void killAll() throws IOException {

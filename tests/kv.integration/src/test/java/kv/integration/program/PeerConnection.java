@@ -36,7 +36,7 @@ final class PeerConnection {
         this.to = to;
         Matcher sender = SENDER.matcher(head);
         this.from = sender.find() ? network.name(sender.group(1)) : "";
-        this.damage = head.startsWith("POST /raft/snapshot ")
+        this.damage = head.startsWith("POST /raft/snapshot")
                 ? network.nextDamage() : Optional.empty();
     }
 
