@@ -63,6 +63,15 @@ public final class RowSource {
         return List.of(batches);
     }
 
+    /// Passes the pending rows of a range of published revisions to `visitor`, in order.
+    public void forEachPending(long fromMain, long toMain, PendingBatch.RowVisitor visitor) {
+        for (PendingBatch batch : batches) {
+            if (batch.firstMain() <= toMain) {
+                batch.forEachRow(fromMain, toMain, visitor);
+            }
+        }
+    }
+
     /// Whether the pending batches begin at or before a revision.
     public boolean pendingSince(long main) {
         for (PendingBatch batch : batches) {

@@ -29,7 +29,6 @@ public final class WatchFeed {
     private static final WatchHub[] NO_HUBS = new WatchHub[0];
     private static final int RING_BATCHES = 4096;
     private static final int BATCH_BYTES = 1 << 20;
-    private static final int USUAL_EVENT_BYTES = 512;
 
     private final Supplier<KeyReads> newest;
     private final LongFunction<ResponseHeader> headers;
@@ -142,12 +141,9 @@ public final class WatchFeed {
         if (ring.lastRevision() != published) {
             ring.skipTo(published);
         }
-        Encoder encoder = new Encoder(published + 1, state.revision());
-        for (PendingBatch batch : state.rows().batches()) {
-            if (batch.firstMain() <= state.revision()) {
-                batch.forEachRow(published + 1, state.revision(), encoder);
-            }
-        }
+        Encoder encoder = new Encoder(published + 1, state.revision(),
+                EventBatch.pendingBytes(state, published + 1, _ -> true));
+        state.rows().forEachPending(published + 1, state.revision(), encoder);
         encoder.finish(state.revision());
     }
 
@@ -186,10 +182,10 @@ public final class WatchFeed {
         private long first;
         private long current;
 
-        Encoder(long first, long last) {
+        Encoder(long first, long last, long sizeBytes) {
             this.first = first;
             int events = (int) Math.min(1024, last - first + 1);
-            builder = new EventBatch.Builder(events * USUAL_EVENT_BYTES, events);
+            builder = new EventBatch.Builder((int) Math.min(sizeBytes, BATCH_BYTES), events);
         }
 
         @Override

@@ -8,6 +8,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,7 +82,9 @@ public record V2Request(long id, String method, String path, String value) {
 
     private static InternalRaftRequest parse(byte[] entry, int maxDepth)
             throws InvalidProtocolBufferException {
-        CodedInputStream in = CodedInputStream.newInstance(entry);
+        // An entry never changes, so its values need no copies.
+        CodedInputStream in = UnsafeByteOperations.unsafeWrap(entry).newCodedInput();
+        in.enableAliasing(true);
         in.setRecursionLimit(maxDepth);
         try {
             InternalRaftRequest command = InternalRaftRequest.parseFrom(in);

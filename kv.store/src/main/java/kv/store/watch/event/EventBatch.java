@@ -3,8 +3,10 @@ package kv.store.watch.event;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import kv.api.spi.storage.Slice;
 import kv.store.range.InconsistentStore;
+import kv.store.range.KeyReads;
 import kv.store.schema.Varints;
 
 /// The events of consecutive revisions, encoded once and shared by all watchers. Immutable; any
@@ -37,6 +39,8 @@ public final class EventBatch {
     private static final int DELETED = 1;
     private static final int CREATED = 2;
     private static final int MARK_BITS = 2;
+    /// The most that an event adds to its row.
+    private static final int FRAME_BYTES = 24;
 
     private final long firstRevision;
     private final long lastRevision;
@@ -127,6 +131,17 @@ public final class EventBatch {
         }
         int length = (int) Varints.read(row.array(), row.offset() + 1);
         return new Slice(row.array(), row.offset() + 1 + Varints.size(length), length);
+    }
+
+    /// The most bytes that the events of the pending rows from a revision on take. An array that
+    /// grew to this size would copy large values several times.
+    ///
+    /// @param wanted selects the events by their keys
+    public static long pendingBytes(KeyReads state, long from, Predicate<Slice> wanted) {
+        long[] sum = new long[1];
+        state.rows().forEachPending(from, state.revision(),
+                (_, row) -> sum[0] += wanted.test(keyOf(row)) ? row.length() + FRAME_BYTES : 0);
+        return sum[0];
     }
 
     /// Index of the first event at that revision or later.
@@ -270,11 +285,16 @@ public final class EventBatch {
                     | (deleted ? DELETED : 0) | (created ? CREATED : 0);
         }
 
-        private int begin(long revision, int length) {
+        /// Makes room for events of this size.
+        void reserve(int length) {
             if (bytes.length - used < length) {
                 bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(used, length),
                         (int) Math.min(MAX_ARRAY_BYTES, bytes.length * 2L)));
             }
+        }
+
+        private int begin(long revision, int length) {
+            reserve(length);
             if (size == revisions.length) {
                 revisions = Arrays.copyOf(revisions, size * 2);
                 places = Arrays.copyOf(places, (size * 2 + 1) * WIDTH);

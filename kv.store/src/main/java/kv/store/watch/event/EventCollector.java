@@ -33,6 +33,11 @@ public final class EventCollector {
         return fullBytes;
     }
 
+    /// Makes room for events of this size, as far as the batch can take them.
+    void expect(long sizeBytes) {
+        builder.reserve((int) Math.max(0, Math.min(sizeBytes, fullBytes - builder.sizeBytes())));
+    }
+
     /// Whether the batch has room for an event of this revision.
     public boolean takes(long revision) {
         return revision == current

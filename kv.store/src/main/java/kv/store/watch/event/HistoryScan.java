@@ -104,12 +104,11 @@ public final class HistoryScan {
                     RevisionKey.of(pending, 0), (key, value) -> take(RevisionKey.main(key),
                             RevisionKey.tombstone(key), Slice.of(value)));
         }
-        for (PendingBatch batch : batches) {
-            if (!stopped && batch.firstMain() <= reads.revision()) {
-                batch.forEachRow(from, reads.revision(), (key, value) ->
-                        take(BigEndian.get(key.array(), key.offset()),
-                                key.length() == RevisionKey.TOMBSTONE_SIZE, value));
-            }
+        if (!stopped) {
+            gathering.expect(EventBatch.pendingBytes(reads, from, filter.keys()::contains));
+            reads.rows().forEachPending(from, reads.revision(), (key, value) ->
+                    take(BigEndian.get(key.array(), key.offset()),
+                            key.length() == RevisionKey.TOMBSTONE_SIZE, value));
         }
     }
 
