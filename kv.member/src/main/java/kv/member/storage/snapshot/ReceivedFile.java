@@ -22,7 +22,6 @@ final class ReceivedFile implements SnapshotSink {
     private final Path directory;
     private final Path unfinished;
     private final Path finished;
-    private final boolean kept;
     private final Load load;
     private final Runnable onFailure;
     private final StoreFile file;
@@ -37,12 +36,9 @@ final class ReceivedFile implements SnapshotSink {
         void file(Path whole) throws IOException;
     }
 
-    /// @param kept whether a start reads the file. Otherwise it is not synced, so that it may be
-    ///     deleted before it has reached the disk
     /// @param onFailure deletes the complete file and its engine
-    ReceivedFile(FileAccess files, Path directory, WalPosition at, boolean kept, Load load,
-            Runnable onFailure) throws IOException {
-        this.kept = kept;
+    ReceivedFile(FileAccess files, Path directory, WalPosition at, Load load, Runnable onFailure)
+            throws IOException {
         this.files = files;
         this.directory = directory;
         this.load = load;
@@ -65,9 +61,7 @@ final class ReceivedFile implements SnapshotSink {
     @Override
     public void finish() throws IOException {
         try {
-            if (kept) {
-                file.syncAll();
-            }
+            file.syncAll(); // only a sync reports a failed write, and pages have no checksums
             file.close();
             files.rename(unfinished, finished);
             files.syncDirectory(directory);

@@ -121,8 +121,7 @@ public final class SnapshotInstall {
             return rows ? receiveRows(one, members.orElseThrow(
                             () -> new IOException("the snapshot's message lists no members")))
                     : new ReceivedFile(parts.files(), parts.directory(), one.at,
-                            !parts.engines().durable(), file -> load(one, members, file),
-                            () -> discard(one));
+                            file -> load(one, members, file), () -> discard(one));
         } catch (IOException | RuntimeException failed) {
             discard(one);
             throw failed;

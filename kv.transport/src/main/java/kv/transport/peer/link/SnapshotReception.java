@@ -93,11 +93,14 @@ final class SnapshotReception {
         counts.failed();
         LOG.log(System.Logger.Level.WARNING, "refused a snapshot from " + exchange.peer() + ": "
                 + refusal.getMessage());
-        if (sink != null) {
-            sink.abandon(refusal.getMessage());
+        try {
+            if (sink != null) {
+                sink.abandon(refusal.getMessage());
+            }
+        } finally {
+            PlainText.error(exchange, refusal.status, refusal.getMessage(),
+                    Map.of(PeerIdentity.CLUSTER_ID, self.cluster(), "Connection", "close"));
         }
-        PlainText.error(exchange, refusal.status, refusal.getMessage(),
-                Map.of(PeerIdentity.CLUSTER_ID, self.cluster(), "Connection", "close"));
     }
 
     private void takeAll() throws IOException {
