@@ -9,7 +9,6 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
-import kv.store.range.Interval;
 import kv.store.rows.EngineBatch;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
@@ -34,15 +33,13 @@ public final class CompactionPass {
     private final long indexFloor;
     /// The published tree that the current step reads.
     private IndexRoot tree;
-    /// Null before the first step, and without a hash.
-    private KvHasher hasher;
-    /// Where the first and the second stage continue; null when they have ended.
-    private byte[] nextHashed;
+    /// Null if no hash is ordered.
+    private final HashScan hash;
+    /// Null when the tombstones of the previous compaction are deleted.
     private byte[] nextTombstone;
     private LowestRows dead;
     private IndexWalk walk;
-    private int deletedRows;
-    private long allDeletedRows;
+    private long deletedRows;
     private OptionalLong pauseEndNs = OptionalLong.empty();
     private volatile boolean hurries;
     private volatile boolean finished;
@@ -73,7 +70,7 @@ public final class CompactionPass {
         this.order = order;
         this.index = index;
         indexFloor = index.floor();
-        nextHashed = hashed ? RevisionKey.of(0, 0) : null;
+        hash = hashed ? new HashScan(order.revision(), order.previous()) : null;
         nextTombstone = order.previous() < 0 ? null : RevisionKey.of(order.previous(), 0);
         // A growing array exists twice for a moment.
         search(new LowestRows(Math.clamp(memoryBytes / (2 * Long.BYTES), 2, MAX_SORTED_ROWS)));
@@ -86,16 +83,16 @@ public final class CompactionPass {
     }
 
     Summary summary() {
-        return new Summary(order.revision(), allDeletedRows,
-                hasher == null ? OptionalInt.empty() : OptionalInt.of(hasher.value()));
+        return new Summary(order.revision(), deletedRows,
+                hash == null ? OptionalInt.empty() : OptionalInt.of(hash.result().hash()));
     }
 
     long batchSequence() {
         return order.batchSequence();
     }
 
-    /// Number of rows that the last step has deleted.
-    int deletedRows() {
+    /// Number of rows that all steps have deleted.
+    long deletedRows() {
         return deletedRows;
     }
 
@@ -111,33 +108,16 @@ public final class CompactionPass {
     ///
     /// @return whether the pass is finished
     boolean turn(StorageEngine engine, int batchRows, CompactionHashes hashes) {
-        deletedRows = 0;
-        if (nextHashed != null) {
-            hash(engine, batchRows);
+        if (hash != null && !hash.step(engine, tree, batchRows)) {
+            return false;
         }
-        if (nextHashed == null && nextTombstone != null) {
+        if (nextTombstone != null) {
             deleteTombstones(engine, batchRows);
         }
-        if (nextHashed == null && nextTombstone == null && walk.step(tree)
-                && deleteDead(engine, batchRows)) {
+        if (nextTombstone == null && walk.step(tree) && deleteDead(engine, batchRows)) {
             finish(hashes);
         }
         return finished;
-    }
-
-    private void hash(StorageEngine engine, int batchRows) {
-        if (hasher == null) {
-            hasher = new KvHasher(engine,
-                    new ReachableRows(() -> tree, order.revision(), true), order.previous());
-        }
-        byte[] from = nextHashed;
-        nextHashed = null;
-        int[] rows = new int[1];
-        engine.scan(Table.KEY, from, RevisionKey.of(order.revision() + 1, 0), (key, value) -> {
-            hasher.row(key, value);
-            nextHashed = ++rows[0] < batchRows ? null : Interval.after(key);
-            return nextHashed == null;
-        });
     }
 
     private void deleteTombstones(StorageEngine engine, int batchRows) {
@@ -172,12 +152,11 @@ public final class CompactionPass {
             engine.commit(EngineBatch.deleting(keys, mark, engine.lastCommit()));
         }
         deletedRows += keys.size();
-        allDeletedRows += keys.size();
     }
 
     private void finish(CompactionHashes hashes) {
-        if (hasher != null) {
-            hashes.add(new KvHash(hasher.value(), order.revision(), order.previous()));
+        if (hash != null) {
+            hashes.add(hash.result());
         }
         if (order.acceptedAt().isPresent()) {
             hashes.add(walk.digest());

@@ -135,8 +135,9 @@ public final class EngineCommitter {
             return 0;
         }
         changesSinceStep = Math.max(0, changesSinceStep - compactionBatchRows);
+        long deletedBefore = pass.deletedRows();
         boolean finished = pass.turn(engine, compactionBatchRows, hashes);
-        compactionTimes.deleted(pass.deletedRows(), startNs);
+        compactionTimes.deleted((int) (pass.deletedRows() - deletedBefore), startNs);
         if (finished) {
             finishedPass = pass.summary();
             pass = null;

@@ -1,0 +1,55 @@
+package kv.store.engine;
+
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.Table;
+import kv.store.index.IndexRoot;
+import kv.store.range.Interval;
+import kv.store.schema.RevisionKey;
+
+/// Computes etcd's hash of a compaction in steps, before any of its rows is deleted. One thread.
+final class HashScan {
+
+    private final long revision;
+    private final long previous;
+    /// The tree of the current step.
+    private IndexRoot tree;
+    /// Null before the first step.
+    private KvHasher hasher;
+    /// Null at the end.
+    private byte[] next = RevisionKey.of(0, 0);
+    private int left;
+
+    /// @param previous the previous compact revision, -1 for none
+    HashScan(long revision, long previous) {
+        this.revision = revision;
+        this.previous = previous;
+    }
+
+    /// Reads some more rows.
+    ///
+    /// @return whether all have been read
+    boolean step(StorageReads engine, IndexRoot newest, int rows) {
+        tree = newest;
+        if (hasher == null) {
+            hasher = new KvHasher(engine, new ReachableRows(() -> tree, revision, true), previous);
+        }
+        if (next != null) {
+            byte[] from = next;
+            next = null;
+            left = rows;
+            engine.scan(Table.KEY, from, RevisionKey.of(revision + 1, 0), this::row);
+        }
+        return next == null;
+    }
+
+    private boolean row(byte[] key, byte[] value) {
+        hasher.row(key, value);
+        next = --left > 0 ? null : Interval.after(key);
+        return next == null;
+    }
+
+    /// The hash, after the last step.
+    KvHash result() {
+        return new KvHash(hasher.value(), revision, previous);
+    }
+}
