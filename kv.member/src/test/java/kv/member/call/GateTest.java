@@ -332,22 +332,24 @@ class GateTest {
     }
 
     /// Each response takes the bytes of a second.
+    private static int sendAll(CallContext call, ReplyStream<WatchResponse> reply) {
+        int count = 0;
+        for (; TrackedCall.of(call).takesEvents(); count++) {
+            reply.next(WatchResponse.newBuilder().setCancelReason("x".repeat(998)).build());
+        }
+        return count;
+    }
+
     @Test
     void streamsUnderOneLimitOfBytesTakeTurns(@TempDir Path folder) throws IOException {
         enableUsers();
-        var events = WatchResponse.newBuilder().setCancelReason("x".repeat(998)).build();
         new LimitCalls(DiskFiles.INSTANCE, Files.writeString(folder.resolve("limits.json"),
                 "[{user: ann, bytes_per_second: 1000}]"), gate.limits());
         List<String> sent = new ArrayList<>();
         List<Runnable> senders = new ArrayList<>();
         for (String name : List.of("first", "second")) {
             guarded(WatchService.class, (call, reply) -> {
-                senders.add(() -> {
-                    while (TrackedCall.of(call).takesEvents()) {
-                        reply.next(events);
-                        sent.add(name);
-                    }
-                });
+                senders.add(() -> sent.addAll(Collections.nCopies(sendAll(call, reply), name)));
                 reply.onReady(senders.getLast());
                 return null;
             }, CallOrigin.CLIENT).watch(ANY.with(Map.of("token", "ann")), new SlowStream<>(0));

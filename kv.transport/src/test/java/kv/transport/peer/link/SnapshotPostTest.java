@@ -25,13 +25,13 @@ class SnapshotPostTest {
     @ValueSource(booleans = {true, false})
     void sendsRowsOnlyToAMemberThatTakesThem(boolean takesRows) throws Exception {
         try (var one = TestMember.open(1); var two = TestMember.open(2)) {
-            two.takesRows = takesRows;
+            two.snapshots.takesRows = takesRows;
             var failure = new CompletableFuture<String>();
             one.connect(two).links().sendSnapshot(new BothForms(failure));
             assertEquals("", failure.get(30, TimeUnit.SECONDS));
             assertEquals(MessageType.MsgSnap, two.hear().getType());
             assertArrayEquals(
-                    filled(takesRows ? 'r' : 'd', BYTES), two.snapshotBytes.toByteArray());
+                    filled(takesRows ? 'r' : 'd', BYTES), two.snapshots.bytes.toByteArray());
         }
     }
 

@@ -45,13 +45,18 @@ final class TestMember implements PeerEvents, AutoCloseable {
     final List<Runnable> untaken = new ArrayList<>();
     final Set<Long> removed = ConcurrentHashMap.newKeySet();
     final Set<Long> unreachable = ConcurrentHashMap.newKeySet();
-    final ByteArrayOutputStream snapshotBytes = new ByteArrayOutputStream();
-    volatile boolean takesRows;
+    final Snapshots snapshots = new Snapshots();
     volatile boolean expelled;
     volatile boolean takes = true;
     private final Listener listener;
     private final HttpProtocol http;
     private final NettyPeerLinks links;
+
+    /// What the member takes, and has got, as a snapshot.
+    static final class Snapshots {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        volatile boolean takesRows;
+    }
 
     static TestMember open(long id) throws IOException {
         return new TestMember(id, CLUSTER, "http://127.0.0.1:0");
@@ -132,7 +137,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
 
     @Override
     public boolean takesSnapshotRows() {
-        return takesRows;
+        return snapshots.takesRows;
     }
 
     @Override
@@ -147,7 +152,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
         return new SnapshotSink() {
             @Override
             public void write(ByteBuffer bytes) {
-                snapshotBytes.write(bytes.array(), bytes.position(), bytes.remaining());
+                snapshots.bytes.write(bytes.array(), bytes.position(), bytes.remaining());
             }
 
             @Override
