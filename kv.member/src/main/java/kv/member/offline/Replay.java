@@ -22,7 +22,7 @@ import kv.store.wal.EncodedEntry;
 /// Applies any number of entries to the state in an engine, with the memory of a member that has
 /// this state. Used by one thread; see [#onLargeStack].
 ///
-/// A compaction scans all rows, so running each one would take quadratic time. They are collected
+/// A compaction walks all keys, so running each one would take quadratic time. They are collected
 /// until the key index has doubled or exceeds its share, and then run as one.
 public final class Replay {
 

@@ -149,8 +149,8 @@ class ReplayTest {
         Replay replay = new Replay(counted, MvccOptions.defaults());
         replay.apply(entries, Long.MAX_VALUE);
         replay.finish();
-        // A scan reads 1000 rows, so the 200 compactions alone would make 2000.
-        assertTrue(scans >= 20 && scans < 150, scans + " scans");
+        // Each pass scans the previous compact revision, so the 200 compactions would make 199.
+        assertTrue(scans > 0 && scans < 20, scans + " scans");
     }
 
     @Test

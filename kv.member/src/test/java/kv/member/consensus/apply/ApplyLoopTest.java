@@ -108,8 +108,8 @@ class ApplyLoopTest {
 
         while (!store.compactions().isDone()) {
             assertTrue(store.committer().doWork(() -> ENTRIES) > 0);
+            applyAllThatIsPossible();
         }
-        applyAllThatIsPossible();
         assertEquals(List.of(4L), afterAll);
     }
 
