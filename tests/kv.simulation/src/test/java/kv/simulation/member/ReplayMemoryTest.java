@@ -77,8 +77,10 @@ class ReplayMemoryTest {
         await(() -> store().view().keyCount() == 10);
         assertFalse(store().compactions().isDone());
 
-        fill(KEYS - 10);
-        await(() -> store().view().keyCount() == KEYS);
+        // These fit only without the history. All keys might not fit at all, because the spare
+        // room in a few leaves of such long keys varies by a third.
+        fill(KEYS / 3 * 2);
+        await(() -> store().view().keyCount() == 10 + KEYS / 3 * 2);
         assertTrue(peakBytes < SHARE_BYTES / 16 * 17, peakBytes + " bytes");
         assertNoAlarmFollows();
     }
