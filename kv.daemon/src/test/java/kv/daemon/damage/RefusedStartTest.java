@@ -17,6 +17,7 @@ import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
+import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.daemon.Fixtures;
@@ -69,6 +70,13 @@ class RefusedStartTest {
                 .nextStep().orElseThrow();
     }
 
+    private static CommitPoint lastCommit(Path engineDirectory) {
+        try (StorageEngine engine = Fixtures.engine(ENGINE)
+                .openReadOnly(engineDirectory, StorageOptions.small()).orElseThrow()) {
+            return engine.lastCommit();
+        }
+    }
+
     /// Leaves the directory as an earlier release did after a wrong member list of etcd: with a
     /// voter that the log does not know, and without the guard.
     private static void storeAStranger(Path path) throws IOException {
@@ -115,7 +123,10 @@ class RefusedStartTest {
     void keepsTheTableFilesThatACutManifestNoLongerLists() throws IOException {
         Path directory = Past.RESTORED.write(temp, ENGINE).directory();
         Path manifest = largest(directory, "MANIFEST");
-        Directories.cut(manifest, Files.size(manifest) - 20);
+        // The last record may only move a file to another level, and its loss does no harm.
+        while (lastCommit(manifest.getParent()).consistentIndex() > 0) {
+            Directories.cut(manifest, Files.size(manifest) - 20);
+        }
         assertTrue(nextStep(directory).contains("kvd snapshot save FILE --data-dir DIR"));
     }
 
