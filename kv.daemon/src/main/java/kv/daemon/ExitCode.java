@@ -3,6 +3,7 @@ package kv.daemon;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.RemovedMember;
 import kv.store.file.BrokenStore;
+import kv.store.range.InconsistentStore;
 
 /// The exit codes of the process. 1 and 2 are the same as in etcd. Codes from 64 on give the reason
 /// why a running member failed. After a signal, the process has no exit code, because the signal
@@ -49,6 +50,7 @@ enum ExitCode {
     static ExitCode of(Throwable broken) {
         return switch (broken) {
             case BrokenStore store -> of(store.reason());
+            case InconsistentStore rows when rows.damage() -> CORRUPT;
             case StorageException engine -> diskFull(engine) ? DISK_FULL : ENGINE_FAILED;
             case OutOfMemoryError memory -> OUT_OF_MEMORY;
             case RemovedMember removed -> STOPPED;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.RemovedMember;
 import kv.store.file.BrokenStore;
+import kv.store.range.InconsistentStore;
 import org.junit.jupiter.api.Test;
 
 /// Scripts and service units depend on the exit codes, so their meaning must never change.
@@ -25,6 +26,7 @@ class ExitCodeTest {
         assertCode(0, new RemovedMember());
         assertCode(3, new OutOfMemoryError());
         assertCode(64, new IllegalStateException("a broken invariant"));
+        assertCode(64, new InconsistentStore("a broken invariant"));
         assertCode(65, BrokenStore.writing(FILE, 0, 1, 2, FULL));
         assertCode(65, new StorageException("No space left on device", FULL));
         assertCode(66, BrokenStore.writing(FILE, 0, 1, 2, FAILED));
@@ -32,6 +34,7 @@ class ExitCodeTest {
         assertCode(68, BrokenStore.reading(FILE, 0, FAILED));
         assertCode(69, BrokenStore.naming(FILE, FAILED));
         assertCode(70, BrokenStore.corrupt(FILE, 0, "a checksum differs"));
+        assertCode(70, InconsistentStore.missingRow(2, 0));
         assertCode(71, new StorageException("the engine has failed", FAILED));
     }
 

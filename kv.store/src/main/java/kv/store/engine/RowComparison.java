@@ -69,7 +69,7 @@ final class RowComparison {
     }
 
     private static InconsistentStore damage(byte[] row, String problem) {
-        return new InconsistentStore("The storage engine's row of revision "
+        return InconsistentStore.damagedRow("The storage engine's row of revision "
                 + RevisionKey.main(row) + "." + RevisionKey.sub(row) + " " + problem
                 + ". Next: replace this member, or restore a backup if it is the only one;"
                 + " a restart would serve the rows as they are.");

@@ -96,7 +96,7 @@ record EncodedRange(ResponseHeader header, RangeResult result, int sizeBytes)
             writeTo(CodedOutputStream.newInstance(bytes), null);
             return RangeResponse.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new InconsistentStore("A stored row is not a KeyValue: " + e.getMessage());
+            throw InconsistentStore.damagedRow("A stored row is not a KeyValue: " + e.getMessage());
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -47,7 +47,7 @@ public record RangeResult(List<Slice> kvs, long count, boolean more, long revisi
             return KeyValue.parseFrom(
                     ByteString.copyFrom(kv.array(), kv.offset(), kv.length()));
         } catch (InvalidProtocolBufferException e) {
-            throw new InconsistentStore("A stored row is not a KeyValue: " + e.getMessage());
+            throw InconsistentStore.damagedRow("A stored row is not a KeyValue: " + e.getMessage());
         }
     }
 

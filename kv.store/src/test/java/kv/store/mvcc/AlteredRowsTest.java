@@ -111,8 +111,9 @@ class AlteredRowsTest {
                         new KeyValueCodec.Stamp(main, main, 1, 0),
                         ByteString.copyFromUtf8("gold")));
 
-        String found = assertThrows(InconsistentStore.class, () -> verify(live)).getMessage();
-        assertTrue(found.contains(main + "." + sub + " " + problem), found);
+        InconsistentStore found = assertThrows(InconsistentStore.class, () -> verify(live));
+        assertTrue(found.getMessage().contains(main + "." + sub + " " + problem), found::toString);
+        assertTrue(found.damage());
         live.crash();
         assertNotEquals(digest(written()), digest(live));
     }

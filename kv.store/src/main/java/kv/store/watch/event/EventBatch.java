@@ -126,8 +126,8 @@ public final class EventBatch {
             return row;
         }
         if (row.array()[row.offset()] != KEY_TAG) {
-            throw new InconsistentStore("A stored row has no key. Next: compare this member's"
-                    + " HashKV with the others', then replace its data directory.");
+            throw InconsistentStore.damagedRow("A stored row has no key. Next: compare this"
+                    + " member's HashKV with the others', then replace its data directory.");
         }
         int length = (int) Varints.read(row.array(), row.offset() + 1);
         return new Slice(row.array(), row.offset() + 1 + Varints.size(length), length);

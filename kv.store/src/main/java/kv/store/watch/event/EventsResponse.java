@@ -79,7 +79,7 @@ public record EventsResponse(byte[] head, Selection events, int sizeBytes)
             writeTo(bytes);
             return WatchResponse.parseFrom(bytes.toByteArray());
         } catch (InvalidProtocolBufferException e) {
-            throw new InconsistentStore("A stored row is not a KeyValue: " + e.getMessage());
+            throw InconsistentStore.damagedRow("A stored row is not a KeyValue: " + e.getMessage());
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
