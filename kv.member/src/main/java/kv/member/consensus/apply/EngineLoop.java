@@ -24,8 +24,8 @@ import kv.store.schema.MetaRows;
 public final class EngineLoop implements Loop {
 
     private static final long SIZE_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /// An engine may release space in the background, seconds after the last commit.
-    private static final int MEASURES_AFTER_COMPACTION = 20;
+    /// An engine may release space in the background, seconds after a sync and in several steps.
+    private static final int MEASURES_UNTIL_REST = 20;
 
     private EngineCommitter committer;
     private final SyncPolicy policy;
@@ -120,7 +120,6 @@ public final class EngineLoop implements Loop {
         }
         if (meter.compacted(committer, startNs)) {
             sync(); // the engine releases the space after it has written the deletions
-            measuresDue = MEASURES_AFTER_COMPACTION;
         }
         work += tasks.drain(1, Runnable::run);
         if (work > 0) {
@@ -170,12 +169,13 @@ public final class EngineLoop implements Loop {
     private void syncByTime() {
         syncDueNs = Long.MAX_VALUE;
         engine().sync();
-        measuresDue = Math.max(measuresDue, 1);
+        measuresDue = MEASURES_UNTIL_REST;
     }
 
     private void sync() {
         syncDueNs = Long.MAX_VALUE;
         long index = committer.sync();
+        measuresDue = MEASURES_UNTIL_REST;
         if (index > synced.index()) {
             synced = new Synced(index, synced.atNs());
             onSync.accept(new RaftEvent.Synced(place(index), sizes.inUseBytes()));
@@ -206,7 +206,9 @@ public final class EngineLoop implements Loop {
     }
 
     private void measure() {
+        long beforeBytes = sizes.totalBytes();
         sizes = engine().sizes();
-        measuresDue = Math.max(measuresDue - 1, 0);
+        measuresDue = sizes.totalBytes() < beforeBytes
+                ? MEASURES_UNTIL_REST : Math.max(measuresDue - 1, 0);
     }
 }

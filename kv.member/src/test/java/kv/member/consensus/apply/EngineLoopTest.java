@@ -26,6 +26,29 @@ class EngineLoopTest {
 
     @Test
     void seesSpaceThatTheEngineReleasesSecondsAfterACompactionAndThenRests() {
+        EngineLoop loop = compacted();
+        runUntil(loop, 3 * SECOND_NS);
+        sizes = new StorageEngine.Sizes(9, 1);
+        runUntil(loop, 4 * SECOND_NS);
+        assertEquals(sizes, loop.sizes());
+        runUntil(loop, 60 * SECOND_NS);
+        assertTrue(loop.nextDeadlineNs() >= HOUR_NS);
+    }
+
+    @Test
+    void followsAnEngineThatFreesFilesForLongAfterATimedSync() {
+        sizes = new StorageEngine.Sizes(9, 1);
+        EngineLoop loop = compacted();
+        for (int step = 1; step <= 8; step++) {
+            runUntil(loop, HOUR_NS + 5 * step * SECOND_NS);
+            sizes = new StorageEngine.Sizes(9 - step, 1);
+        }
+        runUntil(loop, 2 * HOUR_NS);
+        assertEquals(sizes, loop.sizes());
+        assertEquals(Long.MAX_VALUE, loop.nextDeadlineNs());
+    }
+
+    private EngineLoop compacted() {
         MvccStore store = MvccStore.open(engine(), MvccOptions.defaults(), Headers.REVISION_ONLY);
         Stopwatch times = new Stopwatch(Clock.SYSTEM, _ -> { });
         EngineLoop loop = new EngineLoop(store.committer(),
@@ -41,13 +64,7 @@ class EngineLoopTest {
         while (busy) {
             busy = store.compactSlice() | loop.doWork(0) > 0;
         }
-
-        runUntil(loop, 3 * SECOND_NS);
-        sizes = new StorageEngine.Sizes(9, 1);
-        runUntil(loop, 4 * SECOND_NS);
-        assertEquals(sizes, loop.sizes());
-        runUntil(loop, 60 * SECOND_NS);
-        assertTrue(loop.nextDeadlineNs() >= HOUR_NS);
+        return loop;
     }
 
     private static void runUntil(EngineLoop loop, long endNs) {
