@@ -27,4 +27,11 @@
 /// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
 /// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
 /// | `config`, `log`, `loop` | what all others use |
+///
+/// Records of the log and the audit pass an `OutputQueue`, which is bounded and counts what it
+/// drops. `WatchedFiles` checks files twice a second and publishes their content. Virtual threads
+/// wait only for sockets and other threads: a file call would hold a carrier, of which there may be
+/// only one. Such calls run on `FileThreads`. Plugins get virtual threads, because thousands of
+/// their tasks may wait for a server; for those that hang on a file, the program `kvd` has four
+/// carriers more than processors.
 package kv.member;

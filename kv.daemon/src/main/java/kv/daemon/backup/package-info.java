@@ -6,6 +6,12 @@
 /// crash between them). kv.store.bolt defines the file format. For [BackupProgram], read `Goal`
 /// (which history, which index) and `BackupReplay` (from there to a snapshot file).
 ///
+/// A restore of a continuous backup loads a snapshot into a temporary engine, applies the entries
+/// with the loop of `kvd-apply` and the writer's recorded settings (`kv.member.offline.Replay`),
+/// and writes a snapshot file. A data directory is made from that file as from any other. Each
+/// compaction walks all keys, so the replay collects them until the key index has doubled, and runs
+/// them as one.
+///
 /// Not here: sending snapshots to clients (kv.member.storage.snapshot) and to peers, and the format
 /// of a continuous backup (kv.member.backup.archive).
 package kv.daemon.backup;

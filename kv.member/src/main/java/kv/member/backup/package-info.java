@@ -10,5 +10,9 @@
 /// adds what its successor adds too. A piece is only deleted if a snapshot that was just read
 /// replaces it, and that stays true however late the deletion happens.
 ///
+/// The writer's loop, `kvd-backup`, looks at the published view ten times a second. It asks
+/// `kvd-wal` for the new entries in slices of 512 KiB, as for a follower that is behind. A leader
+/// proves from its own log that a history is its cluster's.
+///
 /// Not here: the format (kv.member.backup.archive), and the targets, which are plugins.
 package kv.member.backup;

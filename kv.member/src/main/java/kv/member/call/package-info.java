@@ -19,4 +19,10 @@
 ///
 /// kvd's own calls under `/kvd/` are in `local`. Not here: tokens and passwords
 /// (`kv.member.service.auth`), and access to keys, which services and apply check.
+///
+/// The member's own calls, and those that a lock or an election makes for a call that has passed,
+/// skip `Availability`, the limits and the traffic. Only the calls of a protocol's clients are
+/// counted by version, and are in the histograms, the slow log and the trace. A stream gets its
+/// `TrackedCall` once the member knows its login, and that object applies the limits to its new
+/// watchers and its events. A change is recorded in the audit before its response is sent.
 package kv.member.call;

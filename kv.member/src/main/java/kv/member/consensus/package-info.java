@@ -14,6 +14,33 @@
 /// members that are behind. [RaftEvent] is the input from other packages, [RaftOutputs] the output
 /// to them; [RaftView] is for all threads.
 ///
+/// A proposal waits in the `ProposalQueue` until the Raft core takes it: for a leader, a link to
+/// it, the end of a transfer or an earlier change of members. `RaftLoop.offer` is the one way into
+/// the core, and drops what its client has cancelled or whose deadline has passed. So a write that
+/// was given up there never overwrites a later one; one that is already on its way to the leader
+/// may still take effect. The member's own proposals are exempt, and so is the removal of a
+/// cancelled `Lock` or `Campaign`, which has its caller's rights. As in etcd, a call that is
+/// cancelled while its key is being created leaves the key to the lease that it names. A
+/// transaction of the v2 API serves several clients, and is repeated without those that have left.
+///
+/// In each turn, kvd-raft coalesces the messages to a member: the entries of several batches and
+/// the commit index become one append, and many read-index requests one heartbeat. A follower
+/// acknowledges entries that are already durable without another sync, and does not respond to an
+/// append that only brings a commit index. The leader never holds that index back, because watchers
+/// and serializable reads at followers would see the delay.
+///
+/// A leader that stops first finishes the calls of its clients and then hands over (`HandOver`).
+/// Proposals that followers forward meanwhile wait in `HeldProposals` and go to the next leader,
+/// each once.
+///
+/// The log is bounded in memory at each step. A leader sends only a part of its share ahead. A
+/// follower stops reading appends while too many are not yet durable. Committed entries that wait
+/// for kvd-apply leave memory and are read back from the segments, also at a start.
+///
+/// At a light load, waking a thread costs more than its work. So Raft's messages change no thread
+/// between socket and core, and the disk and apply wake kvd-raft only while it waits for them
+/// (`RaftInbox`).
+///
 /// Not here: the algorithm (kv.raft), what entries mean (kv.member.consensus.apply), and the
 /// network.
 package kv.member.consensus;

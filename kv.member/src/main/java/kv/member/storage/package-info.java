@@ -8,5 +8,16 @@
 /// with a database file. [IndexSaver][kv.member.storage.IndexSaver] keeps the saved key index of
 /// the engine recent.
 ///
+/// An engine is synced after `--snapshot-count` entries or 64 MB, and the log before that point is
+/// then released. It is also synced a minute after a commit, which limits what a damaged log can
+/// lose, and at its first commit, so that a member without its log is not taken for a new one.
+///
+/// Opening an engine for writing can destroy data: RocksDB deletes the files that a damaged
+/// manifest no longer lists. So a start opens it with `openReadOnly`, checks the log against it and
+/// builds the key index; only then is it opened for writing and the log repaired. The log is read
+/// once. `openReadOnly` and `verify` with progress are optional for plugins. Without the first, a
+/// start opens the engine for writing at once, and the tools read a temporary copy
+/// (`ReadOnlyEngine`).
+///
 /// Not here: how a snapshot is received (kv.member.storage.snapshot).
 package kv.member.storage;

@@ -13,5 +13,11 @@
 /// Memory for users' data: 512 KiB and twice the largest row while a stream is read ([BoltStream]),
 /// one batch of 4 MiB while an engine is filled ([EngineLoader]).
 ///
+/// A file is written from one engine snapshot in two passes: the first reads lengths and lays out
+/// the pages, the second produces the pages in order. So the length is known before the first byte,
+/// memory use does not depend on the size of the data, no temporary file is needed, and writes
+/// continue. Slow receivers block no thread: the next piece is read on `kvd-read` when the
+/// connection is writable.
+///
 /// Not supported: transactions, free lists and changing a file in place.
 package kv.store.bolt;

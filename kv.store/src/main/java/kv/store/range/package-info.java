@@ -10,5 +10,10 @@
 /// Rows that a response holds on the heap are counted by a [ReadBudget] before they are read.
 /// [ExpectedRows] estimates them for a write, which cannot wait when it is applied.
 ///
+/// The key index knows the size of each row, so the length of a response is known before its rows
+/// are read. A response above 1 MiB is then read part by part, as fast as the client receives it.
+/// Between two parts it holds no thread and no view, only its revision. The rows of a response that
+/// exceeds the cache of values are not added to it.
+///
 /// Deliberately not here: which state a reader gets, and changes (kv.store.mvcc).
 package kv.store.range;

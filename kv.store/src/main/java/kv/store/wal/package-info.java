@@ -6,6 +6,14 @@
 /// `LogRepair` decide whether its end may be removed. Writing: `RecordWriter`. `EntryOffsets` and
 /// `EntryReader` find old entries.
 ///
+/// While batches are small, the log writes zeros 256 KiB ahead, so that a sync need not allocate a
+/// block. The space of a deleted segment is freed in steps of 2 MiB by a short-lived thread,
+/// `kvd-delete`, because a disk that discards blocks serves no sync meanwhile. Segments are not
+/// reused: an incomplete write is recognized by the zeros in it.
+///
+/// Each record of the log stores the running checksum, so reading continues behind a damaged one
+/// (`ReadableLog`).
+///
 /// Not here: threads (kvd-wal owns a log), the meaning of an entry's data, and the decision when
 /// segments are deleted, which depends on what the engine holds durably. Snapshots of the state are
 /// taken by the engine; a snapshot record only stores their position.

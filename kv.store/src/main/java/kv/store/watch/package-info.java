@@ -26,5 +26,11 @@
 /// - responses queued for slow clients: 4 MB per stream, and the share `events` in total
 ///   ([WatchStream]).
 ///
+/// A watcher is *synced* when it has received everything up to the revision of its event loop. One
+/// that starts in the past, or whose client reads too slowly, is *behind*. Many of those catch up
+/// in one scan. A client is slow when it has delayed a catch-up for a second in all. A compaction
+/// refuses reads and new watchers below its revision at once. Its wait for the other watchers ends
+/// after a minute, or when it hurries (`kv.member.storage.growth`).
+///
 /// Not here: parsing of requests, permissions (kv.member.service), and sockets.
 package kv.store.watch;

@@ -15,5 +15,13 @@
 /// [JsonDocument][kv.transport.peer.JsonDocument] are further handlers of the peer port. Unknown
 /// paths get status 404.
 ///
+/// Each member requests two streams from every other: one for appends, one for all other messages,
+/// so that heartbeats do not wait behind appends. Messages to a member that has not requested a
+/// stream are posted.
+///
+/// Queues are bounded by count and bytes. Messages that do not fit are dropped and reported to the
+/// raft core, which repeats what matters, so a slow or dead member does not affect the others. A
+/// member stops reading from a peer while too many of its messages are waiting.
+///
 /// Not here: the meaning of raft messages, and the content of snapshots.
 package kv.transport.peer;

@@ -14,4 +14,8 @@
 ///
 /// Wherever words of a command line are objects, each stands for its `toString()`, and a list for
 /// its elements. Everything listens on free ports of the loopback interface.
+///
+/// A process of kvd costs one to two seconds of CPU. A `HostedMember` costs less once its JVM is
+/// warm, but has no log, signals or exit code, and does not use the launcher. A [Certificate] is
+/// made with `openssl`.
 package kv.harness;

@@ -9,4 +9,30 @@
 ///   [kv.member.cluster.StandingRules#assume].
 ///
 /// Read [EntryFields] first.
+///
+/// Every proposal is checked against the table, as for etcd 3.4 until the oldest member is known.
+/// Below 3.6, a member's attributes and the cluster version are written in the v2 and the v3 form
+/// at once, because neither is read by all versions.
+///
+/// The rules of apply are those of the cluster version, until an entry sets others. Each kvd member
+/// asks the others for their release and level every four seconds, and proposes that entry if the
+/// etcd members need it. To etcd it is an empty lease checkpoint.
+///
+/// The log does not say by which rules etcd has applied the entries before that one. So
+/// `StandingRules` stores the index at which the member got its rules, by an entry or a takeover,
+/// and the Raft core does not see the log up to there: a member that needs those entries gets a
+/// snapshot. A cluster that has only had kvd members of level 1 at version 3.7 has no such index.
+///
+/// State that comes from etcd begins with these rules:
+///
+/// - A directory that is taken over: the last rules in its log; otherwise those in its database, or
+///   of the cluster version.
+/// - Entries from an etcd leader, at a new member: the rules of the etcd members' present releases,
+///   until the log sets rules or the member has caught up.
+/// - A snapshot of an etcd leader: the rules in it, if a kvd leader has once sent it any; otherwise
+///   the member's own.
+///
+/// At each start a member proposes its rules unless they are those of the cluster version, so none
+/// keeps an assumption to itself. The running members do not move their index for such a
+/// repetition.
 package kv.member.cluster.version;

@@ -20,5 +20,15 @@
 /// one, with the new state (kv.member.storage completes the replacement at start). Damaged,
 /// incomplete and unneeded files are deleted; the leader sends another snapshot if necessary.
 ///
+/// The sender first asks `GET /raft/snapshot/rows`. A member that responds with 204 gets the rows
+/// without the pages of a file, in LZ4 blocks with checksums. Then each side handles a value once,
+/// both work at the same time, and no file is written. etcd, earlier releases of kvd and the engine
+/// `heap` get the file.
+///
+/// In step 4 the member drops its key index and builds the new one, while reads wait. A small index
+/// is replaced at once by one that was built from the rows in step 2. Running reads continue on the
+/// old engine, which is closed when they end or after 30 seconds. Watchers catch up from the new
+/// one.
+///
 /// Not here: the connection (kv.transport.peer), the file format (kv.store.bolt).
 package kv.member.storage.snapshot;

@@ -23,6 +23,8 @@ class PlantedBugsTest {
 
     private static final Integer SEEDS = Integer.getInteger("kvd.bugs.seeds");
     private static final int FEW_SEEDS = 40;
+    private static final String SEED_TABLE =
+            "tests/kv.simulation/src/main/java/kv/simulation/plant/package-info.java";
     private static final Set<Bug> SLOW =
             EnumSet.of(Bug.SEND_BEFORE_SYNC, Bug.STALE_LEADER_REVOKES);
 
@@ -43,8 +45,8 @@ class PlantedBugsTest {
     /// This seed saves the search, until a change of the simulation or the member moves it.
     private static long documentedSeed(Bug bug) throws IOException {
         Matcher row = Pattern.compile("`" + bug + "`[^|]*\\| (\\d+) ").matcher(
-                Files.readString(Path.of(System.getProperty("kvd.root"), "docs/testing.md")));
-        assertTrue(row.find(), "add " + bug + " to the table in docs/testing.md");
+                Files.readString(Path.of(System.getProperty("kvd.root"), SEED_TABLE)));
+        assertTrue(row.find(), "add " + bug + " to the table in " + SEED_TABLE);
         return Long.parseLong(row.group(1));
     }
 }

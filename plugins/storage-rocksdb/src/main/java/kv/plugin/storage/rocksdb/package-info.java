@@ -12,4 +12,10 @@
 /// flushed. All tables are flushed together (atomic flush), so after a crash the directory contains
 /// all commits up to a certain one. The rest is replayed from the member's log. `sync` is such a
 /// flush.
+///
+/// RocksDB keeps values from 4 KB on in blob files, so merging its tables moves only references. A
+/// blob file is deleted with its last value. When a sync finds that 40 % of the files are deleted
+/// values, or that there are many small blob files, `BlobCleaning` moves the live values out of the
+/// oldest ones, in steps. So a value is written once if values die in order, and about 1.5 times if
+/// they die at random.
 package kv.plugin.storage.rocksdb;
