@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The chart's three members, with TLS, users and an encrypted backup in a real S3 server, lose
 /// all disks under load, and start empty. That one disaster is mended twice: with the commands of
-/// docs/backup.md, and with those of docs/kubernetes.md.
+/// docs/recovery.md, and with those of docs/kubernetes.md.
 @Tag("long")
 @Tag("alone")
 @Tag("not-in-ci")
@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("s3")
 class LostDisksIT {
 
-    private static final String MANUAL = "Restore a cluster";
+    private static final String MANUAL = "Restore from the backup";
     private static final String CHART = "Restore the cluster";
     private static final String SHOWN_HISTORY = "20260131-080000-9f3a1c07";
     private static final String SHOWN_INDEX = "52388";
@@ -213,7 +213,7 @@ class LostDisksIT {
     }
 
     private PageCommands backupPage(ContainerSpec pod, Path volume) throws IOException {
-        var page = new PageCommands("docs/backup.md", volume);
+        var page = new PageCommands("docs/recovery.md", volume);
         s3.environment().forEach(page::set);
         return page.set("BACKUP", URL + " --backup-key-file " + directory.resolve("key/key"))
                 .set("DIR", volume.resolve("data")).set("NAME", pod.environment().get("POD_NAME"))

@@ -1,4 +1,4 @@
-/// The incidents of `docs/incidents.md`, as an operator meets them in a terminal and in a browser.
+/// Five incidents of `docs/recovery.md`, as an operator meets them in a terminal and in a browser.
 /// `IncidentsIT` has one test for each, on one cluster with TLS and users.
 ///
 /// Not here: single commands of kvsh (`kv.integration.shell`) and single pages of the console

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs all commands of docs/backup.md: a prefix is deleted and compacted away, and comes back.
-/// Then the whole member is restored.
+/// Runs all commands of docs/backup.md, and the restores from a backup in docs/recovery.md: a
+/// prefix is deleted and compacted away, and comes back. Then the whole member is restored.
 @Tag("long")
 class BackupPageIT {
 
-    private static final String KEYS = "Bring deleted keys back";
-    private static final String CLUSTER = "Restore a cluster";
+    private static final String KEYS = "After a compaction";
+    private static final String CLUSTER = "Restore from the backup";
     private static final String SNAPSHOT_TIME = "kvd_backup_snapshot_timestamp_seconds";
 
     @TempDir
@@ -38,6 +38,7 @@ class BackupPageIT {
     void everyCommandDoesWhatThePageSays() throws IOException {
         try (Cluster cluster = new Cluster(temp).add(2, Program.KVD);
                 PageCommands commands = new PageCommands("docs/backup.md", temp)) {
+            commands.with("docs/recovery.md", KEYS, CLUSTER);
             Member member = cluster.member(1);
             Member copy = cluster.member(2);
             page = commands.set("DIR", member.directory()).set("ETCD_BACKUP_MAX_LAG", "1s")

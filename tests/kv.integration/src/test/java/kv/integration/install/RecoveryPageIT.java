@@ -24,16 +24,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs all commands of docs/recovery.md on one member, to which one mishap after the other
-/// happens.
+/// Runs the commands of docs/recovery.md on one member, to which one mishap after the other
+/// happens, and then changes its engine. [BackupPageIT] runs those that need a continuous backup,
+/// and `IncidentsIT` has the incidents of a running cluster.
 @Tag("long")
 class RecoveryPageIT {
 
     private static final String LOG = "Damaged log";
     private static final String ENGINE = "Damaged engine";
-    private static final String QUORUM = "Lost quorum";
+    private static final String QUORUM = "Force a new cluster";
     private static final String REPLACE = "Replace a member";
-    private static final String RESTORE = "Restore from a backup";
+    private static final String RESTORE = "Restore from a snapshot";
     private static final String CHANGE = "Change the engine";
 
     @TempDir
@@ -51,6 +52,10 @@ class RecoveryPageIT {
         directory = temp.resolve("m1");
         try (Cluster cluster = new Cluster(temp);
                 PageCommands commands = new PageCommands("docs/recovery.md", temp)) {
+            commands.with("docs/maintenance.md", CHANGE)
+                    .without("After a compaction", "Restore from the backup")
+                    .without("A member is down or hangs", "Lost quorum", "No space",
+                            "A client floods", "Keys were deleted", "Members differ");
             Member member = cluster.add(Program.KVD);
             page = commands.set("DIR", directory).set("ETCDCTL_ENDPOINTS", member.clientUrl())
                     .set("FLAGS", "--name m1 --data-dir " + directory + " --listen-client-urls "

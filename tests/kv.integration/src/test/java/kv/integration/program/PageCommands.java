@@ -46,10 +46,30 @@ public final class PageCommands implements AutoCloseable {
         this.folder = folder;
         environment.put("PATH",
                 Image.BUILT.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
-        parse(Files.readString(Path.of(System.getProperty("kvd.root"), page)));
+        sections.putAll(read(page));
     }
 
-    private void parse(String page) {
+    /// Adds the commands under these headings of another page.
+    public PageCommands with(String page, String... headings) throws IOException {
+        Map<String, Deque<Step>> others = read(page);
+        for (String heading : headings) {
+            assertNotNull(others.get(heading), page + " has no heading " + heading);
+            sections.put(heading, others.get(heading));
+        }
+        return this;
+    }
+
+    /// Leaves out the commands under these headings, which other tests cover.
+    public PageCommands without(String... headings) {
+        for (String heading : headings) {
+            assertNotNull(sections.remove(heading), "the page has no heading " + heading);
+        }
+        return this;
+    }
+
+    private static Map<String, Deque<Step>> read(String path) throws IOException {
+        String page = Files.readString(Path.of(System.getProperty("kvd.root"), path));
+        Map<String, Deque<Step>> found = new LinkedHashMap<>();
         Deque<Step> section = new ArrayDeque<>();
         Step last = null;
         boolean code = false;
@@ -59,7 +79,7 @@ public final class PageCommands implements AutoCloseable {
                 last = null;
             } else if (!code && line.startsWith("#")) {
                 section = new ArrayDeque<>();
-                sections.put(line.replaceFirst("#+ ", ""), section);
+                found.put(line.replaceFirst("#+ ", ""), section);
             } else if (code && line.startsWith("$ ")) {
                 last = new Step(line.substring(2), new ArrayList<>());
                 section.add(last);
@@ -67,6 +87,7 @@ public final class PageCommands implements AutoCloseable {
                 last.output().add(line);
             }
         }
+        return found;
     }
 
     /// Sets a variable for the following commands, such as `ETCD_LISTEN_CLIENT_URLS`.
