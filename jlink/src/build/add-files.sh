@@ -11,7 +11,7 @@ libraries=$(native_libraries "$platform")
 echo "KVD_PLATFORM=\"$platform\"" >>"$image/release"
 
 mkdir -p "$image/conf" "$image/libexec" "$image/plugins"
-for name in kvd kvsh; do
+for name in kvd kvd-demo kvsh; do
     cp "$base/src/image/bin/$name" "$image/bin/$name"
     chmod 755 "$image/bin/$name"
 done

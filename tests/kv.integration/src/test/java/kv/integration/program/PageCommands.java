@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kv.harness.Await;
 import kv.harness.Command;
 import kv.harness.Image;
 import kv.harness.Running;
@@ -122,6 +123,21 @@ public final class PageCommands implements AutoCloseable {
                     command.line() + " does not print " + line + "\n" + output);
         }
         return output;
+    }
+
+    /// Repeats the next command under a heading until it succeeds and prints what the page shows.
+    public String repeat(String heading) throws IOException {
+        Step command = next(heading);
+        try {
+            Await.until(command.line() + " prints " + command.output(), () -> {
+                Running process = launch(command.line());
+                return process.awaitEnd(LIMIT) == 0 && command.output().stream()
+                        .allMatch(line -> pattern(actual(line)).matcher(process.log()).find());
+            });
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "; it printed\n" + started.getLast().log(), e);
+        }
+        return started.getLast().log();
     }
 
     /// Starts the next command under a heading, a server, without waiting for it.
