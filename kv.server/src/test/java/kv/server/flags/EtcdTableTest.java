@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.server.flags.table.FileKeys;
@@ -93,30 +94,42 @@ class EtcdTableTest {
 
     private static String table() throws IOException {
         String code = code();
-        var text = new StringBuilder("""
+        String text = """
                 # Flags and metrics of etcd 3.7
 
                 Written by `EtcdTableTest`. kvd's own flags are in \
                 [Configuration](configuration.md).
 
-                "Same" means that a test shows the effect of the flag or the value of the metric.
+                Search this page for a name. "Same" means that a test shows the effect of the flag \
+                or the value of the metric.
                 `tests/golden/ops/tested-effects.tsv` names that test.
-
-                ## Flags
-
-                | Flag | In a configuration file | kvd |
-                |---|---|---|
-                """);
+                """;
+        Map<String, List<String>> flags = new TreeMap<>();
+        Map<String, List<String>> keys = new TreeMap<>();
         for (String[] row : rows("flags-3.7.1.tsv")) {
-            text.append("| `--").append(row[0]).append("` | ")
-                    .append(row[2].isEmpty() ? "–" : '`' + row[2] + '`').append(" | ")
-                    .append(flag(row)).append(" |\n");
+            add(flags, flag(row), "--" + row[0]);
+            if (!row[2].equals(row[0])) {
+                add(keys, row[2].isEmpty() ? "none" : '`' + row[2] + '`', "--" + row[0]);
+            }
         }
-        text.append("\n## Metrics\n\n| Metric | Type | kvd |\n|---|---|---|\n");
+        Map<String, List<String>> metrics = new TreeMap<>();
         for (String[] row : rows("metrics-3.7.1.tsv")) {
-            text.append("| `").append(row[0]).append("` | ").append(row[1]).append(" | ")
-                    .append(metric(row[0], code)).append(" |\n");
+            add(metrics, metric(row[0], code), row[0]);
         }
+        return text + section("Flags", "In kvd | Flags", flags)
+                + section("Metrics", "In kvd | Metrics", metrics)
+                + section("Keys of the configuration file that are not the name of their flag",
+                        "Key | Flags", keys);
+    }
+
+    private static void add(Map<String, List<String>> groups, String group, String name) {
+        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add('`' + name + '`');
+    }
+
+    private static String section(String title, String head, Map<String, List<String>> groups) {
+        var text = new StringBuilder("\n## " + title + "\n\n| " + head + " |\n|---|---|\n");
+        groups.forEach((group, names) ->
+                text.append("| " + group + " | " + String.join(", ", names) + " |\n"));
         return text.toString();
     }
 
