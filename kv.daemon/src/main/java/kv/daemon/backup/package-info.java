@@ -10,7 +10,7 @@
 /// with the loop of `kvd-apply` and the writer's recorded settings (`kv.member.offline.Replay`),
 /// and writes a snapshot file. A data directory is made from that file as from any other. Each
 /// compaction walks all keys, so the replay collects them until the key index has doubled, and runs
-/// them as one.
+/// them as one. The replay reads up to 16 pieces at once.
 ///
 /// Not here: sending snapshots to clients (kv.member.storage.snapshot) and to peers, and the format
 /// of a continuous backup (kv.member.backup.archive).

@@ -4,6 +4,11 @@
 /// class of kvd that calls them. [OldGeneration] keeps the heap small with the serial collector,
 /// and [HeapShrinker] with G1.
 ///
+/// G1 starts with 64 MB, and adds to it while the data grows or collections take more than 1 % of
+/// the time. Half a minute after a load has ended, one concurrent collection returns free heap to
+/// the system. Under load that happens at most once a minute, if the heap exceeds twice the old
+/// generation by 80 MB.
+///
 /// Not here: the order of a shutdown (`kv.server.assembly`), and the maximum heap size, which the
 /// JVM options of the image set.
 package kv.daemon.process;

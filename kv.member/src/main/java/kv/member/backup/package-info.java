@@ -14,5 +14,26 @@
 /// `kvd-wal` for the new entries in slices of 512 KiB, as for a follower that is behind. A leader
 /// proves from its own log that a history is its cluster's.
 ///
+/// The leader reports a moment as restorable only if the newest snapshot has been read back intact,
+/// and lists have shown all pieces after it:
+///
+/// - After it has stored a snapshot, and before it deletes what a snapshot replaces, it reads that
+///   snapshot.
+/// - After an election it lists the pieces since the newest snapshot, with a request for each hour.
+/// - Every ten minutes it lists the new pieces, with three requests.
+/// - After half of `--backup-snapshot-interval` it reads the newest snapshot and the log after it,
+///   up to ten pieces a second.
+///
+/// A leader continues a history if its own log has the history's end. What the old leader still
+/// stores overlaps, and does no harm. After a gap, the log may no longer prove which history the
+/// new one follows. The leader then takes a history with its cluster id and no higher index or
+/// revision, if that was still written after this member's first start with the backup; otherwise
+/// the new history has no parent. A snapshot is given up when the target takes nothing for a
+/// minute. A leader that stops stores the rest first, and waits up to 3 seconds for that, before
+/// and after it hands over.
+///
+/// A piece takes at most 8 MiB of the heap, and one entry more. LZ4 unpacks a native library into
+/// the temporary directory; if it cannot, it compresses in Java with three times the CPU.
+///
 /// Not here: the format (kv.member.backup.archive), and the targets, which are plugins.
 package kv.member.backup;

@@ -19,5 +19,19 @@
 /// start opens the engine for writing at once, and the tools read a temporary copy
 /// (`ReadOnlyEngine`).
 ///
+/// The saved key index is written
+///
+/// - at a stop, if the member has more than 16 MB of data;
+/// - while the member runs, when a start would read more than 64 MB. For this estimate, 512 bytes
+///   are added to the size of each row. For a large index the rows must also reach twice its size,
+///   where values count with an eighth. Writing takes at most 3 % of the time, so under a heavy
+///   load more rows gather;
+/// - after a compaction, if all rows are more than that. A compaction beyond the file's revision
+///   makes it useless; Kubernetes' next one stays below.
+///
+/// A running member writes it only if 256 MB stay free on the disk. A failure is a warning, and is
+/// retried after a minute. Writing starts over after its pause if a compaction passes the revision
+/// of the new file, or waits for it while the data exceeds its share of the heap.
+///
 /// Not here: how a snapshot is received (kv.member.storage.snapshot).
 package kv.member.storage;

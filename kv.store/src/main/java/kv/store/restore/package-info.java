@@ -15,4 +15,7 @@
 ///   and the position in the log. Checksums of sample rows tell apart two histories of one member.
 /// - A compaction beyond the file's revision deletes tombstones that a start would need. It makes
 ///   the file useless, and the next one is written after the usual pause.
+///
+/// The sorted runs are released as the index grows. Neither saving the index nor sending a snapshot
+/// keeps an index in memory.
 package kv.store.restore;

@@ -22,6 +22,7 @@
 ///   its events from storage.
 ///
 /// Where an entry is divided depends on the member's memory, and changes nothing in the result.
+/// A part has a quarter of the share `batches`.
 ///
 /// Deliberately not here: which revisions exist (kv.store.index) and what they mean
 /// (kv.store.mvcc).

@@ -8,5 +8,19 @@
 /// [CheckedTrust][kv.transport.tls.CheckedTrust] decides on the peer's certificate, with the rules
 /// of `kv.transport.tls.chain`.
 ///
+/// The provider is chosen for each connection from its first record. TLS 1.2 is always Java's,
+/// because BoringSSL would accept signatures with SHA-1 there. With TLS 1.3 and the default
+/// setting:
+///
+/// - A port that asks for no certificate uses BoringSSL.
+/// - A port that asks for one uses it for kvd members, which offer `kvd-boringssl` by ALPN if their
+///   certificate suits. For other clients and members it uses Java's.
+/// - A member connects to its peers with BoringSSL. After a failed handshake it connects again at
+///   once with Java's, and stays with it for that peer until its own files change.
+/// - The console, `kvsh`, the gRPC proxy's connections to members, and kvd as a library without
+///   netty-tcnative use Java's.
+/// - So does a program whose own certificate BoringSSL cannot verify, and one that connects to a
+///   host name with an underscore.
+///
 /// Not here: the flags that name the files, and how a protocol uses the name in a certificate.
 package kv.transport.tls;

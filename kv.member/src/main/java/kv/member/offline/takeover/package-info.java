@@ -15,4 +15,14 @@
 /// kvd continues etcd's log in place, because both have the same format (kv.store.wal). Not here:
 /// the format of the database (kv.store.bolt), and writing the files for etcd
 /// (kv.daemon.offline).
+///
+/// After etcd's old files were copied over a directory of kvd, the log is applied once more in
+/// memory and compared with the engine.
+///
+/// - The comparison needs the entries since the takeover and `etcd-original/`, or a log that begins
+///   at entry 1, and at most an eighth of the heap for the entries. Otherwise the log "may have"
+///   another history.
+/// - If `member/snap/db` is missing, there is no file `member/snap/*.snap`, and `etcd-original/` is
+///   missing too or the comparison is not possible, the directory cannot be told from one of an
+///   earlier release, and is not refused.
 package kv.member.offline.takeover;

@@ -14,6 +14,9 @@
 /// than its share. An entry that adds data then waits until the compacted rows have left index and
 /// engine, and the compaction makes no pauses and waits for no client.
 ///
+/// A member that replays entries after its start, from its own log or the leader's, raises no alarm
+/// for the writes of other members until it has finished these entries and their compactions.
+///
 /// Not here: the count itself (kv.store), the reports of other members (kv.member.cluster.peer),
 /// the quota of the disk and the alarm (kv.member.service).
 package kv.member.storage.growth;

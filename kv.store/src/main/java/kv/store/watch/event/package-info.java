@@ -6,5 +6,9 @@
 /// storage, and [EventCollector] from other batches. [PrevValues] holds the previous pairs of
 /// events.
 ///
+/// The newest events take a quarter of the share `events`, at most 16 MB. Beyond 2 MB, they are
+/// kept for two to four seconds. Watchers read older events, and those of a larger revision, from
+/// the storage engine.
+///
 /// Not here: watchers and delivery (kv.store.watch).
 package kv.store.watch.event;

@@ -23,8 +23,8 @@
 ///   may still deny. `kvd-raft` reports each revocation when it appends it, so no renewal passes
 ///   one.
 /// - A follower sends the renewals that arrive during one request together in the next, up to 1,024
-///   (`/leases/batch` on the peer port). One that waits for the log delays the others by at most 50
-///   ms, and then gets a request of its own. A leader that does not know the path, etcd or an
+///   (`/leases/batch` on the peer port). One that waits for the log delays the others by at most
+///   50 ms, and then gets a request of its own. A leader that does not know the path, etcd or an
 ///   earlier kvd, gets single requests until its term ends.
 /// - Expired leases are revoked through the log, by a proposal that is void if the term has changed
 ///   and has no other time limit. At most 128 wait to be applied, so that they do not crowd out
