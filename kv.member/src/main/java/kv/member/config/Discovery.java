@@ -1,8 +1,11 @@
 package kv.member.config;
 
 import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import kv.api.spi.client.ClientOptions;
+import kv.api.spi.client.ClientTls;
 
 /// How a member with a new data directory finds the initial members of its cluster.
 public sealed interface Discovery {
@@ -33,6 +36,16 @@ public sealed interface Discovery {
         public String toString() {
             return "Keys[" + token + " at " + client.endpoints() + "]";
         }
+    }
+
+    /// There are no initial members: the member asks a running cluster to add it.
+    ///
+    /// @param endpoints client URLs of that cluster; all have TLS, or none
+    /// @param tls the certificates for them
+    /// @param user the user's name; empty for no login
+    /// @param passwordFile the file with that user's password
+    record Join(List<URI> endpoints, ClientTls tls, String user, Optional<Path> passwordFile)
+            implements Discovery {
     }
 
     /// The initial members register at a URL with the discovery protocol of etcd 2.

@@ -101,6 +101,13 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         }
     }
 
+    /// Checks the engine against the log, as the opening of the member does later.
+    ///
+    /// @throws StoreRefusal if they do not fit together
+    public void compareWith(WalDirectory wal) {
+        RecoveredLog.compare(wal, current());
+    }
+
     private void openFirst(WalDirectory log) throws IOException {
         if (!durable()) {
             current = open(first);

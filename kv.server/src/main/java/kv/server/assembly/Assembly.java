@@ -14,8 +14,9 @@ final class Assembly implements AutoCloseable {
     /// The order in which parts stop:
     ///
     /// 1. The client port, so that clients switch to another member immediately.
-    /// 2. The peer port's address, before the member closes its streams: other members would
-    ///    reconnect immediately, and the shutdown would wait for these new connections.
+    /// 2. The join, so that a member that stops asks for no vote. Then the peer port's address,
+    ///    before the member closes its streams: other members would reconnect immediately, and the
+    ///    shutdown would wait for these new connections.
     /// 3. The member, which transfers leadership and completes the accepted requests.
     /// 4. The storage engine, then the data directory with its lock.
     /// 5. Metrics, event loops and plugins, which the other parts use until the end.
@@ -24,6 +25,7 @@ final class Assembly implements AutoCloseable {
             Part.CONSOLE,
             Part.CLIENT_PROTOCOLS,
             Part.CLIENT_LISTENERS,
+            Part.JOIN,
             Part.PEER_ADDRESSES,
             Part.MEMBER,
             Part.PEER_PROTOCOLS,

@@ -29,6 +29,8 @@ enum Part {
     ENGINE,
     /// The member: its log, Raft, and the applied state.
     MEMBER,
+    /// The calls with which the member joins its cluster.
+    JOIN,
     /// The audit file and the audit plugins.
     AUDIT,
     /// The protocols on connections from other members.

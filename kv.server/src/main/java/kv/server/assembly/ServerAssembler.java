@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.http.Port;
 import kv.api.spi.metrics.MetricRegistry;
@@ -36,10 +37,10 @@ import kv.member.loop.Clock;
 import kv.member.offline.takeover.EtcdTakeover;
 import kv.member.offline.takeover.ReturnToEtcd;
 import kv.member.storage.DirectoryEngines;
-import kv.member.storage.Engines;
 import kv.member.storage.UnsyncedFiles;
 import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
+import kv.server.join.Join;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginUse;
@@ -87,7 +88,8 @@ final class ServerAssembler {
     private List<Listener> clients;
     /// The listeners of `--listen-client-http-urls`.
     private List<Listener> http;
-    private Engines engines;
+    private DirectoryEngines engines;
+    private Join join;
     private ThreadedMember member;
     private EtcdTakeover takeover;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
@@ -135,6 +137,7 @@ final class ServerAssembler {
     /// because loading them takes about as long.
     void startMember() {
         member.start();
+        join.finish(member);
         if (protocols.isEmpty()) {
             makeClientProtocols();
         }
@@ -165,7 +168,8 @@ final class ServerAssembler {
                 Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
         backup.ifPresent(BackupProbe::start);
         Trace.Starter traces = traces();
-        ClusterBootstrap founding = checkCluster();
+        join = assembly.add(Part.JOIN, new Join(config, files, network, plugins::client));
+        final Optional<ClusterBootstrap> named = checkCluster();
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
         converts = initialized && !guarded();
@@ -185,6 +189,7 @@ final class ServerAssembler {
         if (converts && directory.engine().isPresent() && !forced) {
             StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
         }
+        ClusterBootstrap founding = named.orElseGet(() -> admit(wal, working));
         var chance = new SplittableRandom();
         var world = new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
                 network, memory).with(authenticators, traces);
@@ -196,24 +201,43 @@ final class ServerAssembler {
             server.compareWithPeers();
         }
         member = server;
-        plugins.facilities().offer(server.services(CallOrigin.CLIENT),
-                server.services(CallOrigin.PROCESS), memory.clients());
-        new AuditStart(config, plugins, assembly).start(server);
+        equipMember();
+        return member;
+    }
+
+    /// Connects the member to plugins, the audit and the metrics.
+    private void equipMember() {
+        plugins.facilities().offer(member.services(CallOrigin.CLIENT),
+                member.services(CallOrigin.PROCESS), memory.clients());
+        new AuditStart(config, plugins, assembly).start(member);
         ServerMetrics.bind(registry(), config, member);
         new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
-        return member;
     }
 
     /// A member without a log asks the others before it serves them. Members that start together
     /// would each wait for the others until their requests time out. It has nothing to tell, so it
     /// closes their connections instead.
-    private ClusterBootstrap checkCluster() {
-        if (config.cluster().initial().size() > 1
-                && !WalDirectory.of(files, config.member().walDirectory()).holdsLog()) {
+    ///
+    /// @return empty if the member has yet to join
+    private Optional<ClusterBootstrap> checkCluster() {
+        boolean empty = !WalDirectory.of(files, config.member().walDirectory()).holdsLog();
+        if (empty && join.admits()) {
+            return Optional.empty();
+        }
+        if (empty && config.cluster().initial().size() > 1) {
             peers.forEach(Listener::turnAway);
         }
-        return new ClusterStart(files, network).check(config);
+        return Optional.of(new ClusterStart(files, network).check(config));
+    }
+
+    /// Changes the cluster only when this machine has passed its checks. The wait may be long, so
+    /// clients and members are turned away, this one's own calls among them.
+    private ClusterBootstrap admit(WalDirectory wal, Runnable working) {
+        engines.compareWith(wal);
+        tryLaterPorts();
+        Stream.of(peers, clients, http).flatMap(List::stream).forEach(Listener::turnAway);
+        return join.admit(working);
     }
 
     private boolean guarded() {
@@ -234,6 +258,7 @@ final class ServerAssembler {
             makeClientProtocols();
         }
         takeover.commit();
+        join.claim(member);
         StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
     }
 
@@ -256,7 +281,8 @@ final class ServerAssembler {
     ///
     /// @return false if the cluster is complete without this member, and a proxy is to run instead
     boolean findCluster() {
-        if (config.cluster().discovery() instanceof Discovery.Flags) {
+        Discovery discovery = config.cluster().discovery();
+        if (discovery instanceof Discovery.Flags || discovery instanceof Discovery.Join) {
             return true;
         }
         if (WalDirectory.of(files, config.member().walDirectory()).holdsLog()) {

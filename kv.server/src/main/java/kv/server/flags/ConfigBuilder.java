@@ -173,7 +173,8 @@ final class ConfigBuilder {
     }
 
     private ClusterConfig cluster(List<URI> advertisePeer) {
-        Discovery discovery = new DiscoveryReader(values).read();
+        Discovery discovery =
+                new JoinReader(values).read().orElseGet(new DiscoveryReader(values)::read);
         return new ClusterConfig(
                 initial(advertisePeer, discovery),
                 discovery instanceof Discovery.Keys keys

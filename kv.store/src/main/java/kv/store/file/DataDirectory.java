@@ -24,6 +24,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/verification      how far the background verification has come
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
+///   <data-dir>/member/join.intent       the next step of an unfinished join
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
 ///   <data-dir>/member/restored.txt      the history and index from which it was restored
 ///   <data-dir>/member/wal/              the log, kv.store.wal
@@ -192,6 +193,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file with the limits that an operator has set for clients.
     public static Path clientLimits(Path directory) {
         return directory.resolve("member").resolve("limits.json");
+    }
+
+    /// The file with the next step of an unfinished join.
+    public static Path joinIntent(Path directory) {
+        return directory.resolve("member").resolve("join.intent");
     }
 
     /// The file that names the moment of a continuous backup from which a member was restored.

@@ -162,13 +162,18 @@ public final class ClusterStart {
             }
             Optional<PeerVersion> version = remote.clusterVersion(urls(List.of(member))).join();
             answered |= version.isPresent();
-            boolean strange = version.isPresent() && (version.get().compareTo(OWN) > 0
-                    || version.get().compareTo(PeerIdentity.MIN_CLUSTER) < 0);
-            if (strange) {
-                throw FoundingCheck.refused("incompatible with current running cluster");
-            }
+            version.ifPresent(ClusterStart::requireSupported);
         }
         if (!answered) {
+            throw FoundingCheck.refused("incompatible with current running cluster");
+        }
+    }
+
+    /// Checks that this member can join a cluster of this version.
+    ///
+    /// @throws RefusedStart if it cannot, with etcd's text
+    public static void requireSupported(PeerVersion cluster) {
+        if (cluster.compareTo(OWN) > 0 || cluster.compareTo(PeerIdentity.MIN_CLUSTER) < 0) {
             throw FoundingCheck.refused("incompatible with current running cluster");
         }
     }

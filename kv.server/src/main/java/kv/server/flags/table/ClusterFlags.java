@@ -66,6 +66,15 @@ final class ClusterFlags {
                             "gone"),
             served("experimental-enable-v2v3", TEXT, "", "Must be empty (etcd 3.5)."));
 
+    static final List<Flag> JOIN = List.of(
+            served("join", URLS, "", "Client URLs of a running cluster, which a member without"
+                    + " data joins by itself; initial-cluster is then ignored."),
+            served("join-cacert", TEXT, "", "CA of the certificates at those URLs."),
+            served("join-cert", TEXT, "", "Client certificate for those URLs."),
+            served("join-key", TEXT, "", "Key of that certificate."),
+            served("join-user", TEXT, "", "User with the role root, as whom the member joins."),
+            served("join-password-file", TEXT, "", "File with the password of that user."));
+
     private ClusterFlags() {
     }
 }

@@ -42,6 +42,7 @@ public final class FlagTable {
         groups.put("HTTP Proxy", ProxyFlags.ALL);
         groups.put("Unsafe", OperationFlags.UNSAFE);
         groups.put("kvd", OperationFlags.OWN);
+        groups.put("Joining a Cluster", ClusterFlags.JOIN);
         groups.put("Continuous Backup", OperationFlags.BACKUP);
         return groups;
     }

@@ -1,0 +1,141 @@
+package kv.server.join;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import kv.api.spi.client.ClientProvider;
+import kv.member.RunningMember;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.cluster.peer.Network;
+import kv.member.config.ClusterState;
+import kv.member.config.Discovery;
+import kv.member.config.RefusedStart;
+import kv.member.config.ServerConfig;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+import kv.server.join.IntentFile.Intent;
+import kv.server.join.IntentFile.Step;
+import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+import kv.store.schema.MemberRow;
+
+/// The part of `--join` in one start of a member. The starting thread calls the methods in the
+/// order in which they stand here, also without the flag; any thread may close.
+public final class Join implements AutoCloseable {
+
+    private static final Log LOG = Log.of(Join.class);
+
+    private final ServerConfig config;
+    private final IntentFile file;
+    private final PeerPorts peers;
+    /// Empty without `--join`.
+    private final Optional<MemberApi> cluster;
+    private final Rounds rounds = new Rounds(Clock.SYSTEM);
+    private boolean wantsVote;
+
+    /// @param clients provides the client for the cluster; it is asked only if a call is needed
+    public Join(ServerConfig config, FileAccess files, Network network,
+            Supplier<ClientProvider> clients) {
+        this.config = config;
+        file = new IntentFile(files, DataDirectory.joinIntent(config.member().dataDirectory()));
+        peers = new PeerPorts(network, 1_000 + config.timing().electionMs());
+        cluster = config.cluster().discovery() instanceof Discovery.Join settings
+                ? Optional.of(new RemoteMemberApi(settings, clients,
+                        Duration.ofMillis(config.timing().requestTimeoutMs())))
+                : Optional.empty();
+    }
+
+    /// Whether a member without a log gets its cluster from [#admit].
+    ///
+    /// @throws RefusedStart if the flags would found a cluster in place of a join
+    public boolean admits() {
+        ClusterState state = config.cluster().state();
+        if (cluster.isPresent() && state == ClusterState.FORCED) {
+            throw refused("--force-new-cluster has no data to keep, and a member with --join never"
+                    + " founds a cluster", "check --data-dir, or omit one of the two flags");
+        }
+        if (cluster.isEmpty() && state != ClusterState.EXISTING && file.read().isPresent()) {
+            throw refused("this member has begun to join a cluster, and would now found another",
+                    "give --join again, or delete " + file.path());
+        }
+        return cluster.isPresent();
+    }
+
+    /// Waits until the cluster has an entry for this member. The data directory must be locked.
+    ///
+    /// @param working called from time to time meanwhile
+    /// @throws RefusedStart if waiting cannot help
+    public ClusterBootstrap admit(Runnable working) {
+        var self = new MemberRow(0, config.cluster().advertisePeer().stream().map(URI::toString)
+                .toList(), true, config.member().name(), List.of());
+        var admission = new Admission(self, cluster.orElseThrow(), peers, file);
+        ClusterBootstrap admitted = rounds.until(admission::round, _ -> working.run());
+        if (admitted.self().learner()
+                && file.read().filter(intent -> intent.step() == Step.ADD).isEmpty()) {
+            LOG.warn("this member did not add itself, so it stays a learner",
+                    "next-step", "promote it with `member promote` when it has caught up");
+        }
+        return admitted;
+    }
+
+    /// Binds the intent to the member's id. Called when the log exists, and before the member
+    /// answers any other.
+    public void claim(RunningMember member) {
+        file.read().ifPresent(intent -> {
+            var own = new Intent(Step.PROMOTE, member.clusterId(), member.memberId());
+            boolean added = cluster.isPresent()
+                    && intent.equals(new Intent(Step.ADD, member.clusterId(), 0));
+            if (added) {
+                file.write(own);
+            } else if (!intent.equals(own)) {
+                file.delete();
+            }
+            wantsVote = cluster.isPresent() && (added || intent.equals(own));
+        });
+    }
+
+    /// Has the started member promoted in the background, if it has added itself.
+    public void finish(RunningMember member) {
+        if (wantsVote) {
+            var request = new VoteRequest(new RunningLearner(member), cluster.orElseThrow(), peers);
+            Thread.ofPlatform().name("kvd-join").daemon().start(() -> obtainVote(request));
+        }
+    }
+
+    private void obtainVote(VoteRequest request) {
+        try {
+            rounds.until(() -> Optional.of(request).filter(Join::granted), _ -> { });
+            if (!rounds.closed()) { // the directory may no longer be locked
+                file.delete();
+            }
+            LOG.info("this member has joined the cluster as a voter");
+        } catch (RuntimeException failure) {
+            if (!rounds.closed()) {
+                LOG.failure("the join has failed; the next start resumes it", failure);
+            }
+        } finally {
+            close();
+        }
+    }
+
+    /// A member that runs does not stop for its credentials, which may be corrected meanwhile.
+    private static boolean granted(VoteRequest request) {
+        try {
+            return request.round();
+        } catch (RefusedStart refusal) {
+            throw new Obstacle(refusal.reason(), refusal.nextStep().orElse(""));
+        }
+    }
+
+    static RefusedStart refused(String reason, String nextStep) {
+        return RefusedStart.because("cannot join the cluster", reason).advise(nextStep);
+    }
+
+    @Override
+    public void close() {
+        rounds.close();
+        cluster.ifPresent(MemberApi::close);
+    }
+}

@@ -1,0 +1,41 @@
+package kv.server.join;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import kv.member.cluster.bootstrap.ClusterStart;
+import kv.member.cluster.peer.Network;
+import kv.member.cluster.peer.RemoteCluster;
+import kv.store.schema.MemberRow;
+
+/// What a join asks the members on their peer ports, where it needs no login. The caller waits.
+///
+/// @param timeoutMs the time limit of each request
+record PeerPorts(Network network, long timeoutMs) {
+
+    /// Checks that this member could run in the cluster, before the cluster is changed for it.
+    void requireUsable(Roster roster) {
+        var remote = new RemoteCluster(network, timeoutMs);
+        List<URI> urls = roster.voters().stream().flatMap(voter -> urls(voter).stream()).toList();
+        if (remote.describe(urls).join().filter(cluster -> cluster.id() == roster.clusterId())
+                .isEmpty()) {
+            throw new Obstacle("no voter answers at its peer URL: " + urls,
+                    "check the network, and the peer certificates of this member");
+        }
+        remote.clusterVersion(urls).join().ifPresent(ClusterStart::requireSupported);
+    }
+
+    /// Those of the members that do not answer now.
+    List<MemberRow> silent(List<MemberRow> members) {
+        var remote = new RemoteCluster(network, timeoutMs);
+        List<CompletableFuture<Optional<MemberRow>>> asked = members.stream().map(member ->
+                remote.program(urls(member)).thenApply(program ->
+                        Optional.of(member).filter(_ -> program.isEmpty()))).toList();
+        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+
+    private static List<URI> urls(MemberRow member) {
+        return member.peerUrls().stream().map(URI::create).toList();
+    }
+}

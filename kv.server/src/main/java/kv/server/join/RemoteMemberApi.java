@@ -1,0 +1,227 @@
+package kv.server.join;
+
+import com.google.protobuf.MessageLite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberListResponse;
+import kv.api.pb.etcdserverpb.MemberPromoteRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.service.AuthService;
+import kv.api.service.AwaitedReply;
+import kv.api.service.CallContext;
+import kv.api.service.ClientCall;
+import kv.api.service.ClusterService;
+import kv.api.service.MaintenanceService;
+import kv.api.service.Reply;
+import kv.api.spi.client.ClientOptions;
+import kv.api.spi.client.ClientProvider;
+import kv.api.spi.client.ClientSession;
+import kv.member.config.Discovery;
+import kv.store.schema.MemberRow;
+
+/// Calls the cluster as a client, at one endpoint of `--join` until a call fails there. The
+/// password goes only to these endpoints.
+final class RemoteMemberApi implements MemberApi {
+
+    private static final String CREDENTIALS = "give --join-user and --join-password-file, or"
+            + " --join-cert and --join-key, of a user with the role root";
+
+    private final Discovery.Join settings;
+    private final Supplier<ClientProvider> clients;
+    private final Duration timeout;
+    private ClientSession session;
+    private boolean closed;
+    private int failures;
+    private String token = "";
+
+    @FunctionalInterface
+    private interface Method<S, Q, R extends MessageLite> {
+        void call(S service, CallContext call, Q request, Reply<R> reply);
+    }
+
+    RemoteMemberApi(Discovery.Join settings, Supplier<ClientProvider> clients, Duration timeout) {
+        this.settings = settings;
+        this.clients = clients;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public Roster list() {
+        try {
+            logIn();
+            StatusResponse status = ask(endpoint(), MaintenanceService.class,
+                    MaintenanceService::status, StatusRequest.getDefaultInstance());
+            if (status.getVersion().startsWith("3.4.")) {
+                throw leave("it runs etcd 3.4, whose list of members may be stale",
+                        "name a member with etcd 3.5 or later in --join, or use `member add`");
+            }
+            MemberListResponse list = ask(endpoint(), ClusterService.class,
+                    ClusterService::memberList,
+                    MemberListRequest.newBuilder().setLinearizable(true).build());
+            return new Roster(list.getHeader().getClusterId(), status.getLeader(),
+                    status.getRaftIndex(), list.getMembersList().stream().map(RemoteMemberApi::row)
+                            .sorted(Comparator.comparing(MemberRow::id, Long::compareUnsigned))
+                            .toList());
+        } catch (KvException failure) {
+            throw judge("cannot list the members", failure);
+        }
+    }
+
+    private static MemberRow row(Member member) {
+        return new MemberRow(member.getID(), member.getPeerURLsList(), member.getIsLearner(),
+                member.getName(), member.getClientURLsList());
+    }
+
+    @Override
+    public void addLearner(List<String> peerUrls) {
+        try {
+            ask(endpoint(), ClusterService.class, ClusterService::memberAdd, MemberAddRequest
+                    .newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true).build());
+        } catch (KvException failure) {
+            throw judge("cannot add this member", failure);
+        }
+    }
+
+    @Override
+    public void promote(long id, Roster roster) {
+        try {
+            promoteAt(endpoint(), id);
+        } catch (KvException failure) {
+            if (is(failure, ErrorCode.LEARNER_NOT_READY) || !promotedByLeader(id, roster)) {
+                throw judge("cannot promote this member", failure);
+            }
+        }
+    }
+
+    /// With users, older releases of etcd refuse a promotion that a follower forwards.
+    private boolean promotedByLeader(long id, Roster roster) {
+        Optional<String> url = roster.find(roster.leader()).stream()
+                .flatMap(leader -> leader.clientUrls().stream())
+                .filter(session()::takesLogin).findFirst();
+        try {
+            url.ifPresent(leader -> promoteAt(leader, id));
+            return url.isPresent();
+        } catch (KvException failure) {
+            return false; // the first failure is reported, because the user chose its endpoint
+        }
+    }
+
+    private void promoteAt(String url, long id) {
+        ask(url, ClusterService.class, ClusterService::memberPromote,
+                MemberPromoteRequest.newBuilder().setID(id).build());
+    }
+
+    private void logIn() {
+        if (settings.user().isEmpty() || !token.isEmpty()) {
+            return;
+        }
+        try {
+            token = ask(endpoint(), AuthService.class, AuthService::authenticate,
+                    AuthenticateRequest.newBuilder().setName(settings.user())
+                            .setPassword(password()).build()).getToken();
+        } catch (KvException failure) {
+            if (!is(failure, ErrorCode.AUTH_NOT_ENABLED)) {
+                throw failure;
+            }
+        }
+    }
+
+    /// Read for each login, so that a corrected file needs no restart.
+    private String password() {
+        try {
+            return Files.readString(settings.passwordFile().orElseThrow())
+                    .replaceFirst("\\r?\\n\\z", "");
+        } catch (IOException e) {
+            throw Join.refused("cannot read the password: " + e,
+                    "make --join-password-file readable");
+        }
+    }
+
+    private <S, Q, R extends MessageLite> R ask(
+            String url, Class<S> service, Method<S, Q, R> method, Q request) {
+        var reply = new AwaitedReply<R>();
+        ClientCall call = ClientCall.within(timeout);
+        method.call(session().servicesOf(url).find(service).orElseThrow(),
+                token.isEmpty() ? call : call.with(Map.of("token", token)), request, reply);
+        return reply.await();
+    }
+
+    private RuntimeException judge(String what, KvException failure) {
+        String reason = what + ": " + failure.getMessage();
+        if (is(failure, ErrorCode.TOO_MANY_LEARNERS)) {
+            return new Obstacle(reason, "wait for the member that joins; or promote or remove a"
+                    + " learner, or raise --max-learners on all members");
+        }
+        if (is(failure, ErrorCode.LEARNER_NOT_READY)) {
+            return new Obstacle(reason, "check that this member keeps up with the writes");
+        }
+        Obstacle obstacle = leave(reason, "check --join and its certificates, and that more than"
+                + " half of the voters run; if they are lost for good, see docs/recovery.md");
+        // With a user, this error means that authentication was turned on during the round.
+        boolean anonymous = is(failure, ErrorCode.USER_EMPTY) && settings.user().isEmpty();
+        if (anonymous || is(failure, ErrorCode.AUTH_FAILED)
+                || is(failure, ErrorCode.PERMISSION_DENIED)) {
+            return Join.refused(obstacle.getMessage(), CREDENTIALS);
+        }
+        return !is(failure, ErrorCode.MEMBER_BAD_URLS) ? obstacle
+                : Join.refused(obstacle.getMessage(), "correct --initial-advertise-peer-urls");
+    }
+
+    private static boolean is(KvException failure, ErrorCode code) {
+        return failure.code().equals(Optional.of(code));
+    }
+
+    /// Turns to the next endpoint. A new session also ends gRPC's long pauses between two dials.
+    private Obstacle leave(String reason, String nextStep) {
+        final var obstacle = new Obstacle(endpoint() + ": " + reason, nextStep);
+        disconnect();
+        token = "";
+        failures++;
+        return obstacle;
+    }
+
+    private String endpoint() {
+        return settings.endpoints().get(failures % settings.endpoints().size()).toString();
+    }
+
+    private synchronized ClientSession session() {
+        if (closed) {
+            throw new Obstacle("the member stops", "");
+        }
+        try {
+            if (session == null) {
+                session = clients.get()
+                        .connect(ClientOptions.to(List.of(endpoint())).with(settings.tls()));
+            }
+            return session;
+        } catch (IllegalArgumentException unusable) {
+            throw Join.refused(unusable.getMessage(), "correct --join or its certificates");
+        }
+    }
+
+    private synchronized void disconnect() {
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        disconnect();
+    }
+}

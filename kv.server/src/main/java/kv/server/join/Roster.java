@@ -1,0 +1,30 @@
+package kv.server.join;
+
+import java.util.List;
+import java.util.Optional;
+import kv.store.schema.MemberRow;
+
+/// The members of a cluster, from a linearizable read.
+///
+/// @param leader the id of the leader; 0 if it is unknown
+/// @param commitIndex the newest committed entry
+record Roster(long clusterId, long leader, long commitIndex, List<MemberRow> members) {
+
+    Optional<MemberRow> find(long id) {
+        return members.stream().filter(member -> member.id() == id).findFirst();
+    }
+
+    List<MemberRow> voters() {
+        return members.stream().filter(member -> !member.learner()).toList();
+    }
+
+    static int quorum(int voters) {
+        return voters / 2 + 1;
+    }
+
+    /// The names of members for a message; one that has never started has only its id.
+    static String names(List<MemberRow> members) {
+        return String.join(", ", members.stream().map(member ->
+                member.name().isEmpty() ? Long.toHexString(member.id()) : member.name()).toList());
+    }
+}

@@ -1,0 +1,75 @@
+package kv.server.join;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+
+/// Repeats the rounds of a join, and logs what they wait for. One thread runs them; any thread may
+/// close.
+final class Rounds implements AutoCloseable {
+
+    private static final Log LOG = Log.of(Rounds.class);
+    private static final long SHORTEST_PAUSE_MS = 50;
+    private static final long LONGEST_PAUSE_MS = 1_000;
+    private static final long LOG_AGAIN_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Clock clock;
+    private final Set<String> logged = new HashSet<>();
+    private long loggedSinceNs;
+    private volatile boolean closed;
+
+    Rounds(Clock clock) {
+        this.clock = clock;
+        loggedSinceNs = clock.nowNs();
+    }
+
+    /// Runs rounds until one has a result.
+    ///
+    /// @param waiting is told each obstacle
+    /// @throws CancellationException once the rounds are closed
+    <T> T until(Supplier<Optional<T>> round, Consumer<Obstacle> waiting) {
+        long pauseMs = SHORTEST_PAUSE_MS;
+        while (!closed) {
+            try {
+                Optional<T> result = round.get();
+                if (result.isPresent()) {
+                    return result.get();
+                }
+                pauseMs = SHORTEST_PAUSE_MS;
+            } catch (Obstacle obstacle) {
+                log(obstacle);
+                waiting.accept(obstacle);
+                pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+            }
+            clock.delay(pauseMs);
+        }
+        throw new CancellationException("the server was closed while it joined");
+    }
+
+    /// Progress changes the numbers in a reason, so they do not make it a new one.
+    private void log(Obstacle obstacle) {
+        if (clock.nowNs() - loggedSinceNs > LOG_AGAIN_NS) {
+            loggedSinceNs = clock.nowNs();
+            logged.clear();
+        }
+        if (!closed && logged.add(obstacle.getMessage().replaceAll(" [0-9]+", ""))) {
+            LOG.warn("the join waits", "reason", obstacle.getMessage(),
+                    "next-step", "if this lasts, " + obstacle.nextStep());
+        }
+    }
+
+    boolean closed() {
+        return closed;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

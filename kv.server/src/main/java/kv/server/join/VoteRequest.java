@@ -1,0 +1,62 @@
+package kv.server.join;
+
+import java.util.List;
+import kv.store.schema.MemberRow;
+
+/// Has a learner that runs promoted, once it has caught up and its vote endangers no quorum.
+record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers) {
+
+    /// What a join needs to know of its own member.
+    interface Learner {
+
+        long id();
+
+        long clusterId();
+
+        long appliedIndex();
+
+        /// Whether it serves clients, and has just applied all that the leader had committed.
+        boolean caughtUp();
+
+        /// Whether it serves clients and knows that it has a vote.
+        boolean votes();
+    }
+
+    /// Takes one step.
+    ///
+    /// @return whether the member has its vote
+    /// @throws Obstacle if the step is not possible now
+    boolean round() {
+        if (self.votes()) {
+            return true;
+        }
+        Roster roster = cluster.list();
+        if (roster.clusterId() != self.clusterId() || roster.find(self.id()).isEmpty()) {
+            throw new Obstacle("the cluster at --join does not have this member",
+                    "correct --join; if the member was removed, delete its data directory");
+        }
+        if (!roster.find(self.id()).orElseThrow().learner()) {
+            return true;
+        }
+        if (!self.caughtUp()) {
+            throw new Obstacle("catching up: entry " + self.appliedIndex() + " of "
+                    + roster.commitIndex() + " is applied",
+                    "check that the leader reaches the peer URL of this member");
+        }
+        requireQuorum(roster.voters());
+        cluster.promote(self.id(), roster);
+        return false;
+    }
+
+    /// The new quorum must not depend on this member, which may fail at its first vote. Only the
+    /// second voter of a cluster has no such choice.
+    private void requireQuorum(List<MemberRow> voters) {
+        List<MemberRow> silent = peers.silent(voters);
+        int needed = Math.min(voters.size(), Roster.quorum(voters.size() + 1));
+        if (voters.size() - silent.size() < needed) {
+            throw new Obstacle("another voter would endanger the quorum, because these do not"
+                    + " answer: " + Roster.names(silent),
+                    "start them, or remove them if they are lost");
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/// How a member with `--join` gets into a running cluster by itself, as a client of etcd's member
+/// API.
+///
+/// Read [Join] first. Before the member has a log, [Admission] gets it an entry as a learner; once
+/// it runs, [VoteRequest] has it promoted. Both work in [Rounds]: each round begins with a
+/// linearizable list of members, and takes one step or names an [Obstacle]. So a crash or a lost
+/// response needs no handling of its own. What the list cannot tell is in the [IntentFile].
+///
+/// Not here: the rules by which the cluster accepts a change (`kv.member.cluster`).
+package kv.server.join;

@@ -1,0 +1,162 @@
+package kv.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import kv.member.config.ServerConfig;
+import kv.plugin.transport.memory.MemoryNetwork;
+import kv.server.assembly.Host;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Members in this JVM that join by themselves.
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class JoinTest {
+
+    private static final String JOIN =
+            "--join=memory://a:2379,memory://b:2379,memory://c:2379";
+    private static final String ANY_PORT = "http://127.0.0.1:0";
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final MemoryNetwork network = new MemoryNetwork();
+    private final List<Runnable> stops = new CopyOnWriteArrayList<>();
+    @TempDir
+    Path temp;
+
+    /// A start that may wait for its cluster.
+    private final class Launch implements Host {
+
+        final CompletableFuture<Void> waits = new CompletableFuture<>();
+        final CompletableFuture<TestServer> server;
+        volatile Runnable stop;
+
+        Launch(String name, String... flags) {
+            server = CompletableFuture.supplyAsync(() -> new TestServer(
+                    builder(name, flags).start(this)), Thread.ofPlatform()::start);
+        }
+
+        @Override
+        public void configured(ServerConfig config, Runnable given) {
+            stop = given;
+            stops.add(given);
+        }
+
+        @Override
+        public void working() {
+            waits.complete(null);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        stops.parallelStream().forEach(Runnable::run);
+    }
+
+    private Kvd.Builder builder(String name, String... flags) {
+        return Kvd.builder().transport(network.transport(name))
+                .flag("name", name).flag("data-dir", temp.resolve(name))
+                .flag("storage-engine", "heap").flag("bcrypt-cost", 4)
+                .flag("heartbeat-interval", 50).flag("election-timeout", 500)
+                .flag("strict-reconfig-check", false)
+                .flag("listen-client-urls", ANY_PORT + ",memory://" + name + ":2379")
+                .flag("advertise-client-urls", "memory://" + name + ":2379")
+                .flag("listen-peer-urls", "memory://" + name)
+                .flag("initial-advertise-peer-urls", "memory://" + name)
+                .arguments(List.of(flags));
+    }
+
+    private TestServer start(String name, String... flags) {
+        var server = new TestServer(builder(name, flags).start());
+        stops.add(server::close);
+        return server;
+    }
+
+    private String refusal(String name, String... flags) {
+        return assertThrows(StartException.class, () -> start(name, flags)).reason();
+    }
+
+    /// Repeats a request until its response contains a text.
+    private static String await(TestServer member, String path, String json, String text)
+            throws IOException {
+        String answer = member.ask(path, json);
+        for (; !answer.contains(text); answer = member.ask(path, json)) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        return answer;
+    }
+
+    private Path intent(String name) {
+        return temp.resolve(name).resolve("member/join.intent");
+    }
+
+    private void awaitVote(String name, TestServer member) throws IOException {
+        await(member, "/readyz", "", "200 OK");
+        while (Files.exists(intent(name))) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    @Test
+    void twoMembersTakeTurnsAndKeepTheirFlagsAfterwards() throws IOException {
+        var second = new Launch("b", JOIN);
+        var third = new Launch("c", JOIN);
+        second.waits.join();
+        TestServer first = start("a");
+        await(first, "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+
+        awaitVote("b", second.server.join());
+        awaitVote("c", third.server.join());
+        first.close();
+        third.stop.run();
+
+        await(start("c", JOIN), "/v3/kv/range", "{'key':'YQ=='}", "'kvs'");
+    }
+
+    @Test
+    void onlyRootAddsAMember() throws IOException {
+        TestServer first = start("a");
+        first.ask("/v3/auth/user/add", "{'name':'root','password':'secret'}");
+        first.ask("/v3/auth/user/add", "{'name':'guest','password':'secret'}");
+        first.ask("/v3/auth/user/grant", "{'user':'root','role':'root'}");
+        first.ask("/v3/auth/enable", "{}");
+        Path password = Files.writeString(temp.resolve("password"), "wrong\n");
+        String file = "--join-password-file=" + password;
+
+        assertTrue(refusal("b", JOIN).contains("user name is empty"));
+        assertTrue(refusal("b", JOIN, "--join-user=root", file).contains("invalid user ID"));
+        Files.writeString(password, "secret\n");
+        assertTrue(refusal("b", JOIN, "--join-user=guest", file).contains("permission denied"));
+        assertTrue(refusal("b").contains("would now found another"));
+        assertTrue(refusal("b", JOIN, "--force-new-cluster").contains("never founds"));
+        awaitVote("b", start("b", JOIN, "--join-user=root", file));
+    }
+
+    @Test
+    void aLearnerOfAnOperatorHasNoIntentAndKeepsAJoinerWaiting() throws IOException {
+        TestServer first = start("a");
+        await(first, "/v3/cluster/member/add", "{'peerURLs':['memory://b'],'isLearner':true}",
+                "'members'");
+
+        TestServer learner = start("b", JOIN);
+        assertFalse(Files.exists(intent("b")));
+        await(learner, "/readyz", "", "non_learner failed");
+        var third = new Launch("c", JOIN);
+        third.waits.join();
+        third.stop.run();
+
+        third.server.join().kvd().stopped().join();
+        assertEquals(1, TestServer.sum(learner.ask("/metrics", ""), "etcd_server_is_learner"));
+    }
+}

@@ -1,0 +1,102 @@
+package kv.server.join;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import kv.member.cluster.peer.Network;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerEvents;
+import kv.transport.peer.PeerIdentity;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.client.PeerAnswer;
+import kv.transport.peer.client.PeerRequest;
+
+/// A cluster that does whatever it is asked, and notes that. The founder with id N is called mN.
+final class FakeCluster implements MemberApi, Network {
+
+    static final long ID = 0xc1;
+
+    final List<MemberRow> members = new ArrayList<>();
+    final List<String> changes = new ArrayList<>();
+    /// By the URL of each member that answers, what it adds to its `/version`.
+    final Map<String, String> running = new HashMap<>();
+    long clusterId = ID;
+    String version = "3.7.0";
+    Runnable beforeChange = () -> { };
+    Runnable afterChange = () -> { };
+    private long nextId = 0x10;
+
+    FakeCluster(int voters) {
+        for (int id = 1; id <= voters; id++) {
+            run(id, false, "");
+        }
+    }
+
+    static String url(long number) {
+        return "http://m" + number + ":2380";
+    }
+
+    void run(long id, boolean learner, String fields) {
+        members.add(new MemberRow(id, List.of(url(id)), learner, "m" + id, List.of("http://c")));
+        running.put(url(id), fields);
+    }
+
+    void stop(long id) {
+        running.remove(url(id));
+    }
+
+    PeerPorts peers() {
+        return new PeerPorts(this, 1);
+    }
+
+    @Override
+    public Roster list() {
+        return new Roster(clusterId, 1, 100, List.copyOf(members));
+    }
+
+    @Override
+    public void addLearner(List<String> peerUrls) {
+        change("add", () -> members.add(new MemberRow(nextId++, peerUrls, true, "", List.of())));
+    }
+
+    @Override
+    public void promote(long id, Roster roster) {
+        change("promote " + id, () -> members.replaceAll(
+                member -> member.id() == id ? member.withLearner(false) : member));
+    }
+
+    private void change(String what, Runnable effect) {
+        beforeChange.run();
+        changes.add(what);
+        effect.run();
+        afterChange.run();
+    }
+
+    @Override
+    public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
+        String fields = running.get(request.url().toString());
+        if (fields == null) {
+            return CompletableFuture.failedFuture(new IOException("connection refused"));
+        }
+        String body = request.path().equals("/members")
+                ? "[" + new String(members.getFirst().encode(), StandardCharsets.UTF_8) + "]"
+                : "{'etcdserver':'3.7.1','etcdcluster':'" + version + "'" + fields + "}";
+        return CompletableFuture.completedFuture(PeerAnswer.of(200,
+                Map.of(PeerIdentity.CLUSTER_ID, Long.toHexString(clusterId)),
+                body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public PeerLinks links(PeerIdentity self, PeerEvents events) {
+        return NONE.links(self, events);
+    }
+
+    @Override
+    public void close() {
+        // holds nothing
+    }
+}
