@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import kv.member.config.ServerConfig;
 import kv.plugin.transport.memory.MemoryNetwork;
 import kv.server.assembly.Host;
+import kv.store.file.DiskFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,6 +123,27 @@ class JoinTest {
         third.stop.run();
 
         await(start("c", JOIN), "/v3/kv/range", "{'key':'YQ=='}", "'kvs'");
+    }
+
+    @Test
+    void anEmptyMemberReplacesItselfOnlyWithTheFlagAndAQuorum() throws IOException {
+        String founders = "--initial-cluster=a=memory://a,b=memory://b,c=memory://c";
+        List<TestServer> members =
+                List.of(start("a", founders), start("b", founders), start("c", founders));
+        await(members.getLast(), "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+        members.getLast().close();
+        DiskFiles.INSTANCE.deleteTree(temp.resolve("c"));
+        assertTrue(refusal("c", founders, JOIN).contains("has already been bootstrapped"));
+
+        members.get(1).close();
+        var third = new Launch("c", founders, JOIN, "--join-replace");
+        third.waits.join();
+        assertFalse(Files.exists(intent("c")));
+        start("b", founders);
+
+        awaitVote("c", third.server.join());
+        members.getFirst().close();
+        await(third.server.join(), "/v3/kv/range", "{'key':'YQ=='}", "'kvs'");
     }
 
     @Test

@@ -44,8 +44,9 @@ public sealed interface Discovery {
     /// @param tls the certificates for them
     /// @param user the user's name; empty for no login
     /// @param passwordFile the file with that user's password
-    record Join(List<URI> endpoints, ClientTls tls, String user, Optional<Path> passwordFile)
-            implements Discovery {
+    /// @param replaces whether it may remove the entry that it had before it lost its data
+    record Join(List<URI> endpoints, ClientTls tls, String user, Optional<Path> passwordFile,
+            boolean replaces) implements Discovery {
     }
 
     /// The initial members register at a URL with the discovery protocol of etcd 2.

@@ -3,6 +3,7 @@ package kv.server.assembly;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.Port;
@@ -47,11 +48,13 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     /// The paths of the peer port.
     ///
     /// @param links the handlers for the streams and messages of other members
-    HttpProtocol peers(List<HttpHandler> links) {
+    /// @param joins returns whether the member is going to have itself promoted
+    HttpProtocol peers(List<HttpHandler> links, BooleanSupplier joins) {
         String clusterId = Long.toHexString(member.clusterId());
         List<HttpHandler> handlers = new ArrayList<>(links);
         handlers.add(new ProbingHandler(InstantSource.system()));
-        handlers.add(JsonDocument.version(() -> VersionText.forPeers(member)));
+        handlers.add(
+                JsonDocument.version(() -> VersionText.forPeers(member, joins.getAsBoolean())));
         handlers.add(JsonDocument.members(clusterId, () -> MembersText.of(member.members())));
         handlers.add(JsonDocument.at(RunningMember.HASHES_PATH, member::compactionHashes));
         handlers.add(JsonDocument.at(RunningMember.DIGESTS_PATH, member::digests));

@@ -329,8 +329,8 @@ final class ServerAssembler {
     }
 
     void servePeers() {
-        List<ConnectionProtocol> served =
-                binding.assembler().only(Port.PEER, paths().peers(network.handlers()));
+        List<ConnectionProtocol> served = binding.assembler()
+                .only(Port.PEER, paths().peers(network.handlers(), join::wantsVote));
         for (Listener listener : peers) {
             listener.serve(served);
             plan.listens("peer", listener.url(), served.getFirst().name());

@@ -19,8 +19,9 @@ record JoinReader(FlagValues values) {
     Optional<Discovery> read() {
         List<URI> endpoints = values.urls("join");
         if (endpoints.isEmpty()) {
-            Stream.of("join-cacert", "join-cert", "join-key", "join-user", "join-password-file")
-                    .forEach(flag -> require(values.standard(flag), "--" + flag + " needs --join"));
+            Stream.of("join-cacert", "join-cert", "join-key", "join-user", "join-password-file",
+                    "join-replace").forEach(flag ->
+                            require(values.standard(flag), "--" + flag + " needs --join"));
             return Optional.empty();
         }
         Stream.of("discovery", "discovery-srv", "discovery-token", "proxy").forEach(flag ->
@@ -32,8 +33,8 @@ record JoinReader(FlagValues values) {
         long secure = endpoints.stream().filter(url -> Url.of(url).secure()).count();
         require(secure == endpoints.size() || secure == 0 && !tls.named(),
                 "with a certificate or one https URL, all URLs of --join must have TLS");
-        return Optional.of(new Discovery.Join(
-                endpoints, tls, values.text("join-user"), file("join-password-file")));
+        return Optional.of(new Discovery.Join(endpoints, tls, values.text("join-user"),
+                file("join-password-file"), values.flag("join-replace")));
     }
 
     private void requireBoth(String one, String other) {

@@ -18,12 +18,15 @@ public final class VersionText {
 
     /// The response on the peer port, with additional fields for kvd's own version, level, room
     /// and needs. They let kvd members recognise each other; etcd ignores them.
-    public static String forPeers(RunningMember member) {
+    ///
+    /// @param joins whether the member is a learner that is going to have itself promoted
+    public static String forPeers(RunningMember member, boolean joins) {
         Program.Room room = member.room();
         return fields(member.reportedVersion(), member)
                 + ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
+                + (joins ? ",\"" + RemoteCluster.KVD_JOINS + "\":true" : "")
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
                 + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}";
     }

@@ -12,7 +12,9 @@ import kv.store.schema.MemberRow;
 /// Gets a member without a log an entry in the cluster's list that no process has used.
 ///
 /// @param self the name and the peer URLs of this member
-record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile file) {
+/// @param replacement empty if an entry that has been used must stay
+record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile file,
+        Optional<Replacement> replacement) {
 
     private static final Log LOG = Log.of(Admission.class);
 
@@ -29,16 +31,28 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
             return Optional.of(new ClusterBootstrap(
                     entry.get(), roster.members(), roster.clusterId(), true));
         }
-        if (entry.isPresent()) {
+        if (entry.isPresent() && replacement.isEmpty()) {
             throw Join.refused("member " + Long.toHexString(entry.get().id())
                     + " has already been bootstrapped", "check --data-dir and --wal-dir. If its"
-                    + " files are lost, remove it from the cluster");
+                    + " files are lost, add --join-replace, or remove it from the cluster");
         }
         peers.requireUsable(roster);
+        entry.ifPresentOrElse(lost -> remove(lost, roster), () -> add(roster));
+        return Optional.empty();
+    }
+
+    private void remove(MemberRow lost, Roster roster) {
+        replacement.orElseThrow().check(roster, lost);
+        file.write(new Intent(Step.REMOVE, roster.clusterId(), lost.id()));
+        cluster.remove(lost.id());
+        LOG.warn("removed the member whose data is lost, to join anew",
+                "removed-member-id", Long.toHexString(lost.id()));
+    }
+
+    private void add(Roster roster) {
         file.write(new Intent(Step.ADD, roster.clusterId(), 0));
         cluster.addLearner(self.peerUrls());
         LOG.info("the cluster has added this member as a learner");
-        return Optional.empty();
     }
 
     private void requireSameCluster(Intent begun, Roster roster) {
@@ -67,8 +81,12 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
     }
 
     /// A member publishes its name when it first runs. Until then, only its own record tells.
+    /// Without one, the entry is an operator's, or the record was lost with the disk; a member that
+    /// may replace itself assumes the second.
     private boolean unused(MemberRow entry, Optional<Intent> intent) {
         return entry.name().isEmpty()
-                && intent.filter(begun -> begun.memberId() == entry.id()).isEmpty();
+                && intent.filter(begun -> begun.memberId() == entry.id()).isEmpty()
+                && (replacement.isEmpty()
+                        || intent.filter(begun -> begun.step() == Step.ADD).isPresent());
     }
 }

@@ -19,6 +19,8 @@ record IntentFile(FileAccess files, Path path) {
     private static final int MAX_BYTES = 64;
 
     enum Step {
+        /// Removing the entry that this member had before it lost its data.
+        REMOVE,
         /// Adding a learner, whose id is not known yet. No log has been used for it.
         ADD,
         /// Running as a learner that is to get a vote.

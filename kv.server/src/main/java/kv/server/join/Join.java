@@ -33,7 +33,7 @@ public final class Join implements AutoCloseable {
     /// Empty without `--join`.
     private final Optional<MemberApi> cluster;
     private final Rounds rounds = new Rounds(Clock.SYSTEM);
-    private boolean wantsVote;
+    private volatile boolean wantsVote;
 
     /// @param clients provides the client for the cluster; it is asked only if a call is needed
     public Join(ServerConfig config, FileAccess files, Network network,
@@ -70,7 +70,10 @@ public final class Join implements AutoCloseable {
     public ClusterBootstrap admit(Runnable working) {
         var self = new MemberRow(0, config.cluster().advertisePeer().stream().map(URI::toString)
                 .toList(), true, config.member().name(), List.of());
-        var admission = new Admission(self, cluster.orElseThrow(), peers, file);
+        var admission = new Admission(self, cluster.orElseThrow(), peers, file,
+                Optional.of(new Replacement(peers, config.limits().maxLearners()))
+                        .filter(_ -> config.cluster().discovery() instanceof Discovery.Join flags
+                                && flags.replaces()));
         ClusterBootstrap admitted = rounds.until(admission::round, _ -> working.run());
         if (admitted.self().learner()
                 && file.read().filter(intent -> intent.step() == Step.ADD).isEmpty()) {
@@ -96,6 +99,11 @@ public final class Join implements AutoCloseable {
         });
     }
 
+    /// Whether the member is a learner that is going to have itself promoted. Any thread.
+    public boolean wantsVote() {
+        return wantsVote;
+    }
+
     /// Has the started member promoted in the background, if it has added itself.
     public void finish(RunningMember member) {
         if (wantsVote) {
@@ -107,6 +115,7 @@ public final class Join implements AutoCloseable {
     private void obtainVote(VoteRequest request) {
         try {
             rounds.until(() -> Optional.of(request).filter(Join::granted), _ -> { });
+            wantsVote = false;
             if (!rounds.closed()) { // the directory may no longer be locked
                 file.delete();
             }

@@ -13,6 +13,8 @@ interface MemberApi extends AutoCloseable {
 
     void addLearner(List<String> peerUrls);
 
+    void remove(long id);
+
     /// @param roster the list of this round, which names the leader
     void promote(long id, Roster roster);
 

@@ -35,6 +35,11 @@ record PeerPorts(Network network, long timeoutMs) {
         return asked.stream().flatMap(answer -> answer.join().stream()).toList();
     }
 
+    /// Whether a member answers, and says that it is going to ask for a vote.
+    boolean joins(MemberRow member) {
+        return new RemoteCluster(network, timeoutMs).joins(urls(member)).join();
+    }
+
     private static List<URI> urls(MemberRow member) {
         return member.peerUrls().stream().map(URI::create).toList();
     }

@@ -17,6 +17,7 @@ import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
+import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.AuthService;
@@ -92,6 +93,16 @@ final class RemoteMemberApi implements MemberApi {
                     .newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true).build());
         } catch (KvException failure) {
             throw judge("cannot add this member", failure);
+        }
+    }
+
+    @Override
+    public void remove(long id) {
+        try {
+            ask(endpoint(), ClusterService.class, ClusterService::memberRemove,
+                    MemberRemoveRequest.newBuilder().setID(id).build());
+        } catch (KvException failure) {
+            throw judge("cannot remove the lost member", failure);
         }
     }
 

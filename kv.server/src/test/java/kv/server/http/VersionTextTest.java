@@ -11,13 +11,21 @@ class VersionTextTest {
     @Test
     void onlyPeersAreToldTheLevel() {
         SteadyMember member = SteadyMember.in("normal");
-        assertTrue(VersionText.forPeers(member).endsWith("\",\"kvdLevel\":" + Program.LEVEL + "}"));
+        assertTrue(VersionText.forPeers(member, false)
+                .endsWith("\",\"kvdLevel\":" + Program.LEVEL + "}"));
         assertFalse(VersionText.of(member).contains("kvd"));
     }
 
     @Test
+    void peersAreToldOfAJoinWhileItLasts() {
+        SteadyMember member = SteadyMember.in("normal");
+        assertTrue(VersionText.forPeers(member, true).contains(",\"kvdJoins\":true,"));
+        assertFalse(VersionText.forPeers(member, false).contains("kvdJoins"));
+    }
+
+    @Test
     void peersAreToldTheRoom() {
-        assertTrue(VersionText.forPeers(SteadyMember.in("normal"))
+        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
                 .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
     }
 }

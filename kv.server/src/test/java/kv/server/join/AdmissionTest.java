@@ -31,6 +31,8 @@ class AdmissionTest {
     private FakeCluster cluster = new FakeCluster(3);
     private String name = "m9";
     private String url = FakeCluster.url(9);
+    private boolean replaces;
+    private int maxLearners = 1;
     @TempDir
     Path temp;
 
@@ -40,12 +42,22 @@ class AdmissionTest {
 
     private Optional<ClusterBootstrap> round() {
         return new Admission(new MemberRow(0, List.of(url), true, name, List.of()), cluster,
-                cluster.peers(), file()).round();
+                cluster.peers(), file(),
+                Optional.of(new Replacement(cluster.peers(), maxLearners)).filter(_ -> replaces))
+                .round();
     }
 
     private ClusterBootstrap admit() {
         return Stream.generate(this::round).limit(3).flatMap(Optional::stream).findFirst()
                 .orElseThrow();
+    }
+
+    /// Makes this member m1 with an empty disk.
+    private void loseDisk() {
+        name = "m1";
+        url = FakeCluster.url(1);
+        replaces = true;
+        cluster.stop(1);
     }
 
     private void assertRefused(String reason) {
@@ -95,10 +107,10 @@ class AdmissionTest {
 
     @Test
     void theNameAndTheUrlOfOtherMembersAreRefused() {
+        replaces = true;
         name = "m1";
         assertRefused("member 1 has the name");
         url = FakeCluster.url(1);
-        assertRefused("member 1 has already been bootstrapped");
         name = "m9";
         assertRefused("member 1 has the name");
     }
@@ -116,6 +128,62 @@ class AdmissionTest {
         assertRefused("incompatible");
         cluster.running.clear();
         assertWaits("no voter answers at its peer URL");
+    }
+
+    @Test
+    void aLostDiskIsRemovedOnceAlthoughEachStepCrashes() {
+        loseDisk();
+        cluster.afterChange = CRASH;
+        assertThrows(IllegalStateException.class, this::round);
+        assertEquals(Optional.of(new Intent(Step.REMOVE, FakeCluster.ID, 1)), file().read());
+        assertThrows(IllegalStateException.class, this::round);
+
+        assertEquals(0x10, admit().self().id());
+        assertEquals(List.of("remove 1", "add"), cluster.changes);
+    }
+
+    @Test
+    void aDiskThatIsLostDuringTheJoinGetsAnotherId() {
+        cluster.members.add(new MemberRow(7, List.of(url), true, "", List.of()));
+        replaces = true;
+
+        assertEquals(0x10, admit().self().id());
+        assertEquals(List.of("remove 7", "add"), cluster.changes);
+    }
+
+    @Test
+    void aMemberThatStillAnswersIsNotRemoved() {
+        loseDisk();
+        cluster.running.put(url, "");
+
+        assertWaits("another process answers");
+    }
+
+    @Test
+    void nothingIsRemovedUnlessTheOthersAreAQuorum() {
+        cluster = new FakeCluster(5);
+        loseDisk();
+        cluster.stop(2);
+        cluster.stop(3);
+        assertWaits("do not answer: m2, m3");
+
+        cluster.running.put(FakeCluster.url(3), "");
+        assertEquals(0x10, admit().self().id());
+    }
+
+    @Test
+    void aVoterIsRemovedOnlyIfALearnersPlaceIsFreeOrAJoinerHasIt() {
+        loseDisk();
+        cluster.run(4, true, "");
+        assertWaits("these are learners: m4");
+        maxLearners = 2;
+        cluster.run(5, true, ",'kvdJoins':true");
+        cluster.stop(5);
+        assertWaits("these are learners: m4, m5");
+
+        cluster.running.put(FakeCluster.url(5), ",'kvdJoins':true");
+        round();
+        assertEquals(List.of("remove 1"), cluster.changes);
     }
 
     @ParameterizedTest

@@ -64,6 +64,11 @@ final class FakeCluster implements MemberApi, Network {
     }
 
     @Override
+    public void remove(long id) {
+        change("remove " + id, () -> members.removeIf(member -> member.id() == id));
+    }
+
+    @Override
     public void promote(long id, Roster roster) {
         change("promote " + id, () -> members.replaceAll(
                 member -> member.id() == id ? member.withLearner(false) : member));

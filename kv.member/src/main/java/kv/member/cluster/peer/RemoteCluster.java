@@ -39,6 +39,8 @@ public final class RemoteCluster {
     /// The field of that response with [Program#needsHashes()], which is true without it.
     public static final String KVD_NEEDS_HASHES = "kvdNeedsHashes";
 
+    /// The field of that response that is true while a learner is going to have itself promoted.
+    public static final String KVD_JOINS = "kvdJoins";
     private static final int OK = 200;
 
     private final Network network;
@@ -92,6 +94,12 @@ public final class RemoteCluster {
                 ? Optional.of(new Program.Room(json.get(KVD_DATA_LIMIT).getAsLong(),
                         json.get(KVD_DATA_NEEDED).getAsLong()))
                 : Optional.empty();
+    }
+
+    /// Asks the member at these URLs for [#KVD_JOINS]; false if it does not respond.
+    public CompletableFuture<Boolean> joins(List<URI> urls) {
+        return first(urls, "/version", answer -> Optional.of(answer.text()))
+                .thenApply(text -> text.orElse("").contains("\"" + KVD_JOINS + "\":true"));
     }
 
     /// Requests the cluster version from the member at these URLs.

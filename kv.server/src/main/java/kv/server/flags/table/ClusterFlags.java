@@ -69,6 +69,8 @@ final class ClusterFlags {
     static final List<Flag> JOIN = List.of(
             served("join", URLS, "", "Client URLs of a running cluster, which a member without"
                     + " data joins by itself; initial-cluster is then ignored."),
+            served("join-replace", BOOL, "false", "If the data is lost, remove the member with"
+                    + " this name and these peer URLs from that cluster, and join anew."),
             served("join-cacert", TEXT, "", "CA of the certificates at those URLs."),
             served("join-cert", TEXT, "", "Client certificate for those URLs."),
             served("join-key", TEXT, "", "Key of that certificate."),
