@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -207,15 +208,25 @@ public final class MemberServices {
         long slowNs = config.process().slowRequestNs();
         return new Gate(clock, new Access(context.callers(), context.view(), context.reads()),
                 new ClientVersions(world.metrics()),
-                new Availability(() -> state.cluster().membership().isLearner(state.id()),
-                        () -> loops.raft().view().hasLeader(),
-                        TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs())),
+                newAvailability(),
                 new ClientLimits(clock, () -> context.view().get().users()),
                 new Audit(config.member().name(), config.process().audit().writes(),
                         config.process().audit().maxBytes(), clock, world.metrics()),
                 new RequestTimes(world.metrics()), new SlowLog(clock, slowNs),
                 new WatchTimes(world.metrics()),
                 new Traffic(clock, world.memory().plan().threads(), slowNs), world.traces());
+    }
+
+    /// A voter forgets a silent leader when it campaigns. A replica never does, so it counts the
+    /// longest election timeout itself.
+    private Availability newAvailability() {
+        long electionNs = TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs());
+        boolean replica = config.cluster().replica();
+        BooleanSupplier learner = () -> state.cluster().membership().isLearner(state.id());
+        BooleanSupplier cutOff = () -> replica && learner.getAsBoolean() && world.clock().nowNs()
+                - loops.raft().state().contact().latest().atNs() > 2 * electionNs;
+        return new Availability(() -> !replica && learner.getAsBoolean(),
+                () -> loops.raft().view().hasLeader() && !cutOff.getAsBoolean(), electionNs);
     }
 
     private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -144,6 +145,35 @@ class JoinTest {
         awaitVote("c", third.server.join());
         members.getFirst().close();
         await(third.server.join(), "/v3/kv/range", "{'key':'YQ=='}", "'kvs'");
+    }
+
+    @Test
+    void aReplicaServesClientsAsLongAsItHearsItsLeader() throws IOException {
+        TestServer first = start("a");
+        TestServer replica = start("b", JOIN, "--replica");
+        await(replica, "/readyz", "", "200 OK");
+        await(replica, "/v3/lease/grant", "{'TTL':600}", "'ID'");
+        String lease = await(replica, "/v3/lease/leases", "{}", "'ID'")
+                .replaceFirst("(?s).*?('ID':'[0-9]+').*", "{$1}");
+        await(replica, "/v3/lease/keepalive", lease, "'TTL':'600'");
+        await(first, "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+        assertTrue(await(replica, "/v3/kv/range", "{'key':'YQ=='}", "200 OK").contains("'kvs'"));
+
+        try (Socket watch = TestServer.send(replica.url(), "/v3/watch",
+                "{'create_request':{'key':'YQ==','start_revision':1}}")) {
+            assertTrue(TestServer.lines(watch).lines().anyMatch(line -> line.contains("events")));
+        }
+        network.cut("b");
+        while (!replica.ask("/v3/kv/range", "{'key':'YQ==','serializable':true}",
+                "Grpc-Metadata-hasleader: true").contains("no leader")) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        network.heal("b");
+        replica.close();
+
+        assertTrue(refusal("b", JOIN, "--replica", "--memory-limit=256m").contains("would lower"));
+        assertTrue(start("b", JOIN).ask("/v3/kv/put", "{'key':'YQ=='}").contains("for learner"));
+        assertFalse(Files.exists(intent("b")));
     }
 
     @Test

@@ -17,7 +17,7 @@ import kv.member.loop.Loop;
 
 /// Refuses calls that this member cannot serve:
 ///
-/// - A learner serves only `Status`, serializable ranges and snapshots.
+/// - A learner serves only `Status`, serializable ranges and snapshots, unless it is a replica.
 /// - A client can require that the member has a leader (metadata `hasleader`). Without a leader,
 ///   its calls are refused. Its open streams are ended after three election timeouts without a
 ///   leader, so that it can switch to another member.
@@ -35,7 +35,7 @@ public final class Availability implements Loop {
     private long nextCheckNs;
     private int leaderless;
 
-    /// @param learner returns whether this member is a learner
+    /// @param learner returns whether this member is a learner and no replica
     /// @param hasLeader returns whether this member knows a leader
     /// @param electionNs the election timeout in nanoseconds
     public Availability(BooleanSupplier learner, BooleanSupplier hasLeader, long electionNs) {

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 /// @param advertiseClient client URLs that clients use for this member, sorted
 /// @param discovery how to find the initial members. If they are not in the flags, `initial`
 ///     contains only this member
+/// @param replica whether this member, while it is a learner, serves all calls and asks for no vote
 public record ClusterConfig(
         SortedMap<String, List<URI>> initial,
         String token,
@@ -22,18 +23,19 @@ public record ClusterConfig(
         boolean strictReconfigCheck,
         List<URI> advertisePeer,
         List<URI> advertiseClient,
-        Discovery discovery) {
+        Discovery discovery,
+        boolean replica) {
 
     /// Returns the same settings with other initial members.
     public ClusterConfig with(SortedMap<String, List<URI>> initial, String token) {
         return new ClusterConfig(initial, token, state, strictReconfigCheck, advertisePeer,
-                advertiseClient, discovery);
+                advertiseClient, discovery, replica);
     }
 
     /// Returns the same settings with other initial members and advertised URLs.
     public ClusterConfig with(SortedMap<String, List<URI>> initial, List<URI> advertisePeer,
             List<URI> advertiseClient) {
         return new ClusterConfig(initial, token, state, strictReconfigCheck, advertisePeer,
-                advertiseClient, discovery);
+                advertiseClient, discovery, replica);
     }
 }

@@ -42,7 +42,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     List<HttpHandler> health() {
         return List.of(new HealthHandler(member, metrics.registry()),
                 CheckHandler.live(member, metrics.registry()),
-                CheckHandler.ready(member, metrics.registry()));
+                CheckHandler.ready(member, config.cluster().replica(), metrics.registry()));
     }
 
     /// The paths of the peer port.

@@ -58,6 +58,7 @@ import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.wal.WalDirectory;
 import kv.transport.Listener;
 import kv.transport.http.HttpProtocol;
@@ -168,7 +169,8 @@ final class ServerAssembler {
                 Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
         backup.ifPresent(BackupProbe::start);
         Trace.Starter traces = traces();
-        join = assembly.add(Part.JOIN, new Join(config, files, network, plugins::client));
+        join = assembly.add(Part.JOIN, new Join(config, files, network, plugins::client,
+                memory.plan().bytes(Share.DATA)));
         final Optional<ClusterBootstrap> named = checkCluster();
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         boolean initialized = wal.holdsLog();
@@ -196,6 +198,8 @@ final class ServerAssembler {
         ThreadedMember server =
                 assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
         backup.ifPresent(target -> server.backUpTo(target, Clock.SYSTEM));
+        join.checkReplica(
+                server.memberId(), founding.joins() ? founding.members() : server.members());
         server.requireCompatiblePeers(founding, converts);
         if (initialized && config.corruption().initial()) {
             server.compareWithPeers();

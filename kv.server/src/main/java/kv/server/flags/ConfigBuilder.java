@@ -183,7 +183,8 @@ final class ConfigBuilder {
                 values.flag("strict-reconfig-check"),
                 advertisePeer,
                 advertised("advertise-client-urls", "listen-client-urls"),
-                discovery);
+                discovery,
+                values.flag("replica"));
     }
 
     private ClusterState clusterState() {

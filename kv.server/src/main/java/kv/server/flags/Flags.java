@@ -110,7 +110,7 @@ public final class Flags {
         try {
             var cluster = new ClusterConfig(InitialCluster.parse(initialCluster), token,
                     ClusterState.NEW, true, UrlText.list(advertisePeer), List.of(),
-                    new Discovery.Flags());
+                    new Discovery.Flags(), false);
             new SchemeCheck(schemes).members(cluster);
             return cluster;
         } catch (BadValue e) {

@@ -45,13 +45,17 @@ public final class CheckHandler implements HttpHandler {
     }
 
     /// Creates the handler of `/readyz`. The check succeeds if the member can serve all requests.
-    public static CheckHandler ready(RunningMember member, MetricRegistry metrics) {
+    ///
+    /// @param replica whether the member can do that as a learner too
+    public static CheckHandler ready(
+            RunningMember member, boolean replica, MetricRegistry metrics) {
         return new CheckHandler("/readyz", new TreeMap<>(Map.of(
                 "data_corruption", () -> unless(
                         member.alarms().contains("CORRUPT"), "alarm activated: CORRUPT"),
                 "serializable_read", () -> member.probe(true),
                 "linearizable_read", () -> member.probe(false),
-                "non_learner", () -> unless(member.learner(), "not supported for learner"))),
+                "non_learner", () -> unless(
+                        member.learner() && !replica, "not supported for learner"))),
                 metrics);
     }
 

@@ -13,8 +13,9 @@ import kv.store.schema.MemberRow;
 ///
 /// @param self the name and the peer URLs of this member
 /// @param replacement empty if an entry that has been used must stay
+/// @param replica empty unless this member is to be one
 record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile file,
-        Optional<Replacement> replacement) {
+        Optional<Replacement> replacement, Optional<ReplicaMemory> replica) {
 
     private static final Log LOG = Log.of(Admission.class);
 
@@ -37,6 +38,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
                     + " files are lost, add --join-replace, or remove it from the cluster");
         }
         peers.requireUsable(roster);
+        replica.ifPresent(memory -> memory.check(roster.members()));
         entry.ifPresentOrElse(lost -> remove(lost, roster), () -> add(roster));
         return Optional.empty();
     }

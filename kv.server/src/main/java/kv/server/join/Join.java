@@ -21,8 +21,8 @@ import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.schema.MemberRow;
 
-/// The part of `--join` in one start of a member. The starting thread calls the methods in the
-/// order in which they stand here, also without the flag; any thread may close.
+/// The part of `--join` and `--replica` in one start of a member. The starting thread calls the
+/// methods in the order in which they stand here, also without the flags; any thread may close.
 public final class Join implements AutoCloseable {
 
     private static final Log LOG = Log.of(Join.class);
@@ -32,15 +32,20 @@ public final class Join implements AutoCloseable {
     private final PeerPorts peers;
     /// Empty without `--join`.
     private final Optional<MemberApi> cluster;
+    /// Empty without `--replica`.
+    private final Optional<ReplicaMemory> replica;
     private final Rounds rounds = new Rounds(Clock.SYSTEM);
     private volatile boolean wantsVote;
 
     /// @param clients provides the client for the cluster; it is asked only if a call is needed
+    /// @param dataBytes this member's memory for data
     public Join(ServerConfig config, FileAccess files, Network network,
-            Supplier<ClientProvider> clients) {
+            Supplier<ClientProvider> clients, long dataBytes) {
         this.config = config;
         file = new IntentFile(files, DataDirectory.joinIntent(config.member().dataDirectory()));
         peers = new PeerPorts(network, 1_000 + config.timing().electionMs());
+        replica = Optional.of(new ReplicaMemory(peers, dataBytes))
+                .filter(_ -> config.cluster().replica());
         cluster = config.cluster().discovery() instanceof Discovery.Join settings
                 ? Optional.of(new RemoteMemberApi(settings, clients,
                         Duration.ofMillis(config.timing().requestTimeoutMs())))
@@ -73,9 +78,9 @@ public final class Join implements AutoCloseable {
         var admission = new Admission(self, cluster.orElseThrow(), peers, file,
                 Optional.of(new Replacement(peers, config.limits().maxLearners()))
                         .filter(_ -> config.cluster().discovery() instanceof Discovery.Join flags
-                                && flags.replaces()));
+                                && flags.replaces()), replica);
         ClusterBootstrap admitted = rounds.until(admission::round, _ -> working.run());
-        if (admitted.self().learner()
+        if (admitted.self().learner() && replica.isEmpty()
                 && file.read().filter(intent -> intent.step() == Step.ADD).isEmpty()) {
             LOG.warn("this member did not add itself, so it stays a learner",
                     "next-step", "promote it with `member promote` when it has caught up");
@@ -83,19 +88,30 @@ public final class Join implements AutoCloseable {
         return admitted;
     }
 
+    /// Checks a replica at each start, because its memory may have changed.
+    ///
+    /// @param members the cluster as the member knows it, before it has replayed its log
+    /// @throws RefusedStart if it has too little
+    public void checkReplica(long id, List<MemberRow> members) {
+        if (members.stream().anyMatch(member -> member.id() == id && member.learner())) {
+            replica.ifPresent(memory -> memory.check(members));
+        }
+    }
+
     /// Binds the intent to the member's id. Called when the log exists, and before the member
-    /// answers any other.
+    /// answers any other. A replica has no further step, and so drops the intent.
     public void claim(RunningMember member) {
         file.read().ifPresent(intent -> {
             var own = new Intent(Step.PROMOTE, member.clusterId(), member.memberId());
             boolean added = cluster.isPresent()
                     && intent.equals(new Intent(Step.ADD, member.clusterId(), 0));
-            if (added) {
+            boolean kept = replica.isEmpty() && (added || intent.equals(own));
+            if (kept) {
                 file.write(own);
-            } else if (!intent.equals(own)) {
+            } else {
                 file.delete();
             }
-            wantsVote = cluster.isPresent() && (added || intent.equals(own));
+            wantsVote = kept && cluster.isPresent();
         });
     }
 

@@ -4,9 +4,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import kv.member.cluster.bootstrap.ClusterStart;
 import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RemoteCluster;
+import kv.member.cluster.version.Program;
 import kv.store.schema.MemberRow;
 
 /// What a join asks the members on their peer ports, where it needs no login. The caller waits.
@@ -28,11 +30,16 @@ record PeerPorts(Network network, long timeoutMs) {
 
     /// Those of the members that do not answer now.
     List<MemberRow> silent(List<MemberRow> members) {
+        List<Optional<Program>> programs = programs(members);
+        return IntStream.range(0, members.size()).filter(i -> programs.get(i).isEmpty())
+                .mapToObj(members::get).toList();
+    }
+
+    /// Asks the members at once, and returns their answers in the same order.
+    List<Optional<Program>> programs(List<MemberRow> members) {
         var remote = new RemoteCluster(network, timeoutMs);
-        List<CompletableFuture<Optional<MemberRow>>> asked = members.stream().map(member ->
-                remote.program(urls(member)).thenApply(program ->
-                        Optional.of(member).filter(_ -> program.isEmpty()))).toList();
-        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+        return members.stream().map(member -> remote.program(urls(member))).toList()
+                .stream().map(CompletableFuture::join).toList();
     }
 
     /// Whether a member answers, and says that it is going to ask for a vote.

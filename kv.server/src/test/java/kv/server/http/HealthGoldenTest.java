@@ -80,7 +80,7 @@ class HealthGoldenTest {
         boolean client = row.get("listener").equals("client");
         List<HttpHandler> handlers = client
                 ? List.of(new HealthHandler(member, none), CheckHandler.live(member, none),
-                        CheckHandler.ready(member, none),
+                        CheckHandler.ready(member, false, none),
                         JsonDocument.version(() -> VersionText.of(member)))
                 : List.of(JsonDocument.version(() -> VersionText.of(member)));
         var config = new ListenerConfig("client", URI.create("http://127.0.0.1:0"),

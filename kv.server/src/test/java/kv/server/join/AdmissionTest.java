@@ -33,6 +33,7 @@ class AdmissionTest {
     private String url = FakeCluster.url(9);
     private boolean replaces;
     private int maxLearners = 1;
+    private Optional<Long> replicaBytes = Optional.empty();
     @TempDir
     Path temp;
 
@@ -43,8 +44,8 @@ class AdmissionTest {
     private Optional<ClusterBootstrap> round() {
         return new Admission(new MemberRow(0, List.of(url), true, name, List.of()), cluster,
                 cluster.peers(), file(),
-                Optional.of(new Replacement(cluster.peers(), maxLearners)).filter(_ -> replaces))
-                .round();
+                Optional.of(new Replacement(cluster.peers(), maxLearners)).filter(_ -> replaces),
+                replicaBytes.map(bytes -> new ReplicaMemory(cluster.peers(), bytes))).round();
     }
 
     private ClusterBootstrap admit() {
@@ -184,6 +185,19 @@ class AdmissionTest {
         cluster.running.put(FakeCluster.url(5), ",'kvdJoins':true");
         round();
         assertEquals(List.of("remove 1"), cluster.changes);
+    }
+
+    @Test
+    void aReplicaIsAddedOnlyWithTheMemoryOfTheSmallestVoter() {
+        String room = ",'kvdDataNeeded':0,'kvdDataLimit':";
+        cluster.running.put(FakeCluster.url(1), room + (200 << 20));
+        cluster.running.put(FakeCluster.url(2), room + (100 << 20));
+        cluster.run(4, true, room + (10 << 20));
+        replicaBytes = Optional.of(90L << 20);
+        assertRefused("it has 90 MiB for data, and would lower the cluster's limit of 100 MiB");
+
+        replicaBytes = Optional.of(99L << 20);
+        assertEquals(0x10, admit().self().id());
     }
 
     @ParameterizedTest

@@ -71,6 +71,8 @@ final class ClusterFlags {
                     + " data joins by itself; initial-cluster is then ignored."),
             served("join-replace", BOOL, "false", "If the data is lost, remove the member with"
                     + " this name and these peer URLs from that cluster, and join anew."),
+            served("replica", BOOL, "false", "Stay a learner, and serve all requests of clients;"
+                    + " no effect on a voter."),
             served("join-cacert", TEXT, "", "CA of the certificates at those URLs."),
             served("join-cert", TEXT, "", "Client certificate for those URLs."),
             served("join-key", TEXT, "", "Key of that certificate."),

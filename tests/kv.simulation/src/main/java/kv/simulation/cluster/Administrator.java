@@ -24,7 +24,7 @@ import kv.store.schema.MemberRow;
 /// Replaces members: adds a spare machine, as a voter or as a learner that is promoted later, then
 /// removes another member, whose machine becomes the spare. Each step starts with a member list and
 /// adjusts the machines to it, because the response to the previous request may have been lost. In
-/// some runs it only replaces members whose log is corrupt.
+/// some runs it only replaces members whose log is corrupt. Replicas are added first, and stay.
 final class Administrator {
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(3);
@@ -102,14 +102,17 @@ final class Administrator {
     }
 
     private void listed(MemberListResponse answer, long mine) {
-        List<Member> members = answer.getMembersList();
-        fit(members, answer.getHeader().getClusterId());
+        fit(answer.getMembersList(), answer.getHeader().getClusterId());
+        List<Member> members = answer.getMembersList().stream()
+                .filter(member -> !cluster.isReplica(machine(member))).toList();
         Optional<Member> learner = members.stream().filter(Member::getIsLearner).findFirst();
-        Optional<Machine> spare = cluster.machines().stream()
-                .filter(machine -> !machine.provisioned()).findFirst();
-        Optional<Member> corrupted = corrupted(members);
+        Optional<Machine> spare = unused(false);
+        Optional<Machine> replica = unused(true);
+        Optional<Member> corrupted = corrupted(answer.getMembersList());
         if (corrupted.isPresent()) {
             remove(corrupted.get(), mine);
+        } else if (!over && replica.isPresent()) {
+            add(replica.get(), mine);
         } else if (over || !replaces && complete(members)) {
             nextAfter(mine);
         } else if (learner.isPresent() && random.nextInt(4) > 0) {
@@ -119,6 +122,11 @@ final class Administrator {
         } else {
             remove(members.get(random.nextInt(members.size())), mine);
         }
+    }
+
+    private Optional<Machine> unused(boolean replica) {
+        return cluster.machines().stream().filter(machine -> !machine.provisioned()
+                && cluster.isReplica(machine.number()) == replica).findFirst();
     }
 
     private Optional<Member> corrupted(List<Member> members) {
@@ -165,7 +173,7 @@ final class Administrator {
     private void add(Machine spare, long mine) {
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(SimulatedNetwork.url(spare.number()))
-                .setIsLearner(random.nextInt(3) > 0).build();
+                .setIsLearner(cluster.isReplica(spare.number()) || random.nextInt(3) > 0).build();
         ask((service, call, reply) -> service.memberAdd(call, request, reply),
                 (MemberAddResponse answer) -> {
                     cluster.world().trace().add("m" + spare.number() + " was added");

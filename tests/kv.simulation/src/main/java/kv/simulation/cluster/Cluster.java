@@ -73,7 +73,7 @@ final class Cluster {
         // With little memory, members that were down replay the log instead of getting a snapshot.
         catchUpEntries = (settings.smallMemory() ? 500 : 5) + world.random().nextInt(100);
         plant = settings.plant().get();
-        int count = settings.members() + settings.spares();
+        int count = settings.members() + settings.spares() + settings.replicas();
         network = new SimulatedNetwork(world, count, plant::snapshot);
         int spread = world.random().nextInt(UNEVEN) == 0 ? MachineClock.SPREAD : 0;
         checkers = Checkers.of(world, spread, settings.memory().bytes(Share.DATA));
@@ -156,6 +156,11 @@ final class Cluster {
         return machines;
     }
 
+    /// Whether the machine with this number is one of the last ones, which run replicas.
+    boolean isReplica(int number) {
+        return number >= settings.members() + settings.spares();
+    }
+
     private String founders() {
         return IntStream.range(0, settings.members()).mapToObj(Cluster::named)
                 .collect(Collectors.joining(","));
@@ -187,6 +192,8 @@ final class Cluster {
         flags.add("--verify-files-interval=1s");
         // One member's gate makes all compute etcd's hash of each compaction.
         flags.add("--feature-gates=CompactHashCheck=" + (number == 0 && catchUpEntries % 2 == 0));
+        flags.add("--max-learners=" + (1 + settings.replicas()));
+        flags.add("--replica=" + isReplica(number));
         flags.addAll(commonFlags);
         flags.addAll(List.of(more));
         flags.addAll(plant.flags());

@@ -109,7 +109,7 @@ final class DisasterSimulation {
         world.trace().add("a cluster with " + token + " starts from "
                 + restored.map(Operator.State::toString).orElse("empty disks"));
         var settings = new Settings(random.nextInt(4) == 0 ? 1 : 3, 0, 0, false,
-                () -> PlantedBug.NONE, List.of(), false, true, false);
+                () -> PlantedBug.NONE, List.of(), false, true, false, 0);
         cluster = new Cluster(world, settings, List.of("--initial-cluster-token=" + token,
                 "--backup-url=simulated:/", "--backup-snapshot-interval=20s"),
                 log -> new Generation(number, site, log, restored.map(Operator.State::generation)));

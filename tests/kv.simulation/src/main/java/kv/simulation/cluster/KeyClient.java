@@ -37,6 +37,7 @@ final class KeyClient {
     private final Caller caller;
     private final ClientChecker checker;
     private long requests;
+    private long replicaReads;
     private boolean stopped;
 
     /// @param name the client's user; unique in a run
@@ -52,6 +53,11 @@ final class KeyClient {
     /// Makes the client send no more requests.
     void stop() {
         stopped = true;
+    }
+
+    /// The number of linearizable reads that replicas have answered.
+    long replicaReads() {
+        return replicaReads;
     }
 
     private void next() {
@@ -174,8 +180,10 @@ final class KeyClient {
         long floor = checker.newest();
         RangeRequest request = RangeRequest.newBuilder().setKey(key).build();
         caller.call(machine, (services, call, reply) -> kv(services).range(call, request, reply),
-                outcome(mine, (RangeResponse answer) -> checker.read(key, answer.getKvsList(),
-                        answer.getHeader().getRevision(), floor)));
+                outcome(mine, (RangeResponse answer) -> {
+                    checker.read(key, answer.getKvsList(), answer.getHeader().getRevision(), floor);
+                    replicaReads += cluster.isReplica(machine.number()) ? 1 : 0;
+                }));
     }
 
     /// Reads a key at the current or an older revision, without linearizability.

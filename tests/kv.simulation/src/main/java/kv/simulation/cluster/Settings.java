@@ -18,9 +18,10 @@ import kv.store.memory.MemoryPlan;
 /// @param users whether authentication is turned on and off, and permissions change
 /// @param backup whether the members write a continuous backup to a failing target
 /// @param smallMemory whether the members have so little memory that a client fills it
+/// @param replicas number of further machines that join as replicas
 public record Settings(int members, int seconds, int spares, boolean restored,
         Supplier<PlantedBug> plant, List<FaultInjector.Kind> faults, boolean users,
-        boolean backup, boolean smallMemory) {
+        boolean backup, boolean smallMemory, int replicas) {
 
     /// Returns the default settings for a seed: three, five or seven members. One in four clusters
     /// starts from a restored snapshot, one in five has users, and one in six little memory.
@@ -28,7 +29,7 @@ public record Settings(int members, int seconds, int spares, boolean restored,
         int[] sizes = {3, 3, 5, 3, 5, 7};
         return new Settings(sizes[Math.floorMod(seed, sizes.length)], 40, 2,
                 Math.floorMod(seed, 4) == 2, () -> PlantedBug.NONE, List.of(),
-                Math.floorMod(seed, 5) == 0, false, Math.floorMod(seed, 6) == 1);
+                Math.floorMod(seed, 5) == 0, false, Math.floorMod(seed, 6) == 1, 0);
     }
 
     /// The memory of each member. A run must not depend on the heap of its JVM.
@@ -39,34 +40,42 @@ public record Settings(int members, int seconds, int spares, boolean restored,
     /// Returns the same settings with a planted bug. That of a replay needs little memory.
     public Settings with(Bug bug) {
         return new Settings(members, seconds, spares, false, bug::plant, faults, false, backup,
-                smallMemory || bug == Bug.REPLAY_OVERTAKES_COMPACTION);
+                smallMemory || bug == Bug.REPLAY_OVERTAKES_COMPACTION, replicas);
     }
 
     /// Returns the same settings with another number of members.
     public Settings withMembers(int count) {
         return new Settings(count, seconds, spares, restored, plant, faults, users, backup,
-                smallMemory);
+                smallMemory, replicas);
     }
 
     /// Returns the same settings for a sole voter that stays alone.
     Settings alone() {
-        return new Settings(1, seconds, 0, restored, plant, faults, users, backup, smallMemory);
+        return new Settings(1, seconds, 0, restored, plant, faults, users, backup, smallMemory,
+                replicas);
     }
 
     /// Returns the same settings with another duration.
     public Settings withSeconds(int length) {
         return new Settings(members, length, spares, restored, plant, faults, users, backup,
-                smallMemory);
+                smallMemory, replicas);
     }
 
     /// Returns the same settings with a continuous backup.
     Settings withBackup() {
-        return new Settings(members, seconds, spares, restored, plant, faults, users, true, false);
+        return new Settings(members, seconds, spares, restored, plant, faults, users, true, false,
+                replicas);
+    }
+
+    /// Returns the same settings with replicas, which serve clients like the other members.
+    Settings withReplicas(int count) {
+        return new Settings(members, seconds, spares, restored, plant, faults, users, backup,
+                smallMemory, count);
     }
 
     /// Returns the same settings with additional faults.
     Settings withFaults(List<FaultInjector.Kind> kinds) {
         return new Settings(members, seconds, spares, restored, plant, kinds, users, backup,
-                smallMemory);
+                smallMemory, replicas);
     }
 }

@@ -136,6 +136,11 @@ public final class Simulation {
         checker.checkAll(revision);
     }
 
+    /// The number of linearizable reads that replicas have answered.
+    long replicaReads() {
+        return clients.stream().mapToLong(KeyClient::replicaReads).sum();
+    }
+
     /// The backup that the members have written.
     MapTarget backup() {
         return cluster.generation().orElseThrow().site().stored();

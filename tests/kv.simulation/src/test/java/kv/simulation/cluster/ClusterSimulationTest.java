@@ -1,5 +1,6 @@
 package kv.simulation.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +40,23 @@ class ClusterSimulationTest {
                 List.of(FaultInjector.Kind.SLOW_APPLY, FaultInjector.Kind.SLOW_SYNCS));
 
         assertTrue(Simulation.run(seed, settings).expired() > 0);
+    }
+
+    /// A tenth as many as without replicas. Seed 3 comes first, because its run is short.
+    private static LongStream replicaSeeds() {
+        return LongStream.iterate(3, seed -> seed + 1)
+                .limit(Math.max(1, Long.getLong("kvd.cluster.seeds", 10) / 10));
+    }
+
+    @Test
+    void replicasServeClientsUnderTheSameRules() {
+        long reads = replicaSeeds().map(seed -> {
+            var simulation = new Simulation(seed, Settings.of(seed).withReplicas(2));
+            assertDoesNotThrow(() -> simulation.run(), "seed " + seed + " with replicas");
+            return simulation.replicaReads();
+        }).sum();
+
+        assertTrue(reads > 0);
     }
 
     @Test
