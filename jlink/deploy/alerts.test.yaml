@@ -22,6 +22,8 @@ tests:
       - {series: 'up{job="kvd", instance="m1", namespace="good"}', values: 0x60}
       - {series: 'up{job="kvd", instance="m2", namespace="good"}', values: 1x60}
       - {series: 'up{job="kvd", instance="m3", namespace="good"}', values: 1x60}
+      - {series: 'up{job="kvd", instance="r1", namespace="good"}', values: 1 0x60}
+      - {series: 'etcd_server_is_learner{job="kvd", instance="r1", namespace="good"}', values: 1 stale}
     alert_rule_test:
       - alertname: KvdMajorityDown
         eval_time: 20m
@@ -29,6 +31,30 @@ tests:
           - exp_labels: {job: kvd, namespace: bad, severity: critical}
             exp_annotations:
               summary: Half of the members or more do not respond. See docs/recovery.md.
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_server_learner_state{job="kvd", instance="bad", state="stuck"}', values: 1x60}
+      - {series: 'kvd_server_learner_state{job="kvd", instance="good", state="replica"}', values: 1x60}
+    alert_rule_test:
+      - alertname: KvdJoinStuck
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, state: stuck, severity: warning}
+            exp_annotations:
+              summary: A member has caught up, but gets no vote. kvsh status and its log say why.
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_server_learner_state{job="kvd", instance="bad", state="joining"}', values: 1x60}
+      - {series: 'kvd_server_learner_state{job="kvd", instance="good", state="replica"}', values: 1x60}
+    alert_rule_test:
+      - alertname: KvdJoinSlow
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, state: joining, severity: warning}
+            exp_annotations:
+              summary: A member that joins has not caught up. kvsh status and its log show its lag.
 
   - interval: 1m
     input_series:

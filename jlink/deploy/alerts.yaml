@@ -10,14 +10,29 @@ groups:
         annotations:
           summary: A member does not respond. Its log and exit code say why.
 
+      # Learners and replicas have no vote. One that is down is known by its last sample.
       - alert: KvdMajorityDown
         expr: |
-          sum by (job, namespace) (up{job="kvd"})
-            <= count by (job, namespace) (up{job="kvd"}) / 2
+          avg by (job, namespace) (up{job="kvd"}
+            unless last_over_time(etcd_server_is_learner{job="kvd"}[1d]) == 1) <= 0.5
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: Half of the members or more do not respond. See docs/recovery.md.
+
+      - alert: KvdJoinStuck
+        expr: kvd_server_learner_state{job="kvd", state="stuck"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A member has caught up, but gets no vote. kvsh status and its log say why.
+
+      - alert: KvdJoinSlow
+        expr: kvd_server_learner_state{job="kvd", state="joining"} == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: A member that joins has not caught up. kvsh status and its log show its lag.
 
       - alert: KvdNoLeader
         expr: etcd_server_has_leader{job="kvd"} == 0

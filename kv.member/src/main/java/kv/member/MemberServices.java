@@ -41,6 +41,7 @@ import kv.member.cluster.peer.MemberSurvey;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.peer.RuleAgreement;
 import kv.member.cluster.peer.VersionMonitor;
+import kv.member.cluster.reconfiguration.LearnerProgress;
 import kv.member.cluster.reconfiguration.Promotion;
 import kv.member.cluster.reconfiguration.PromotionCounts;
 import kv.member.cluster.reconfiguration.Reconfiguration;
@@ -236,6 +237,9 @@ public final class MemberServices {
         gate.traffic().export(world.metrics());
         gate.limits().export(world.metrics());
         calls.add(LocalCall.members(state.cluster()::possibleMembers));
+        var learners = new LearnerProgress(loops.raft()::tell,
+                id -> loops.peers().links().activeSinceNs(id) != PeerLinks.NEVER);
+        calls.add(LocalCall.forUsers("learners", (_, _) -> learners.report()));
         calls.add(LocalCall.forRoot("clients", (_, _) -> gate.traffic().clients(watch.count())));
         calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slow()));
         new LimitCalls(world.files(),

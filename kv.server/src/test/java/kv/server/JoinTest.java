@@ -152,6 +152,10 @@ class JoinTest {
         TestServer first = start("a");
         TestServer replica = start("b", JOIN, "--replica");
         await(replica, "/readyz", "", "200 OK");
+        await(replica, "/kvd/join", "", "'state':'replica'");
+        await(first, "/kvd/learners", "", "':0}");
+        assertEquals(1, TestServer.sum(replica.ask("/metrics", ""),
+                "kvd_server_learner_state replica"));
         await(replica, "/v3/lease/grant", "{'TTL':600}", "'ID'");
         String lease = await(replica, "/v3/lease/leases", "{}", "'ID'")
                 .replaceFirst("(?s).*?('ID':'[0-9]+').*", "{$1}");

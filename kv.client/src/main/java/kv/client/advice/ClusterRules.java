@@ -58,7 +58,8 @@ final class ClusterRules {
 
     static Stream<Advice> waitingLearners(Evidence evidence) {
         ClusterView view = evidence.view();
-        return view.members().stream().filter(member -> member.learner() && isReady(view, member))
+        return view.members().stream().filter(member -> member.learning().isEmpty())
+                .filter(member -> member.learner() && isReady(view, member))
                 .map(member -> new Advice(Level.TIP, "The learner " + member.shownName()
                         + " has caught up, but it still has no vote.", "Promote it.",
                         List.of("member promote " + member.hexId()), Advice.MEMBERS));

@@ -68,7 +68,8 @@ public final class ClusterReader {
                 answered(alarms);
             }
             // Without a quorum the read takes its whole time limit, as do the silent members.
-            List<MemberView> views = members(status.await(), members);
+            List<MemberView> views = new LearnerReader(session, call)
+                    .describe(members(status.await(), members), status.await().getLeader());
             checkToken(read);
             return view(status.await(), views, alarms,
                     new ClusterView.Read(failure(read), readTime.join() / 1_000));

@@ -52,9 +52,9 @@ public record ClusterView(
         return members.stream().filter(member -> member.id() == id).findFirst();
     }
 
-    /// The members that have not returned their status.
+    /// The members that have not returned their status, except new ones that are catching up.
     public List<MemberView> silentMembers() {
-        return members.stream()
+        return members.stream().filter(member -> member.learning().isEmpty())
                 .filter(member -> member.silence().isPresent() && !member.lostLogin()).toList();
     }
 
@@ -77,8 +77,11 @@ public record ClusterView(
 
     /// What a member does: `leader`, `follower` or `learner`; `unreachable` if it has not returned
     /// its status, `unknown` if it has refused the token or was not sent it, or `not started` if it
-    /// has never run.
+    /// has never run. A learner may also be `joining`, `stuck` or a `replica`.
     public String role(MemberView member) {
+        if (member.learning().isPresent()) {
+            return member.learning().get().state();
+        }
         if (member.name().isEmpty() && member.clientUrls().isEmpty()
                 && member.status().isEmpty()) {
             return "not started";
@@ -96,7 +99,7 @@ public record ClusterView(
     public OptionalLong lag(MemberView member) {
         Optional<StatusResponse> leader = member(leaderId).flatMap(MemberView::status);
         if (leader.isEmpty() || member.status().isEmpty()) {
-            return OptionalLong.empty();
+            return member.learning().map(Learning::lag).orElse(OptionalLong.empty());
         }
         return OptionalLong.of(Math.max(0,
                 leader.get().getRaftIndex() - member.status().get().getRaftIndex()));

@@ -13,13 +13,25 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 /// @param clientUrls the member's advertised client URLs; those that take the user's login first
 /// @param status the member's status; empty if it did not respond
 /// @param silence the reason why the member did not respond; empty if it did
+/// @param learning what kvd tells about a learner that is joining or a replica
 public record MemberView(
         long id,
         String name,
         boolean learner,
         List<String> clientUrls,
         Optional<StatusResponse> status,
-        Optional<String> silence) {
+        Optional<String> silence,
+        Optional<Learning> learning) {
+
+    /// Creates the view of a member of which only etcd's calls have told.
+    public MemberView(long id, String name, boolean learner, List<String> clientUrls,
+            Optional<StatusResponse> status, Optional<String> silence) {
+        this(id, name, learner, clientUrls, status, silence, Optional.empty());
+    }
+
+    MemberView with(Optional<Learning> told) {
+        return new MemberView(id, name, learner, clientUrls, status, silence, told);
+    }
 
     /// The member's name, or its id if it has no name.
     public String shownName() {

@@ -60,6 +60,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             reads(view, faults);
             silentMembers(view, faults);
         }
+        stuckJoins(view, faults);
         versions(view, faults);
         space(view, faults);
         lostLogins(view, faults);
@@ -131,6 +132,15 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 + (last ? "; if one more voting member fails, they stop." : ".");
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
                 advice(silent)));
+    }
+
+    private static void stuckJoins(ClusterView view, List<Verdict> faults) {
+        for (MemberView member : view.members()) {
+            member.learning().filter(join -> join.state().equals("stuck")).ifPresent(join ->
+                    faults.add(new Verdict(Level.CONCERN, member.shownName() + " cannot finish its"
+                            + " join: " + join.obstacle() + ".",
+                            "Next: " + join.nextStep() + ".")));
+        }
     }
 
     private static void lostLogins(ClusterView view, List<Verdict> faults) {

@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
+import kv.client.cluster.Learning;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
 import kv.client.safety.Backup;
@@ -90,7 +92,11 @@ class AdvisorTest {
     void promotesOnlyLearnersThatHaveCaughtUp() {
         MemberView ready = member(0xab, true, LOCAL, STATUS.toBuilder().setRaftIndex(990).build());
         MemberView late = member(0xac, true, LOCAL, STATUS.toBuilder().setRaftIndex(500).build());
-        Evidence evidence = evidence(List.of(voter(1, LOCAL), ready, late), Optional.empty());
+        var replica = new MemberView(0xaa, "r", true, List.of(LOCAL), Optional.of(STATUS),
+                Optional.empty(),
+                Optional.of(new Learning("replica", "", "", OptionalLong.empty())));
+        Evidence evidence =
+                evidence(List.of(voter(1, LOCAL), replica, ready, late), Optional.empty());
         assertAdvice(Level.TIP, "The learner m171", evidence);
         assertEquals(List.of("member promote ab"),
                 Advisor.advise(evidence).getFirst().commands());

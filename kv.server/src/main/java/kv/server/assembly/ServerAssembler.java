@@ -138,7 +138,7 @@ final class ServerAssembler {
     /// because loading them takes about as long.
     void startMember() {
         member.start();
-        join.finish(member);
+        join.finish(member, registry());
         if (protocols.isEmpty()) {
             makeClientProtocols();
         }

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import kv.api.spi.client.ClientProvider;
+import kv.api.spi.metrics.MetricRegistry;
 import kv.member.RunningMember;
+import kv.member.call.local.LocalCall;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.peer.Network;
 import kv.member.config.ClusterState;
@@ -120,17 +122,23 @@ public final class Join implements AutoCloseable {
         return wantsVote;
     }
 
-    /// Has the started member promoted in the background, if it has added itself.
-    public void finish(RunningMember member) {
+    /// Reports the state of the member from now on, and has it promoted in the background if it has
+    /// added itself. Called when it has been started.
+    public void finish(RunningMember member, MetricRegistry metrics) {
+        var report = new JoinReport(
+                Clock.SYSTEM, this::wantsVote, () -> replica.isPresent() && member.learner());
+        report.export(metrics);
+        member.localCalls().add(LocalCall.forUsers("join", (_, _) -> report.json()));
+        member.ready().thenRun(report::serves);
         if (wantsVote) {
             var request = new VoteRequest(new RunningLearner(member), cluster.orElseThrow(), peers);
-            Thread.ofPlatform().name("kvd-join").daemon().start(() -> obtainVote(request));
+            Thread.ofPlatform().name("kvd-join").daemon().start(() -> obtainVote(request, report));
         }
     }
 
-    private void obtainVote(VoteRequest request) {
+    private void obtainVote(VoteRequest request, JoinReport report) {
         try {
-            rounds.until(() -> Optional.of(request).filter(Join::granted), _ -> { });
+            rounds.until(() -> Optional.of(request).filter(Join::granted), report::waits);
             wantsVote = false;
             if (!rounds.closed()) { // the directory may no longer be locked
                 file.delete();

@@ -6,6 +6,7 @@
 /// linearizable list of members, and takes one step or names an [Obstacle]. So a crash or a lost
 /// response needs no handling of its own. What the list cannot tell is in the [IntentFile].
 /// [Replacement] says when a member whose data is lost may remove its former entry.
+/// [ReplicaMemory] checks a replica, and [JoinReport] tells operators what a learner is doing.
 ///
 /// Not here: the rules by which the cluster accepts a change (`kv.member.cluster`).
 package kv.server.join;

@@ -1,0 +1,55 @@
+package kv.client.cluster;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import kv.api.KvException;
+import kv.api.service.ClientCall;
+import kv.api.spi.client.ClientSession;
+
+/// Finds out what the learners are doing, by kvd's own calls. A cluster without learners gets no
+/// call. The caller blocks.
+record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
+
+    /// Returns the members, with a [Learning] for each learner of which kvd tells one.
+    List<MemberView> describe(List<MemberView> members, long leaderId) {
+        Optional<MemberView> leader =
+                members.stream().filter(member -> member.id() == leaderId).findFirst();
+        return members.stream().map(member -> !member.learner() ? member
+                : member.with(member.name().isEmpty()
+                        ? leader.flatMap(known -> catchingUp(member, known)) : own(member)))
+                .toList();
+    }
+
+    private Optional<Learning> own(MemberView learner) {
+        return ask(learner, "join", json -> new Learning(text(json, "state"), text(json, "error"),
+                text(json, "nextStep"), OptionalLong.empty()))
+                .filter(learning -> !learning.state().isEmpty());
+    }
+
+    /// A learner publishes its name and its URLs only when it has caught up.
+    private Optional<Learning> catchingUp(MemberView learner, MemberView leader) {
+        return ask(leader, "learners", json -> !json.has(learner.hexId()) ? null : new Learning(
+                "joining", "", "", OptionalLong.of(json.get(learner.hexId()).getAsLong())));
+    }
+
+    private <T> Optional<T> ask(MemberView member, String name, Function<JsonObject, T> read) {
+        try {
+            return member.clientUrls().stream().findFirst().filter(_ -> member.status().isPresent())
+                    .map(url -> session.post(
+                            url, "/kvd/" + name + "?member=" + member.hexId(), "{}", call.get()))
+                    .map(text -> JsonParser.parseString(text).getAsJsonObject()).map(read);
+        } catch (KvException | JsonParseException | IllegalStateException etcdOrEarlierKvd) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(JsonObject json, String field) {
+        return json.has(field) ? json.get(field).getAsString() : "";
+    }
+}

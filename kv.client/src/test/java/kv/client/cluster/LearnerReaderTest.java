@@ -1,0 +1,82 @@
+package kv.client.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.service.ClientCall;
+import kv.api.service.Services;
+import kv.api.spi.client.ClientSession;
+import org.junit.jupiter.api.Test;
+
+class LearnerReaderTest implements ClientSession {
+
+    private static final Map<String, String> RESPONSES = Map.of(
+            "m1/kvd/learners?member=1", "{'a':40,'2':0}",
+            "m2/kvd/join?member=2", "{state:'replica',error:'',nextStep:''}",
+            "m3/kvd/join?member=3", "{state:'stuck',error:'m7 is down',nextStep:'start it'}",
+            "m4/kvd/join?member=4", "{state:'',error:'',nextStep:''}");
+
+    private static MemberView running(long id) {
+        return new MemberView(id, "m" + id, id != 1, List.of("m" + id),
+                Optional.of(StatusResponse.getDefaultInstance()), Optional.empty());
+    }
+
+    private static MemberView nameless(long id) {
+        return new MemberView(id, "", true, List.of(), Optional.empty(), Optional.of("no URL"));
+    }
+
+    private ClusterView view(MemberView... members) {
+        return new ClusterView(Optional.empty(), 7, 1, 1, 2, 3,
+                new LearnerReader(this, ClientCall::unlimited).describe(List.of(members), 1),
+                List.of(), new ClusterView.Read(Optional.empty(), 1));
+    }
+
+    @Test
+    void eachKindOfLearnerHasItsRole() {
+        ClusterView view = view(running(1), running(2), running(3), running(4), running(5),
+                nameless(0xa), nameless(0xb));
+
+        assertEquals(List.of("leader", "replica", "stuck", "learner", "learner", "joining",
+                "not started"), view.members().stream().map(view::role).toList());
+        assertEquals(OptionalLong.of(40), view.lag(view.member(0xa).orElseThrow()));
+    }
+
+    @Test
+    void onlyAStuckJoinIsAConcern() {
+        assertEquals(List.of(), Verdict.faults(view(running(1), running(2), nameless(0xa))));
+        assertEquals(new Verdict(Verdict.Level.CONCERN, "m3 cannot finish its join: m7 is down.",
+                "Next: start it.", List.of()), Verdict.of(view(running(1), running(3))));
+    }
+
+    @Override
+    public String post(String endpoint, String path, String json, ClientCall call) {
+        return Optional.ofNullable(RESPONSES.get(endpoint + path))
+                .orElseThrow(() -> new KvException(StatusCode.UNIMPLEMENTED, "404"));
+    }
+
+    @Override
+    public Services services() {
+        return Services.none();
+    }
+
+    @Override
+    public Services servicesOf(String endpoint) {
+        return Services.none();
+    }
+
+    @Override
+    public boolean awaitConnected() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        // holds nothing
+    }
+}

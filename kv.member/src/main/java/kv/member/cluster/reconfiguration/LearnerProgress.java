@@ -1,0 +1,31 @@
+package kv.member.cluster.reconfiguration;
+
+import com.google.gson.JsonObject;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import kv.member.consensus.RaftEvent;
+import kv.raft.Status;
+
+/// How far the learners have come, as their leader sees it. A new one cannot tell that itself,
+/// because it serves no clients until it has caught up.
+///
+/// @param connected returns whether a member is connected now
+public record LearnerProgress(Consumer<RaftEvent> raft, LongPredicate connected) {
+
+    private static final long TIMEOUT_S = 2;
+
+    /// The response to the call `/kvd/learners`: by the id of each connected learner, the number of
+    /// committed entries that it lacks. Empty unless this member leads. Blocks.
+    public JsonObject report() {
+        var asked = new CompletableFuture<Status>();
+        raft.accept(new RaftEvent.Inspect(asked::complete));
+        Status status = asked.orTimeout(TIMEOUT_S, TimeUnit.SECONDS).join();
+        var lags = new JsonObject();
+        status.peers().stream().filter(peer -> peer.learner() && connected.test(peer.id()))
+                .forEach(peer -> lags.addProperty(Long.toHexString(peer.id()),
+                        Math.max(0, status.hardState().commit() - peer.match())));
+        return lags;
+    }
+}

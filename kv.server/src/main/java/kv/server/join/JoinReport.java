@@ -1,0 +1,66 @@
+package kv.server.join;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.member.loop.Clock;
+
+/// Tells operators whether this member is `joining`, `stuck` in its join, or a `replica`. Any
+/// thread.
+final class JoinReport {
+
+    /// Catching up may take any time. A member that has done so gets its vote within seconds.
+    private static final long STUCK_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Clock clock;
+    private final BooleanSupplier joins;
+    private final BooleanSupplier replica;
+    private volatile OptionalLong servesSinceNs = OptionalLong.empty();
+    private volatile Optional<Obstacle> obstacle = Optional.empty();
+
+    JoinReport(Clock clock, BooleanSupplier joins, BooleanSupplier replica) {
+        this.clock = clock;
+        this.joins = joins;
+        this.replica = replica;
+    }
+
+    /// Called when the member has replayed the log, and serves clients.
+    void serves() {
+        servesSinceNs = OptionalLong.of(clock.nowNs());
+    }
+
+    void waits(Obstacle latest) {
+        obstacle = Optional.of(latest);
+    }
+
+    private String state() {
+        if (!joins.getAsBoolean()) {
+            return replica.getAsBoolean() ? "replica" : "";
+        }
+        return servesSinceNs.stream().anyMatch(sinceNs -> clock.nowNs() - sinceNs > STUCK_NS)
+                ? "stuck" : "joining";
+    }
+
+    /// The response to the call `/kvd/join`.
+    JsonObject json() {
+        Optional<Obstacle> shown = obstacle.filter(_ -> joins.getAsBoolean());
+        var json = new JsonObject();
+        json.addProperty("state", state());
+        json.addProperty("error", shown.map(Obstacle::getMessage).orElse(""));
+        json.addProperty("nextStep", shown.map(Obstacle::nextStep).orElse(""));
+        return json;
+    }
+
+    void export(MetricRegistry metrics) {
+        for (String state : List.of("joining", "stuck", "replica")) {
+            metrics.gauge("kvd_server_learner_state",
+                    "Whether this member is joining, stuck in its join, or a replica.",
+                    Map.of("state", state), () -> state().equals(state) ? 1 : 0);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package kv.server.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.concurrent.TimeUnit;
+import kv.member.loop.Clock;
+import org.junit.jupiter.api.Test;
+
+class JoinReportTest implements Clock {
+
+    private long seconds;
+    private boolean joins = true;
+    private final JoinReport report = new JoinReport(this, () -> joins, () -> false);
+
+    @Override
+    public long nowNs() {
+        return TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    @Override
+    public long unixMs() {
+        return 0;
+    }
+
+    private void assertReport(String state, String error) {
+        assertEquals(state, report.json().get("state").getAsString());
+        assertEquals(error, report.json().get("error").getAsString());
+    }
+
+    @Test
+    void aJoinIsStuckAMinuteAfterItHasCaughtUp() {
+        seconds = 1_000;
+        assertReport("joining", "");
+        report.serves();
+        report.waits(new Obstacle("m1 is down", "start it"));
+        seconds += 60;
+        assertReport("joining", "m1 is down");
+        seconds++;
+        assertReport("stuck", "m1 is down");
+        joins = false;
+        assertReport("", "");
+    }
+}
