@@ -117,11 +117,12 @@ final class RemoteMemberApi implements MemberApi {
         }
     }
 
-    /// With users, older releases of etcd refuse a promotion that a follower forwards.
+    /// With users, older releases of etcd refuse a promotion that a follower forwards. The user
+    /// has not chosen the leader's URL, so the token goes there only with TLS.
     private boolean promotedByLeader(long id, Roster roster) {
         Optional<String> url = roster.find(roster.leader()).stream()
                 .flatMap(leader -> leader.clientUrls().stream())
-                .filter(session()::takesLogin).findFirst();
+                .filter(advertised -> advertised.startsWith("https://")).findFirst();
         try {
             url.ifPresent(leader -> promoteAt(leader, id));
             return url.isPresent();

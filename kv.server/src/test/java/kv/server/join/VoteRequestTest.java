@@ -69,9 +69,8 @@ class VoteRequestTest {
         assertTrue(obstacle(new Self(8, FakeCluster.ID, 100, true, false)).contains("does not"));
     }
 
-    /// `--force-new-cluster` keeps the ids, so the old cluster still lists the learner.
     @Test
-    void aMemberThatVotesElsewhereIsNotPromoted() {
+    void aMemberThatKnowsItsVoteAsksForNothing() {
         assertTrue(round(new Self(9, FakeCluster.ID, 100, true, true)));
         assertEquals(List.of(), cluster.changes);
     }

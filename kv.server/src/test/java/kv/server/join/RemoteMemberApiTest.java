@@ -1,0 +1,112 @@
+package kv.server.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.MessageLite;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.AuthenticateResponse;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberListResponse;
+import kv.api.pb.etcdserverpb.MemberPromoteResponse;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.service.AuthService;
+import kv.api.service.CallContext;
+import kv.api.service.ClusterService;
+import kv.api.service.MaintenanceService;
+import kv.api.service.Reply;
+import kv.api.service.Services;
+import kv.api.spi.client.ClientProvider;
+import kv.api.spi.client.ClientSession;
+import kv.api.spi.client.ClientTls;
+import kv.member.config.Discovery;
+import kv.store.schema.MemberRow;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `--join` names `old`, which runs etcd 3.4, and a follower. Only `leader` promotes.
+class RemoteMemberApiTest {
+
+    private final List<String> calls = new ArrayList<>();
+    private RemoteMemberApi api;
+
+    @BeforeEach
+    void skipTheOldMember(@TempDir Path temp) throws IOException {
+        ClientSession session = fake(ClientSession.class,
+                (_, _, arguments) -> arguments == null ? null : services((String) arguments[0]));
+        api = new RemoteMemberApi(new Discovery.Join(
+                List.of(URI.create("http://old:1"), URI.create("http://follower:1")),
+                ClientTls.NONE, "root", Optional.of(Files.writeString(temp.resolve("p"), " a\r\n")),
+                false), () -> fake(ClientProvider.class, (_, _, _) -> session), Duration.ZERO);
+        assertTrue(assertThrows(Obstacle.class, api::list).getMessage().contains("etcd 3.4"));
+        api.list();
+        calls.clear();
+    }
+
+    private static <T> T fake(Class<T> type, InvocationHandler handler) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @SuppressWarnings("unchecked")
+    private Services services(String url) {
+        InvocationHandler handler = (_, method, arguments) -> {
+            calls.add(url + " " + method.getName() + " "
+                    + ((CallContext) arguments[0]).metadata("token").orElse(""));
+            ((Reply<MessageLite>) arguments[2]).complete(answer(url, arguments[1]));
+            return null;
+        };
+        return Services.none().with(AuthService.class, fake(AuthService.class, handler))
+                .with(MaintenanceService.class, fake(MaintenanceService.class, handler))
+                .with(ClusterService.class, fake(ClusterService.class, handler));
+    }
+
+    private static MessageLite answer(String url, Object request) {
+        return switch (request) {
+            case AuthenticateRequest login -> AuthenticateResponse.newBuilder()
+                    .setToken("[" + login.getPassword() + "]").build();
+            case StatusRequest _ -> StatusResponse.newBuilder()
+                    .setVersion(url.contains("old") ? "3.4.23" : "3.5.0").build();
+            case MemberListRequest list when list.getLinearizable() ->
+                    MemberListResponse.getDefaultInstance();
+            default -> Optional.of(MemberPromoteResponse.getDefaultInstance())
+                    .filter(_ -> url.contains("leader"))
+                    .orElseThrow(() -> new KvException(ErrorCode.TIMEOUT));
+        };
+    }
+
+    private void promote(String... leaderUrls) {
+        api.promote(9, new Roster(1, 1, 0,
+                List.of(new MemberRow(1, List.of(), false, "leader", List.of(leaderUrls)))));
+    }
+
+    @Test
+    void aPromotionThatFailsGoesToTheLeaderWithTheTokenAlone() {
+        promote("http://leader:1", "https://leader:2");
+
+        assertEquals(List.of("http://follower:1 memberPromote [ a]",
+                "https://leader:2 memberPromote [ a]"), calls);
+    }
+
+    @Test
+    void nothingGoesWithoutTlsToAnUrlThatTheUserHasNotChosen() {
+        assertThrows(Obstacle.class, () -> promote("http://leader:1"));
+
+        assertEquals(List.of("http://follower:1 memberPromote [ a]"), calls);
+    }
+}
