@@ -107,7 +107,9 @@ public final class Join implements AutoCloseable {
             var own = new Intent(Step.PROMOTE, member.clusterId(), member.memberId());
             boolean added = cluster.isPresent()
                     && intent.equals(new Intent(Step.ADD, member.clusterId(), 0));
-            boolean kept = replica.isEmpty() && (added || intent.equals(own));
+            // A forced member keeps its ids, so the former cluster might still promote it.
+            boolean forced = config.cluster().state() == ClusterState.FORCED;
+            boolean kept = replica.isEmpty() && !forced && (added || intent.equals(own));
             if (kept) {
                 file.write(own);
             } else {
