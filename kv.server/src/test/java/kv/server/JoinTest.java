@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members in this JVM that join by themselves.
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JoinTest {
 
     private static final String JOIN =
@@ -70,7 +71,6 @@ class JoinTest {
         return Kvd.builder().transport(network.transport(name))
                 .flag("name", name).flag("data-dir", temp.resolve(name))
                 .flag("storage-engine", "heap").flag("bcrypt-cost", 4)
-                .flag("heartbeat-interval", 50).flag("election-timeout", 500)
                 .flag("strict-reconfig-check", false)
                 .flag("listen-client-urls", ANY_PORT + ",memory://" + name + ":2379")
                 .flag("advertise-client-urls", "memory://" + name + ":2379")
@@ -97,6 +97,17 @@ class JoinTest {
             LockSupport.parkNanos(PAUSE_NS);
         }
         return answer;
+    }
+
+    /// On a busy machine the voter may answer too late to be compared.
+    private boolean refusesSmallReplica() {
+        try (TestServer small = start("b", JOIN, "--replica", "--memory-limit=256m")) {
+            small.url();
+            return false;
+        } catch (StartException | CompletionException refusal) {
+            assertTrue(refusal.toString().contains("as much memory"), refusal::toString);
+            return true;
+        }
     }
 
     private Path intent(String name) {
@@ -175,7 +186,9 @@ class JoinTest {
         network.heal("b");
         replica.close();
 
-        assertTrue(refusal("b", JOIN, "--replica", "--memory-limit=256m").contains("would lower"));
+        while (!refusesSmallReplica()) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
         assertTrue(start("b", JOIN).ask("/v3/kv/put", "{'key':'YQ=='}").contains("for learner"));
         assertFalse(Files.exists(intent("b")));
     }

@@ -390,6 +390,7 @@ final class ServerAssembler {
     ///
     /// @return the console's first address; empty if there is no console
     Optional<URI> serveClients() {
+        join.checkReplica(member.memberId(), member.members());
         boolean apart = !http.isEmpty();
         serve(clients, config.listen().client(), protocols.stream()
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());

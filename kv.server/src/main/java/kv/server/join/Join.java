@@ -90,9 +90,10 @@ public final class Join implements AutoCloseable {
         return admitted;
     }
 
-    /// Checks a replica at each start, because its memory may have changed.
+    /// Checks a replica at each start, because its memory may have changed. Called before the
+    /// member reports its limit, and again after its replay: its engine may have lacked the list.
     ///
-    /// @param members the cluster as the member knows it, before it has replayed its log
+    /// @param members the cluster as the member knows it
     /// @throws RefusedStart if it has too little
     public void checkReplica(long id, List<MemberRow> members) {
         if (members.stream().anyMatch(member -> member.id() == id && member.learner())) {
