@@ -62,7 +62,7 @@ final class Agreement {
         Node first = cluster.voters().getFirst();
         reference = read(first);
         for (Node node : cluster.members(node -> node.started && node != first)) {
-            compare(first.toString(), only(reference, name -> !node.learner
+            compare(first.toString(), only(reference, name -> node.servesAll()
                     || name.startsWith(Facts.KEY) || name.equals(Facts.REVISION)),
                     node, read(node), found);
         }
@@ -77,9 +77,9 @@ final class Agreement {
         return found;
     }
 
-    /// A voter reads linearizably, so it must have each acknowledged key at once.
+    /// A voter or a replica reads linearizably, so it must have each acknowledged key at once.
     private Map<String, String> read(Node node) throws IOException {
-        Set<String> lost = new TreeSet<>(node.learner ? Set.of() : ledger.acknowledged());
+        Set<String> lost = new TreeSet<>(node.servesAll() ? ledger.acknowledged() : Set.of());
         Map<String, String> facts =
                 cluster.ask(node + " tells its state", () -> Facts.of(cluster, node));
         lost.removeIf(key -> facts.containsKey(Facts.KEY + key));

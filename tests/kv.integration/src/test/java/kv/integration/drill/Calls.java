@@ -94,7 +94,7 @@ final class Calls {
         changePassword(pick(cluster.voters()), pick(List.of(Client.ROOT, pick(USERS))));
         for (int i = 0; i < count; i++) {
             cluster.requireAlive();
-            Node at = pick(cluster.voters());
+            Node at = pick(cluster.serving());
             String user = random.nextInt(3) == 0 ? Client.ROOT : pick(USERS);
             if (alarm && EtcdFault.RIGHTS_IGNORED_DURING_ALARM.isIn(at.program)) {
                 user = Client.ROOT;

@@ -291,8 +291,8 @@ final class Drill {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    List<Step> shuffled(List<Step> steps) {
-        List<Step> order = new ArrayList<>(steps);
+    <T> List<T> shuffled(List<T> steps) {
+        List<T> order = new ArrayList<>(steps);
         Collections.shuffle(order, random);
         return order;
     }

@@ -130,7 +130,7 @@ class DrillIT {
                 .max(Comparator.comparing(other -> Version.parse(other.version()))).orElse(etcd);
     }
 
-    private static List<Long> seeds() {
+    static List<Long> seeds() {
         List<String> chosen = split(System.getProperty("kvd.seed", ""));
         int count = Integer.getInteger("kvd.drill.seeds", 1);
         return chosen.isEmpty() ? LongStream.rangeClosed(1, count).boxed().toList()

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -49,6 +50,7 @@ final class DrilledCluster implements AutoCloseable {
     private final boolean shortLogs;
     private final List<Node> members = new CopyOnWriteArrayList<>();
     private final Cluster processes;
+    private Consumer<kv.harness.Member> equipment = _ -> { };
 
     /// @param shortLogs whether members keep so few entries that others need snapshots
     DrilledCluster(Path directory, boolean shortLogs) {
@@ -66,9 +68,27 @@ final class DrilledCluster implements AutoCloseable {
         return members.stream().filter(condition).toList();
     }
 
-    /// The running members that serve all requests.
+    /// The running members that have a vote.
     List<Node> voters() {
         return members(node -> node.started && !node.learner);
+    }
+
+    /// The running members that serve all requests: the voters and the replicas.
+    List<Node> serving() {
+        return members(node -> node.started && node.servesAll());
+    }
+
+    /// Prepares each member that is created from now on.
+    void equip(Consumer<kv.harness.Member> preparation) {
+        equipment = preparation;
+    }
+
+    /// Creates a member that is going to add itself, without starting it.
+    Node expect(Program program) throws IOException {
+        Node node = create(program);
+        node.learner = true;
+        members.add(node);
+        return node;
     }
 
     /// Founds a cluster with one member for each program, in place of the present members.
@@ -333,7 +353,9 @@ final class DrilledCluster implements AutoCloseable {
     }
 
     private Node create(Program program) throws IOException {
-        return new Node(processes.add(program), program);
+        var node = new Node(processes.add(program), program);
+        equipment.accept(node.process);
+        return node;
     }
 
     private void forget(Node node) {
@@ -341,7 +363,8 @@ final class DrilledCluster implements AutoCloseable {
         processes.remove(node.process);
     }
 
-    private void launch(Node node, List<String> flags) throws IOException {
+    /// Starts a member with these flags, without waiting for it.
+    void launch(Node node, List<String> flags) throws IOException {
         node.process.launch(flags, shortLogs ? node.program.shortLog() : List.of());
         node.started = true;
     }

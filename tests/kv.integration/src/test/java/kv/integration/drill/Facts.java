@@ -52,7 +52,7 @@ final class Facts {
     static Map<String, String> of(DrilledCluster cluster, Node node) {
         Facts reader = new Facts(cluster, node);
         reader.readKeys();
-        if (!node.learner) {
+        if (node.servesAll()) {
             reader.readUsers();
             reader.readLogins();
             reader.readLeases();
@@ -66,11 +66,11 @@ final class Facts {
     }
 
     private void readKeys() {
-        if (node.learner) {
+        if (!node.servesAll()) {
             client.renewToken(cluster.voters().getFirst());
         }
         RangeResponse range = client.call(node, RangeRequest.newBuilder().setKey(ALL)
-                .setRangeEnd(ALL).setSerializable(node.learner).build(),
+                .setRangeEnd(ALL).setSerializable(!node.servesAll()).build(),
                 RangeResponse.getDefaultInstance());
         facts.put(REVISION, Long.toString(range.getHeader().getRevision()));
         for (KeyValue pair : range.getKvsList()) {

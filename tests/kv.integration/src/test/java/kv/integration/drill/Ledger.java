@@ -59,9 +59,9 @@ final class Ledger {
 
     private void writeUntilPaused() {
         for (int turn = 0; writing; turn++) {
-            List<Node> voters = cluster.voters();
-            if (!voters.isEmpty()) {
-                write(voters.get(turn % voters.size()));
+            List<Node> serving = cluster.serving();
+            if (!serving.isEmpty()) {
+                write(serving.get(turn % serving.size()));
             }
             DrilledCluster.rest(turn);
         }

@@ -16,6 +16,8 @@ final class Node {
     volatile Program program;
     volatile long id;
     volatile boolean learner;
+    /// Whether it is a learner that serves all requests.
+    volatile boolean replica;
     /// Whether its peer URL was changed while it was a learner.
     boolean updatedAsLearner;
     /// Whether it runs etcd or has etcd's files, and so keeps the cluster at etcd's version.
@@ -37,6 +39,10 @@ final class Node {
 
     String name() {
         return process.name();
+    }
+
+    boolean servesAll() {
+        return !learner || replica;
     }
 
     boolean isKvd() {

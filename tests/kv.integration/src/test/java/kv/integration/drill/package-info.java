@@ -20,4 +20,6 @@
 /// A failure prints the steps, the members' last log lines and the command that repeats the seed,
 /// and keeps the directories and a log of all calls. Timing is not seeded, so a race may need
 /// several runs.
+///
+/// [JoinDrillIT] takes the steps of [Joins], in which members add and replace themselves.
 package kv.integration.drill;
