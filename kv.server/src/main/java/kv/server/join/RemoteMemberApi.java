@@ -180,6 +180,9 @@ final class RemoteMemberApi implements MemberApi {
         if (is(failure, ErrorCode.LEARNER_NOT_READY)) {
             return new Obstacle(reason, "check that this member keeps up with the writes");
         }
+        if (is(failure, ErrorCode.UNHEALTHY)) {
+            return leave(reason, "start the voters that are down, or remove them if they are lost");
+        }
         Obstacle obstacle = leave(reason, "check --join and its certificates, and that more than"
                 + " half of the voters run; if they are lost for good, see docs/recovery.md");
         // With a user, this error means that authentication was turned on during the round.

@@ -19,6 +19,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
@@ -84,6 +85,7 @@ class RemoteMemberApiTest {
                     .setVersion(url.contains("old") ? "3.4.23" : "3.5.0").build();
             case MemberListRequest list when list.getLinearizable() ->
                     MemberListResponse.getDefaultInstance();
+            case MemberAddRequest _ -> throw new KvException(ErrorCode.UNHEALTHY);
             default -> Optional.of(MemberPromoteResponse.getDefaultInstance())
                     .filter(_ -> url.contains("leader"))
                     .orElseThrow(() -> new KvException(ErrorCode.TIMEOUT));
@@ -101,6 +103,13 @@ class RemoteMemberApiTest {
 
         assertEquals(List.of("http://follower:1 memberPromote [ a]",
                 "https://leader:2 memberPromote [ a]"), calls);
+    }
+
+    @Test
+    void aClusterThatAddsNoMemberWhileAVoterIsDownIsToldToStartIt() {
+        var obstacle = assertThrows(Obstacle.class, () -> api.addLearner(List.of("http://m:2")));
+
+        assertTrue(obstacle.nextStep().startsWith("start the voters"), obstacle.nextStep());
     }
 
     @Test
