@@ -52,16 +52,9 @@ record IntentFile(FileAccess files, Path path) {
 
     /// Replaces the intent atomically and durably.
     void write(Intent intent) {
-        Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
         try {
-            files.delete(unfinished);
-            try (StoreFile file = files.open(unfinished, OpenMode.CREATE_NEW)) {
-                file.write(StandardCharsets.UTF_8.encode("%s %x %x\n".formatted(
-                        intent.step(), intent.clusterId(), intent.memberId())), 0);
-                file.syncAll();
-            }
-            files.rename(unfinished, path);
-            files.syncDirectory(path.getParent());
+            files.replaceText(path,
+                    "%s %x %x\n".formatted(intent.step(), intent.clusterId(), intent.memberId()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + path, e);
         }

@@ -298,15 +298,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private void record(String content) throws IOException {
-        Path unfinished = memberDirectory().resolve(ENGINE_RECORD + ".tmp");
-        files.delete(unfinished);
-        try (StoreFile file = files.open(unfinished, OpenMode.CREATE_NEW)) {
-            byte[] bytes = (content + "\n").getBytes(StandardCharsets.US_ASCII);
-            file.write(ByteBuffer.wrap(bytes), 0);
-            file.syncAll();
-        }
-        files.rename(unfinished, memberDirectory().resolve(ENGINE_RECORD));
-        files.syncDirectory(memberDirectory());
+        files.replaceText(memberDirectory().resolve(ENGINE_RECORD), content + "\n");
     }
 
     /// Deletes the lock file of a directory that is left to etcd. Only [#close()] may follow.

@@ -1,6 +1,7 @@
 package kv.store.file;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,18 @@ public interface FileAccess {
 
     /// Renames atomically; an existing target file is replaced.
     void rename(Path from, Path to) throws IOException;
+
+    /// Creates or replaces a small file atomically and durably, by way of `NAME.tmp` beside it.
+    default void replaceText(Path path, String text) throws IOException {
+        Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
+        delete(unfinished);
+        try (StoreFile file = open(unfinished, OpenMode.CREATE_NEW)) {
+            file.write(StandardCharsets.UTF_8.encode(text), 0);
+            file.syncAll();
+        }
+        rename(unfinished, path);
+        syncDirectory(path.getParent());
+    }
 
     /// Deletes a file or an empty directory if it exists.
     void delete(Path path) throws IOException;
