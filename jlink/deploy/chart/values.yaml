@@ -2,9 +2,11 @@
 image: ""
 imagePullSecrets: []
 
-# The size of a new cluster. It must not change afterwards.
+# The number of voters: 1, 3, 5 or 7. A change restarts no pod.
 members: 3
-# "existing" lets a member without data join the running cluster. A change restarts no pod.
+# Members without a vote, behind the service NAME-replica: at most 16.
+replicas: 0
+# With "new", the installation founds a cluster. With "existing", empty volumes only ever join.
 clusterState: new
 clusterDomain: cluster.local
 
@@ -24,6 +26,15 @@ storage:
 tls:
   clientSecret: ""
   peerSecret: ""
+
+# If the cluster has users: one with the role root, as whom members are added and removed. Without
+# a secret here, that is the common name of tls.clientSecret.
+join:
+  user: root
+  # A secret whose entry "password" is the password of that user.
+  passwordSecret: ""
+  # Or a secret with tls.crt and tls.key, whose common name is the user.
+  certSecret: ""
 
 # A continuous backup. See docs/backup.md.
 backup:

@@ -1,8 +1,11 @@
+{{- range $suffix := splitList "," (include "kvd.suffixes" .) }}
+{{- with dict "Values" $.Values "Release" $.Release "Files" $.Files "suffix" $suffix }}
+---
 # For clients: the members that are ready.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ include "kvd.name" . | quote }}
   labels: {{- include "kvd.labels" . | nindent 4 }}
 spec:
   selector: {{- include "kvd.selector" . | nindent 4 }}
@@ -13,7 +16,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-peers
+  name: {{ include "kvd.name" . }}-peers
   labels: {{- include "kvd.labels" . | nindent 4 }}
 spec:
   clusterIP: None
@@ -23,3 +26,5 @@ spec:
     - {name: client, port: 2379, targetPort: client}
     - {name: peer, port: 2380, targetPort: peer}
     - {name: metrics, port: 2381, targetPort: metrics}
+{{- end }}
+{{- end }}

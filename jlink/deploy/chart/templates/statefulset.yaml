@@ -1,23 +1,21 @@
+{{- range $suffix := splitList "," (include "kvd.suffixes" .) }}
+{{- with dict "Values" $.Values "Release" $.Release "Files" $.Files "suffix" $suffix }}
 {{- $client := include "kvd.scheme" .Values.tls.clientSecret }}
 {{- $peer := include "kvd.scheme" .Values.tls.peerSecret }}
 {{- $host := printf "$(POD_NAME).%s" (include "kvd.domain" .) }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
-{{- if and $running (not (has (int $running.spec.replicas) (list 0 (int .Values.members)))) }}
-{{- fail (printf "the cluster has %v members, and the chart cannot change that: set members=%v"
-    $running.spec.replicas $running.spec.replicas) }}
-{{- end }}
 {{- $backup := .Values.backup | default dict }}
 {{- if and (hasPrefix "file:" ($backup.url | default "")) (not $backup.claimName) }}
 {{- fail "a backup in a directory needs a volume: set backup.claimName" }}
 {{- end }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ include "kvd.name" . | quote }}
   labels: {{- include "kvd.labels" . | nindent 4 }}
 spec:
-  serviceName: {{ .Release.Name }}-peers
-  replicas: {{ .Values.members }}
+  serviceName: {{ include "kvd.name" . }}-peers
+  replicas: {{ if $suffix }}{{ .Values.replicas }}{{ else }}{{ .Values.members }}{{ end }}
   # No member becomes ready alone. Updates still replace one at a time.
   podManagementPolicy: Parallel
   selector:
@@ -27,15 +25,8 @@ spec:
       labels: {{- include "kvd.labels" . | nindent 8 }}
       annotations: {{- toYaml .Values.podAnnotations | nindent 8 }}
     spec:
-      {{- with .Values.serviceAccountName }}
-      serviceAccountName: {{ quote . }}
-      {{- end }}
+      {{- include "kvd.pod" . | nindent 6 }}
       automountServiceAccountToken: {{ default false .Values.automountServiceAccountToken }}
-      # A service named etcd would add ETCD_* variables.
-      enableServiceLinks: false
-      imagePullSecrets: {{- toYaml .Values.imagePullSecrets | nindent 8 }}
-      nodeSelector: {{- toYaml .Values.nodeSelector | nindent 8 }}
-      tolerations: {{- toYaml .Values.tolerations | nindent 8 }}
       affinity:
         {{- if .Values.affinity }}
         {{- toYaml .Values.affinity | nindent 8 }}
@@ -48,27 +39,23 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "kvd.selector" . | nindent 20 }}
         {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        # Otherwise each start would open the data directory to the group.
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
-      {{- if $backup.restore }}
+      {{- if and $backup.restore (not $suffix) }}
       initContainers:
         - name: restore
           {{- include "kvd.container" . | nindent 10 }}
-          command: [kvd, backup, restore]
+          # Only while the plan has this restore.
+          command:
+            - sh
+            - -c
+            - '[ "$KVD_RESTORE" != "$0" ] || exec kvd backup restore "$@"'
+            - {{ include "kvd.token" . }}
           args:
             - {{ required "a restore needs backup.url" $backup.url | quote }}
             - --once
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/kvd/data
             - --initial-advertise-peer-urls={{ $peer }}://{{ $host }}:2380
-            # Not from the ConfigMap, which may already be that of another restore.
-            - --initial-cluster={{ include "kvd.initialCluster" . }}
+            - --initial-cluster=$(ETCD_INITIAL_CLUSTER)
             - --initial-cluster-token={{ include "kvd.token" . }}
             {{- if $backup.keySecret }}
             - --backup-key-file=/etc/kvd/backup/key
@@ -89,8 +76,9 @@ spec:
       containers:
         - name: kvd
           {{- include "kvd.container" . | nindent 10 }}
-          command: [kvd]
+          {{- include "kvd.script" . | nindent 10 }}
           args:
+            - member
             - --name=$(POD_NAME)
             # Below the volume's root, which belongs to root and may contain lost+found.
             - --data-dir=/var/lib/kvd/data
@@ -99,6 +87,11 @@ spec:
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --advertise-client-urls={{ $client }}://{{ $host }}:2379
             - --initial-advertise-peer-urls={{ $peer }}://{{ $host }}:2380
+            # The most replicas and one that joins, so that their number restarts no member.
+            - --max-learners=17
+            {{- if $suffix }}
+            - --replica
+            {{- end }}
             {{- if .Values.tls.clientSecret }}
             - --cert-file=/etc/kvd/client/tls.crt
             - --key-file=/etc/kvd/client/tls.key
@@ -124,6 +117,7 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            {{- include "kvd.joinVariables" . | nindent 12 }}
             {{- if .Values.tls.clientSecret }}
             # For kvsh and etcdctl in the container.
             - {name: ETCDCTL_ENDPOINTS, value: "https://{{ $host }}:2379"}
@@ -153,10 +147,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 3
       volumes:
-        {{- with .Values.tls.clientSecret }}
-        - name: client-tls
-          secret: {secretName: {{ quote . }}, defaultMode: 0440}
-        {{- end }}
+        {{- include "kvd.joinVolumes" . | nindent 8 }}
         {{- with .Values.tls.peerSecret }}
         - name: peer-tls
           secret: {secretName: {{ quote . }}, defaultMode: 0440}
@@ -179,3 +170,5 @@ spec:
         {{- end }}
         resources:
           requests: {storage: {{ .Values.storage.size }}}
+{{- end }}
+{{- end }}
