@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import kv.harness.Await;
 import kv.harness.ExternalProgram;
-import kv.harness.Outcome;
 import kv.integration.program.OwnNetwork;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +39,8 @@ class ChartIT {
     @Test
     void refusesWrongValues() throws IOException {
         assertTrue(Release.helm("template", "members=3").output().contains("set image"));
-        for (String wrong : List.of("members=2", "memory=512", "tls.secret=x", "replicas=5",
+        for (String wrong : List.of("members=2", "memory=512", "tls.secret=x", "replicas=17",
+                "join.certSecret=root",
                 "backup.url=bucket", "backup.url=file:///var/backups/kvd",
                 "backup.restore=--to-index 5", "backup.url=s3://b,backup.restore=5")) {
             assertNotEquals(0, Release.helm("template", "image=kvd," + wrong).exitCode(), wrong);
@@ -59,6 +58,41 @@ class ChartIT {
         assertEquals(selector,
                 release.object("PodDisruptionBudget", "kvd").map("spec.selector.matchLabels"));
         assertFalse(release.objects().toString().contains("https"));
+    }
+
+    @Test
+    void replicasAreNotAmongTheVoters() throws IOException {
+        Release release = Release.render("image=kvd,replicas=2");
+        Manifest replicas = release.object("StatefulSet", "kvd-replica");
+        var labels = replicas.map("spec.template.metadata.labels").entrySet();
+        assertFalse(labels.containsAll(
+                release.statefulSet().map("spec.selector.matchLabels").entrySet()));
+        assertTrue(labels.containsAll(
+                release.object("Service", "kvd-replica").map("spec.selector").entrySet()));
+    }
+
+    @Test
+    void keepsWhatCannotChangeInTheReleasedStatefulSet() throws IOException {
+        Manifest released = Release.render(Release.RELEASED_CHART, "image=kvd").statefulSet();
+        Manifest present = Release.render("image=kvd").statefulSet();
+        for (String part : List.of(
+                "selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates")) {
+            assertEquals(released.at("spec." + part), present.at("spec." + part));
+        }
+    }
+
+    @Test
+    void onlyAnInstallationFounds() throws IOException {
+        Release install = Release.render("image=kvd");
+        assertTrue(founds(install.hooks("pre-install")));
+        assertFalse(founds(install.hooks("post-install")));
+        assertFalse(founds(install.hooks("pre-rollback")));
+        assertFalse(founds(Release.render("image=kvd", "--is-upgrade").objects()));
+        assertFalse(founds(Release.render("image=kvd,clusterState=existing").objects()));
+    }
+
+    private static boolean founds(List<Manifest> objects) {
+        return objects.stream().anyMatch(object -> object.at("data.KVD_FOUNDERS").value() != null);
     }
 
     @Test
@@ -97,9 +131,11 @@ class ChartIT {
     }
 
     @Test
-    void aChangeOfTheClusterStateRestartsNoPod() throws IOException {
-        assertEquals(Release.render("image=kvd").statefulSet(),
-                Release.render("image=kvd,clusterState=existing").statefulSet());
+    void aChangeOfTheSizesOrTheStateRestartsNoPod() throws IOException {
+        String values = "image=kvd,backup.url=s3://b,backup.restore=--to-index 5";
+        assertEquals(Release.render(values).statefulSet().at("spec.template"),
+                Release.render(values + ",members=5,replicas=2,clusterState=existing")
+                        .statefulSet().at("spec.template"));
     }
 
     /// With `-Dkvd.chart.server=PATH`, that etcd runs in kvd's place.
@@ -113,6 +149,7 @@ class ChartIT {
                 node.replaceServer(Path.of(server));
             }
             var cluster = new ChartCluster(node, directory);
+            cluster.install("members=3");
             try (var writer = new SteadyWriter(directory.resolve("client"))) {
                 startOneByOne(cluster, writer);
                 writer.start();
@@ -123,8 +160,12 @@ class ChartIT {
                 System.out.printf("%s: longest gap %d ms; %d of %d writes acknowledged%n", server,
                         writer.longestGap(from).toMillis(), writer.acknowledged().size(),
                         writer.sent());
-                replaceWithoutData(node, cluster, directory);
-                writer.add(cluster.awaitReady(2));
+                if (server.equals("kvd")) { // etcd cannot join by itself
+                    cluster.delete("kvd-2");
+                    cluster.loseVolume(2);
+                    cluster.start(2);
+                    writer.add(cluster.awaitReady(2));
+                }
                 for (int ordinal = 0; ordinal < 3; ordinal++) {
                     Set<String> lost = new HashSet<>(writer.acknowledged());
                     lost.removeAll(writer.keys(cluster.pod(ordinal)));
@@ -138,13 +179,14 @@ class ChartIT {
     private static void startOneByOne(ChartCluster cluster, SteadyWriter writer)
             throws IOException {
         cluster.start(2);
-        cluster.await(2, "startupProbe");
-        cluster.await(2, "livenessProbe");
+        cluster.await("kvd-2", "startupProbe");
+        cluster.await("kvd-2", "livenessProbe");
         cluster.start(0);
         writer.add(cluster.awaitReady(0));
         writer.add(cluster.awaitReady(2));
         cluster.start(1);
         writer.add(cluster.awaitReady(1));
+        cluster.finish();
     }
 
     private static void restartInTurn(Node node, ChartCluster cluster, SteadyWriter writer)
@@ -156,23 +198,6 @@ class ChartIT {
             writer.add(cluster.awaitReady(ordinal));
         }
         awaitWrites(writer);
-    }
-
-    /// The steps of "Replace a member" in docs/kubernetes.md.
-    private static void replaceWithoutData(Node node, ChartCluster cluster, Path directory)
-            throws IOException {
-        cluster.upgrade("clusterState=existing");
-        node.stop(cluster.pod(2));
-        for (String step : List.of("remove kvd-2",
-                "add kvd-2 --peer-urls https://" + cluster.pod(2).host() + ":2380")) {
-            // Members refuse a change until they have been connected for five seconds.
-            Await.until("member " + step + " succeeds", () -> {
-                Outcome change = node.exec(cluster.pod(1), "kvsh member " + step);
-                return !change.output().contains("unhealthy") && !change.succeeded().isEmpty();
-            });
-        }
-        Files.move(directory.resolve("data-kvd-2"), directory.resolve("deleted"));
-        cluster.start(2);
     }
 
     private static void awaitWrites(SteadyWriter writer) throws IOException {

@@ -1,13 +1,9 @@
 package kv.integration.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Empty;
-import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -22,18 +18,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kv.api.pb.authpb.Permission;
-import kv.api.pb.authpb.UserAddOptions;
-import kv.api.pb.etcdserverpb.AuthEnableRequest;
-import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
-import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
-import kv.api.pb.etcdserverpb.AuthUserAddRequest;
-import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import kv.harness.Await;
-import kv.harness.Command;
 import kv.harness.ExternalProgram;
-import kv.harness.Rpc;
-import kv.harness.Running;
 import kv.integration.program.OwnNetwork;
 import kv.integration.program.PageCommands;
 import kv.integration.program.S3Server;
@@ -88,8 +74,8 @@ class LostDisksIT {
             try (var client = new SteadyWriter(temp.resolve("client"))) {
                 writer = client;
                 writeAndLoseDisks();
-                startAll();
-                assertEquals(Set.of(), writer.keys(cluster.pod(0)));
+                cluster.start(0);
+                cluster.pod(0).process().awaitLine("the join waits");
                 String setting = followChartPage();
                 List<ContainerSpec> restored = followBackupPage();
                 Set<String> keys = restoreWithChart(setting);
@@ -109,7 +95,8 @@ class LostDisksIT {
         for (Map.Entry<String, String> variable : s3.environment().entrySet()) {
             Files.writeString(credentials.resolve(variable.getKey()), variable.getValue());
         }
-        cluster.upgrade("backup.keySecret=key,backup.credentialsSecret=aws,backup.url=" + URL);
+        cluster.install("join.certSecret=root,backup.keySecret=key,backup.credentialsSecret=aws,"
+                + "backup.url=" + URL);
         s3.awaitBucket();
     }
 
@@ -120,12 +107,14 @@ class LostDisksIT {
         for (int ordinal : MEMBERS) {
             writer.add(cluster.awaitReady(ordinal));
         }
+        cluster.finish();
         cluster.awaitBackup();
     }
 
     private void writeAndLoseDisks() throws IOException {
         startAll();
-        enableUsers(writer.client(cluster.pod(0)));
+        node.exec(cluster.pod(0), "kvsh user add admin --no-password").succeeded();
+        ChartCluster.enableUsers(writer.client(cluster.pod(0)));
         writer.start();
         Await.until("writes are older than five seconds", () -> writer
                 .acknowledgedBefore(System.nanoTime() - PROMISED_NS).size() >= PROMISED_WRITES);
@@ -133,33 +122,8 @@ class LostDisksIT {
         cluster.killAll();
         writer.abandon();
         for (int ordinal : MEMBERS) {
-            loseVolume(ordinal);
+            cluster.loseVolume(ordinal);
         }
-    }
-
-    /// The client is the user `tls` by its certificate, and may only use the writer's keys.
-    private static void enableUsers(Rpc client) {
-        for (String name : List.of("root", "tls")) {
-            change(client, "UserAdd", AuthUserAddRequest.newBuilder().setName(name)
-                    .setOptions(UserAddOptions.newBuilder().setNoPassword(true)));
-            change(client, "RoleAdd", AuthRoleAddRequest.newBuilder().setName(name));
-            change(client, "UserGrantRole",
-                    AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
-        }
-        change(client, "RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder()
-                .setName("tls").setPerm(Permission.newBuilder()
-                        .setPermType(Permission.Type.READWRITE)
-                        .setKey(ByteString.copyFromUtf8("key/"))
-                        .setRangeEnd(ByteString.copyFromUtf8("key0"))));
-        change(client, "AuthEnable", AuthEnableRequest.newBuilder());
-    }
-
-    private static void change(Rpc client, String method, Message.Builder request) {
-        client.unary("etcdserverpb.Auth/" + method, request.build(), Empty.getDefaultInstance());
-    }
-
-    private void loseVolume(int ordinal) throws IOException {
-        Command.of("rm", "-r", directory.resolve("data-kvd-" + ordinal)).succeed();
     }
 
     /// Does what kubectl would do. The deleted volumes are kept for the other page.
@@ -170,13 +134,14 @@ class LostDisksIT {
             String list = node.run(cluster.pod(0).spec().with(Map.of("URL", URL))
                     .runningInShell(find("kubectl exec kvd-0 -- (.*)", page.take(CHART))))
                     .succeeded();
-            assertEquals(2, list.split("founded empty").length - 1, list);
+            assertEquals(1, list.split("founded empty").length - 1, list);
             page.replace(SHOWN_HISTORY, find("history (\\S+)", list))
                     .replace(SHOWN_INDEX, find("  to .* index (\\d+)", list));
-            assertEquals("kvd", find("kubectl delete statefulset (\\S+)", page.take(CHART)));
+            find("kubectl delete (statefulset,pvc) ", page.take(CHART));
             cluster.killAll();
-            for (String claim : find("kubectl delete pvc (.*)", page.take(CHART)).split(" ")) {
-                Files.move(directory.resolve(claim), directory.resolve("old-" + claim));
+            for (int ordinal : MEMBERS) {
+                Files.move(Files.createDirectories(directory.resolve("data-kvd-" + ordinal)),
+                        directory.resolve("old-data-kvd-" + ordinal));
             }
             String setting = find("--reuse-values +--set '(.*)'", page.take(CHART));
             page.requireAllRun();
@@ -225,7 +190,7 @@ class LostDisksIT {
 
     private static ContainerSpec withUsualFlags(ContainerSpec pod) {
         return pod.with(Map.of("BACKUP", URL + " --backup-key-file /etc/kvd/backup/key",
-                "FLAGS", pod.command().stream().skip(1)
+                "FLAGS", pod.command().stream().dropWhile(word -> !word.startsWith("--"))
                         .filter(flag -> !flag.startsWith("--backup-"))
                         .collect(Collectors.joining(" "))));
     }
@@ -244,12 +209,11 @@ class LostDisksIT {
         find("(nothing is restored)", cluster.start(2));
         assertEquals(keys, requireRestored(List.of(2)));
 
+        cluster.finish();
         node.kill(cluster.pod(2));
-        loseVolume(2);
-        find("(nothing is restored)", cluster.start(2));
-        Running refused = cluster.pod(2).process();
-        assertNotEquals(0, refused.awaitEnd());
-        find("(has already been bootstrapped)", refused.log());
+        cluster.loseVolume(2);
+        assertEquals("", cluster.start(2));
+        assertEquals(keys, requireRestored(List.of(2)));
         cluster.killAll();
         return keys;
     }

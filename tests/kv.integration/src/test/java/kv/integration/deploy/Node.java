@@ -59,6 +59,7 @@ final class Node implements AutoCloseable {
     private final Path root;
     private final NameServer names;
     private final List<Container> containers = new ArrayList<>();
+    private Image image = Image.BUILT;
 
     /// A container that was started.
     record Container(String host, String address, ContainerSpec spec, Running process) {
@@ -90,6 +91,11 @@ final class Node implements AutoCloseable {
         Files.copy(program, root.resolve("commands/kvd"));
     }
 
+    /// Changes the image of the containers that start from now on.
+    void useImage(Image other) {
+        image = other;
+    }
+
     /// Starts a container with a new address, which its name then has.
     Container start(String host, ContainerSpec spec) throws IOException {
         int number = containers.size() + 2;
@@ -116,8 +122,12 @@ final class Node implements AutoCloseable {
         names.remove(container.host());
     }
 
-    /// Sends SIGKILL, and removes the name.
+    /// Sends SIGKILL to all its processes, and removes the name.
     void kill(Container container) {
+        List<ProcessHandle> children = ProcessHandle.of(container.process().pid()).stream()
+                .filter(_ -> container.process().runs()).flatMap(ProcessHandle::descendants)
+                .toList();
+        children.forEach(ProcessHandle::destroyForcibly);
         container.process().kill();
         names.remove(container.host());
     }
@@ -136,7 +146,7 @@ final class Node implements AutoCloseable {
     private Command command(List<String> network, ContainerSpec spec) throws IOException {
         List<String> command = new ArrayList<>(network);
         command.addAll(List.of("unshare", "--mount", "sh", "-ec", MOUNT, "sh", root.toString(),
-                Image.BUILT.home().toString()));
+                image.home().toString()));
         Files.createDirectories(Path.of(root + spec.folder()));
         for (Map.Entry<String, Path> volume : spec.volumes().entrySet()) {
             Files.createDirectories(Path.of(root + volume.getKey()));
@@ -181,7 +191,7 @@ final class Node implements AutoCloseable {
 
     @Override
     public void close() {
-        containers.forEach(container -> container.process().kill());
+        containers.forEach(this::kill);
         names.close();
     }
 }

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kv.harness.Command;
 import kv.harness.Outcome;
@@ -17,18 +19,53 @@ import kv.harness.Outcome;
 /// The objects that helm renders from the chart, and what Kubernetes makes of them.
 record Release(List<Manifest> objects) {
 
+    static final Path CHART = ContainerSpec.JLINK.resolve("deploy/chart");
+    static final Path RELEASED_CHART =
+            ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/d9b154be");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
 
     /// @param values as for helm's `--set`
-    static Release render(String values) throws IOException {
-        return new Release(Manifest.parse(helm("template", values).succeeded()));
+    static Release render(String values, String... flags) throws IOException {
+        return render(CHART, values, flags);
+    }
+
+    static Release render(Path chart, String values, String... flags) throws IOException {
+        return new Release(Manifest.parse(
+                helm("template", chart, values).succeed(List.of(flags))));
     }
 
     static Outcome helm(String command, String values) throws IOException {
-        String chart = ContainerSpec.JLINK.resolve("deploy/chart").toString();
+        return helm(command, CHART, values).run();
+    }
+
+    private static Command helm(String command, Path chart, String values) {
         // With a configuration of the user, helm might print warnings about it.
-        return Command.of("helm").set("KUBECONFIG", "/nonexistent").run(command, chart,
+        return Command.of("helm").set("KUBECONFIG", "/nonexistent").with(command, chart,
                 command.equals("lint") ? "--strict" : "--name-template=kvd", "--set", values);
+    }
+
+    /// The hooks of an event, in the order in which helm runs them.
+    List<Manifest> hooks(String event) {
+        return objects.stream().filter(object -> object.at("metadata.annotations").value() != null
+                        && annotation(object, "hook").contains(event))
+                .sorted(Comparator.comparing(
+                        hook -> Integer.valueOf(annotation(hook, "hook-weight")))).toList();
+    }
+
+    private static String annotation(Manifest hook, String name) {
+        return hook.map("metadata.annotations").get("helm.sh/" + name);
+    }
+
+    /// The names of the pods of all StatefulSets.
+    List<String> pods() {
+        return objects.stream().filter(object -> object.text("kind").equals("StatefulSet"))
+                .flatMap(set -> IntStream.range(0, Integer.parseInt(set.text("spec.replicas")))
+                        .mapToObj(ordinal -> set.text("metadata.name") + "-" + ordinal)).toList();
+    }
+
+    /// The StatefulSet of a pod.
+    Manifest owner(String pod) {
+        return object("StatefulSet", pod.substring(0, pod.lastIndexOf('-')));
     }
 
     Manifest object(String kind, String name) {
@@ -50,7 +87,7 @@ record Release(List<Manifest> objects) {
 
     /// The name that a pod has in DNS before it is ready.
     String host(String pod) {
-        Manifest service = object("Service", statefulSet().text("spec.serviceName"));
+        Manifest service = object("Service", owner(pod).text("spec.serviceName"));
         assertEquals("None", service.text("spec.clusterIP"));
         assertEquals("true", service.text("spec.publishNotReadyAddresses"));
         return pod + "." + service.text("metadata.name") + ".default.svc.cluster.local";
@@ -58,17 +95,20 @@ record Release(List<Manifest> objects) {
 
     /// How a container of the pod with this name is started.
     ///
+    /// @param owner the pod's StatefulSet or Job
+    /// @param plan the entries of the ConfigMap that hooks write
     /// @param directory has a folder for each secret, and gets one for each claim
-    ContainerSpec spec(Manifest container, String name, Path directory) throws IOException {
-        Manifest pod = statefulSet().at("spec.template.spec");
-        Map<String, String> variables = variables(container, name, directory);
+    ContainerSpec spec(Manifest owner, Manifest container, String name, Map<String, String> plan,
+            Path directory) throws IOException {
+        Manifest pod = owner.at("spec.template.spec");
+        Map<String, String> variables = variables(container, name, plan, directory);
         ContainerSpec spec = ContainerSpec.of("kvd").with(variables).running(
                 Stream.of("command", "args").flatMap(key -> container.texts(key).stream())
                         .map(word -> expand(word, variables)).toList());
         assertEquals(spec.user(), pod.text("securityContext.runAsUser"));
         for (Manifest mount : container.list("volumeMounts")) {
             String volume = mount.text("name");
-            boolean claimed = statefulSet().list("spec.volumeClaimTemplates").stream()
+            boolean claimed = owner.list("spec.volumeClaimTemplates").stream()
                     .anyMatch(claim -> claim.text("metadata.name").equals(volume));
             spec = spec.mounting(mount.text("mountPath"), directory.resolve(claimed
                     ? volume + "-" + name
@@ -77,13 +117,15 @@ record Release(List<Manifest> objects) {
         return spec;
     }
 
-    private Map<String, String> variables(Manifest container, String pod, Path directory)
-            throws IOException {
+    private Map<String, String> variables(Manifest container, String pod, Map<String, String> plan,
+            Path directory) throws IOException {
         Map<String, String> variables = new HashMap<>();
         for (Manifest source : container.list("envFrom")) {
-            variables.putAll(source.at("secretRef").value() == null
-                    ? object("ConfigMap", source.text("configMapRef.name")).map("data")
-                    : entries(directory.resolve(source.text("secretRef.name"))));
+            variables.putAll(switch (source.at("configMapRef.name").value()) {
+                case null -> entries(directory.resolve(source.text("secretRef.name")));
+                case String name when name.equals("kvd-plan") -> plan;
+                case Object name -> object("ConfigMap", name.toString()).map("data");
+            });
         }
         for (Manifest variable : container.list("env")) {
             variables.put(variable.text("name"),
@@ -105,7 +147,7 @@ record Release(List<Manifest> objects) {
     }
 
     private static String expand(String text, Map<String, String> variables) {
-        return REFERENCE.matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(variables.get(found.group(1))));
+        return REFERENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
+                variables.getOrDefault(found.group(1), found.group())));
     }
 }
