@@ -7,7 +7,7 @@
   <parent>
     <groupId>kvd</groupId>
     <artifactId>kvd</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
