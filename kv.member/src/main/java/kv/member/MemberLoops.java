@@ -16,6 +16,7 @@ import kv.member.consensus.ConsensusState;
 import kv.member.consensus.LogTail;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.RaftView;
 import kv.member.consensus.ReadBatch;
 import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.WalLoop;
@@ -66,6 +67,8 @@ public final class MemberLoops {
     private final Peers peers;
     private final RetiredEngines retired;
     private final Outputs outputs = new Outputs();
+    /// Whether this is a replica that has not heard its leader for the longest election timeout.
+    private final BooleanSupplier cutOff;
 
     /// Callbacks that wake the threads of the loops.
     ///
@@ -121,8 +124,12 @@ public final class MemberLoops {
         PeerLinks links = world.network().links(new PeerIdentity(state.clusterId(), state.id(),
                 Version.ETCD, urls), peers);
         peers.open(links, snapshots(install, links, state));
-        outputs.timeouts = new TimeoutReason(recoveredLog.memberId(), state.cluster()::membership,
-                links, TimeUnit.MILLISECONDS.toNanos(timing.electionMs()));
+        long electionNs = TimeUnit.MILLISECONDS.toNanos(timing.electionMs());
+        outputs.timeouts = new TimeoutReason(
+                recoveredLog.memberId(), state.cluster()::membership, links, electionNs);
+        cutOff = () -> config.cluster().replica()
+                && state.cluster().membership().isLearner(state.id())
+                && world.clock().nowNs() - raft.state().contact().latest().atNs() > 2 * electionNs;
     }
 
     private static LogTail tail(MemberState state, MemberEnvironment world) {
@@ -190,6 +197,13 @@ public final class MemberLoops {
     /// The loop that runs the consensus.
     public RaftLoop raft() {
         return raft;
+    }
+
+    /// The term and the leader that clients and operators are told. A voter forgets a silent leader
+    /// when it campaigns; a replica never campaigns, so it goes by the time. Any thread.
+    public RaftView reportedView() {
+        RaftView view = raft.view();
+        return cutOff.getAsBoolean() ? new RaftView(view.term(), 0, view.role()) : view;
     }
 
     /// The loop that writes the log.

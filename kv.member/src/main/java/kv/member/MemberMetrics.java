@@ -26,7 +26,7 @@ final class MemberMetrics {
     static void bind(MetricRegistry registry, MemberState state, MemberLoops loops) {
         gauge(registry, "etcd_server_has_leader",
                 "Whether or not a leader exists. 1 is existence, 0 is not.",
-                () -> flag(loops.raft().view().hasLeader()));
+                () -> flag(loops.reportedView().hasLeader()));
         gauge(registry, "etcd_server_is_leader",
                 "Whether or not this member is a leader. 1 if is, 0 otherwise.",
                 () -> flag(loops.raft().view().leads()));

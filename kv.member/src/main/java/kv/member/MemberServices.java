@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -218,16 +217,12 @@ public final class MemberServices {
                 new Traffic(clock, world.memory().plan().threads(), slowNs), world.traces());
     }
 
-    /// A voter forgets a silent leader when it campaigns. A replica never does, so it counts the
-    /// longest election timeout itself.
     private Availability newAvailability() {
-        long electionNs = TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs());
-        boolean replica = config.cluster().replica();
-        BooleanSupplier learner = () -> state.cluster().membership().isLearner(state.id());
-        BooleanSupplier cutOff = () -> replica && learner.getAsBoolean() && world.clock().nowNs()
-                - loops.raft().state().contact().latest().atNs() > 2 * electionNs;
-        return new Availability(() -> !replica && learner.getAsBoolean(),
-                () -> loops.raft().view().hasLeader() && !cutOff.getAsBoolean(), electionNs);
+        return new Availability(
+                () -> !config.cluster().replica()
+                        && state.cluster().membership().isLearner(state.id()),
+                () -> loops.reportedView().hasLeader(),
+                TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs()));
     }
 
     private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {
@@ -329,8 +324,8 @@ public final class MemberServices {
     private MemberMaintenance maintenance(Quota quota) {
         MvccStore store = state.store();
         return new MemberMaintenance(context,
-                new StatusReport(context, loops.raft(), loops.engine(), state.alarms(),
-                        quota.quotaBytes(), room()::fault),
+                new StatusReport(context, loops.raft(), loops::reportedView, loops.engine(),
+                        state.alarms(), quota.quotaBytes(), room()::fault),
                 leadership, snapshots,
                 new StateHashes(context, loops.apply(), store, MemberMetrics.hashes(world),
                         MemberMetrics.keyHashes(world)),

@@ -241,7 +241,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public boolean hasLeader() {
-        return loops.raft().view().hasLeader();
+        return loops.reportedView().hasLeader();
     }
 
     @Override

@@ -15,10 +15,11 @@ import kv.member.service.ServiceContext;
 
 /// Creates the response to `Status`. Any thread.
 ///
+/// @param reported returns the term and the leader for the response
 /// @param quotaBytes the quota for the response
 /// @param memoryFault returns the reason if writes are refused for lack of memory
-public record StatusReport(ServiceContext context, RaftLoop raft, EngineLoop engine,
-        Alarms alarms, long quotaBytes, Supplier<Optional<String>> memoryFault)
+public record StatusReport(ServiceContext context, RaftLoop raft, Supplier<RaftView> reported,
+        EngineLoop engine, Alarms alarms, long quotaBytes, Supplier<Optional<String>> memoryFault)
         implements Supplier<StatusResponse> {
 
     /// The version reported to clients: the etcd version whose behaviour kvd implements.
@@ -26,7 +27,7 @@ public record StatusReport(ServiceContext context, RaftLoop raft, EngineLoop eng
 
     @Override
     public StatusResponse get() {
-        RaftView view = raft.view();
+        RaftView view = reported.get();
         StorageEngine.Sizes sizes = engine.sizes();
         StatusResponse.Builder answer = StatusResponse.newBuilder()
                 .setHeader(context.header())

@@ -50,9 +50,8 @@ class StatusTest {
                 new LearnerLimit(1));
         ServiceContext context = new ServiceContext(null, null, null, null, state.store()::view,
                 cluster, new Headers(1, SELF, () -> RaftView.UNKNOWN));
-        return new StatusReport(context, loops.raft(), loops.engine(), state.alarms(), 0,
-                Optional::empty)
-                .get().getIsLearner();
+        return new StatusReport(context, loops.raft(), loops::reportedView, loops.engine(),
+                state.alarms(), 0, Optional::empty).get().getIsLearner();
     }
 
     @Test
