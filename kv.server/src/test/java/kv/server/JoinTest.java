@@ -183,6 +183,9 @@ class JoinTest {
                 "Grpc-Metadata-hasleader: true").contains("no leader")) {
             LockSupport.parkNanos(PAUSE_NS);
         }
+        assertEquals(0, TestServer.sum(replica.ask("/metrics", ""), "etcd_server_has_leader"));
+        assertTrue(replica.ask("/v3/maintenance/status", "{}").contains("no leader"));
+        assertTrue(replica.ask("/health", "").contains("RAFT NO LEADER"));
         network.heal("b");
         replica.close();
 
@@ -207,7 +210,10 @@ class JoinTest {
         assertTrue(refusal("b", JOIN, "--join-user=root", file).contains("invalid user ID"));
         Files.writeString(password, "secret\n");
         assertTrue(refusal("b", JOIN, "--join-user=guest", file).contains("permission denied"));
+        assertFalse(Files.exists(intent("b")));
+        Files.writeString(intent("b"), "ADD 1 0\n");
         assertTrue(refusal("b").contains("would now found another"));
+        Files.delete(intent("b"));
         assertTrue(refusal("b", JOIN, "--force-new-cluster").contains("never founds"));
         awaitVote("b", start("b", JOIN, "--join-user=root", file));
     }

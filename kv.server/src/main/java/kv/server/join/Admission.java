@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 import kv.server.join.IntentFile.Intent;
 import kv.server.join.IntentFile.Step;
@@ -39,7 +40,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
         }
         peers.requireUsable(roster);
         replica.ifPresent(memory -> memory.check(roster.members()));
-        entry.ifPresentOrElse(lost -> remove(lost, roster), () -> add(roster));
+        entry.ifPresentOrElse(lost -> remove(lost, roster), () -> add(roster, intent));
         return Optional.empty();
     }
 
@@ -51,9 +52,15 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
                 "removed-member-id", Long.toHexString(lost.id()));
     }
 
-    private void add(Roster roster) {
+    private void add(Roster roster, Optional<Intent> earlier) {
         file.write(new Intent(Step.ADD, roster.clusterId(), 0));
-        cluster.addLearner(self.peerUrls());
+        try {
+            cluster.addLearner(self.peerUrls());
+        } catch (RefusedStart refusal) {
+            // Otherwise a learner that an operator adds next would count as this member's own.
+            earlier.ifPresentOrElse(file::write, file::delete);
+            throw refusal;
+        }
         LOG.info("the cluster has added this member as a learner");
     }
 
