@@ -33,8 +33,9 @@ import kv.transport.peer.ProbingHandler;
 /// The HTTP paths of each kind of port.
 ///
 /// @param plugins the handlers of plugins
+/// @param serves returns whether the member has passed all checks of its start, and serves clients
 record HttpPaths(ServerConfig config, PluginHandlers plugins,
-        OpenMetrics metrics, RunningMember member) {
+        OpenMetrics metrics, RunningMember member, BooleanSupplier serves) {
 
     private static final int MAX_PEER_BYTES = 512 << 20;
 
@@ -42,7 +43,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     List<HttpHandler> health() {
         return List.of(new HealthHandler(member, metrics.registry()),
                 CheckHandler.live(member, metrics.registry()),
-                CheckHandler.ready(member, config.cluster().replica(), metrics.registry()));
+                CheckHandler.ready(member, config.cluster().replica(), serves, metrics.registry()));
     }
 
     /// The paths of the peer port.
@@ -53,8 +54,9 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         String clusterId = Long.toHexString(member.clusterId());
         List<HttpHandler> handlers = new ArrayList<>(links);
         handlers.add(new ProbingHandler(InstantSource.system()));
-        handlers.add(
-                JsonDocument.version(() -> VersionText.forPeers(member, joins.getAsBoolean())));
+        // The voters would keep the limit of a replica that is then refused as too small.
+        handlers.add(JsonDocument.version(() -> VersionText.forPeers(member, joins.getAsBoolean(),
+                !config.cluster().replica() || serves.getAsBoolean())));
         handlers.add(JsonDocument.members(clusterId, () -> MembersText.of(member.members())));
         handlers.add(JsonDocument.at(RunningMember.HASHES_PATH, member::compactionHashes));
         handlers.add(JsonDocument.at(RunningMember.DIGESTS_PATH, member::digests));

@@ -95,6 +95,7 @@ final class ServerAssembler {
     private EtcdTakeover takeover;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
     private boolean converts;
+    private volatile boolean serves;
 
     /// @param assembly receives every started part; the caller must close it, even after an
     ///        exception
@@ -329,7 +330,7 @@ final class ServerAssembler {
     }
 
     private HttpPaths paths() {
-        return new HttpPaths(config, handlers, metrics, member);
+        return new HttpPaths(config, handlers, metrics, member, () -> serves);
     }
 
     void servePeers() {
@@ -391,6 +392,7 @@ final class ServerAssembler {
     /// @return the console's first address; empty if there is no console
     Optional<URI> serveClients() {
         join.checkReplica(member.memberId(), member.members());
+        serves = true; // first, so that /readyz never fails for this at the client port
         boolean apart = !http.isEmpty();
         serve(clients, config.listen().client(), protocols.stream()
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kv.api.spi.http.HttpExchange;
@@ -47,16 +48,24 @@ public final class CheckHandler implements HttpHandler {
     /// Creates the handler of `/readyz`. The check succeeds if the member can serve all requests.
     ///
     /// @param replica whether the member can do that as a learner too
-    public static CheckHandler ready(
-            RunningMember member, boolean replica, MetricRegistry metrics) {
+    /// @param serves returns whether the client port is served; a metrics port opens earlier
+    public static CheckHandler ready(RunningMember member, boolean replica, BooleanSupplier serves,
+            MetricRegistry metrics) {
         return new CheckHandler("/readyz", new TreeMap<>(Map.of(
                 "data_corruption", () -> unless(
                         member.alarms().contains("CORRUPT"), "alarm activated: CORRUPT"),
                 "serializable_read", () -> member.probe(true),
-                "linearizable_read", () -> member.probe(false),
+                "linearizable_read", () -> read(member, serves.getAsBoolean()),
                 "non_learner", () -> unless(
                         member.learner() && !replica, "not supported for learner"))),
                 metrics);
+    }
+
+    /// @param served holds for the time of the request, like the other checks. The read may wait
+    ///     for a snapshot, before which a member does not even know that it is a learner
+    private static CompletableFuture<Void> read(RunningMember member, boolean served) {
+        return member.probe(false)
+                .thenCompose(_ -> unless(!served, "not ready to serve client requests"));
     }
 
     private static CompletableFuture<Void> unless(boolean failed, String reason) {

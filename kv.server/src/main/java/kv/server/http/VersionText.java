@@ -20,15 +20,18 @@ public final class VersionText {
     /// and needs. They let kvd members recognise each other; etcd ignores them.
     ///
     /// @param joins whether the member is a learner that is going to have itself promoted
-    public static String forPeers(RunningMember member, boolean joins) {
-        Program.Room room = member.room();
-        return fields(member.reportedVersion(), member)
-                + ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
-                + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
+    /// @param limits whether the member's room is to limit the cluster
+    public static String forPeers(RunningMember member, boolean joins, boolean limits) {
+        return fields(member.reportedVersion(), member) + (limits ? room(member.room()) : "")
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
                 + (joins ? ",\"" + RemoteCluster.KVD_JOINS + "\":true" : "")
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
                 + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}";
+    }
+
+    private static String room(Program.Room room) {
+        return ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
+                + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes();
     }
 
     private static String fields(String version, RunningMember member) {

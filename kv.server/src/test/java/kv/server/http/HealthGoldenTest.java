@@ -1,6 +1,7 @@
 package kv.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -29,6 +30,7 @@ import kv.transport.netty.TcpTransport;
 import kv.transport.peer.JsonDocument;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -80,24 +82,38 @@ class HealthGoldenTest {
         boolean client = row.get("listener").equals("client");
         List<HttpHandler> handlers = client
                 ? List.of(new HealthHandler(member, none), CheckHandler.live(member, none),
-                        CheckHandler.ready(member, false, none),
+                        CheckHandler.ready(member, false, () -> true, none),
                         JsonDocument.version(() -> VersionText.of(member)))
                 : List.of(JsonDocument.version(() -> VersionText.of(member)));
+        compare(row, ask(handlers, client, row.get("method") + " " + row.get("path")));
+    }
+
+    @Test
+    void aMemberThatCanReadIsNotReadyBeforeItServesClients() throws IOException {
+        String answer = ask(List.of(CheckHandler.ready(SteadyMember.in("normal"), true,
+                () -> false, MetricRegistry.none())), false, "GET /readyz");
+
+        assertTrue(answer.startsWith("HTTP/1.1 503"), answer);
+        assertTrue(answer.contains("[-]linearizable_read failed: not ready to serve"), answer);
+    }
+
+    private static String ask(List<HttpHandler> handlers, boolean client, String line)
+            throws IOException {
+        MetricRegistry none = MetricRegistry.none();
         var config = new ListenerConfig("client", URI.create("http://127.0.0.1:0"),
                 new TcpTransport(), ConnectionLimits.standard());
         try (Listener listener = Listener.bind(config, loops, none);
                 var http = new HttpProtocol(HttpConfig.standard(
                         client ? AccessControl.open() : AccessControl.none()), handlers, none)) {
             listener.serve(List.of(http));
-            compare(row, ask(listener.url(), row));
+            return ask(listener.url(), line);
         }
     }
 
-    private static String ask(URI url, Row row) throws IOException {
+    private static String ask(URI url, String line) throws IOException {
         try (var socket = new Socket(InetAddress.getByName(url.getHost()), url.getPort())) {
             socket.setSoTimeout(10_000);
-            String request = row.get("method") + " " + row.get("path")
-                    + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+            String request = line + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

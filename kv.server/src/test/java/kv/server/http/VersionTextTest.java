@@ -11,7 +11,7 @@ class VersionTextTest {
     @Test
     void onlyPeersAreToldTheLevel() {
         SteadyMember member = SteadyMember.in("normal");
-        assertTrue(VersionText.forPeers(member, false)
+        assertTrue(VersionText.forPeers(member, false, true)
                 .endsWith("\",\"kvdLevel\":" + Program.LEVEL + "}"));
         assertFalse(VersionText.of(member).contains("kvd"));
     }
@@ -19,13 +19,15 @@ class VersionTextTest {
     @Test
     void peersAreToldOfAJoinWhileItLasts() {
         SteadyMember member = SteadyMember.in("normal");
-        assertTrue(VersionText.forPeers(member, true).contains(",\"kvdJoins\":true,"));
-        assertFalse(VersionText.forPeers(member, false).contains("kvdJoins"));
+        assertTrue(VersionText.forPeers(member, true, true).contains(",\"kvdJoins\":true,"));
+        assertFalse(VersionText.forPeers(member, false, true).contains("kvdJoins"));
     }
 
     @Test
-    void peersAreToldTheRoom() {
-        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
+    void peersAreToldTheRoomIfItIsToLimitThem() {
+        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
                 .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
+        assertFalse(VersionText.forPeers(SteadyMember.in("normal"), false, false)
+                .contains("kvdData"));
     }
 }
