@@ -78,14 +78,17 @@ await_founders() {
     done
 }
 
-# surplus NAME SIZE: of a list of members, the ids of the pods NAME-SIZE and above, the last first.
+# surplus NAME SIZE: of a list of members, the ids of the pods NAME-SIZE and above. Those that are
+# not ready come first, because the removal of another could leave no quorum.
 surplus() {
-    local id url ordinal
+    local id url ordinal down
     while IFS=, read -r id _ _ url _; do
         [[ $url =~ ://$1-([0-9]+)\.$1-peers\. ]] || continue
         ordinal=${BASH_REMATCH[1]}
-        [ "$ordinal" -lt "$2" ] || echo "$ordinal ${id// /}"
-    done | sort -rn | cut -d ' ' -f 2
+        [ "$ordinal" -ge "$2" ] || continue
+        ready "$url" && down=0 || down=1
+        echo "$down $ordinal ${id// /}"
+    done | sort -k 1,1rn -k 2,2rn | cut -d ' ' -f 3
 }
 
 # remove_surplus NAME SIZE CHECK: removes one member after the other, each after the command CHECK.

@@ -62,12 +62,23 @@ spec:
 {{- end }}
 
 {{- $restore := and (.Values.backup).restore (include "kvd.token" .) | default "" }}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- $restored := $plan.KVD_RESTORED }}
+{{- if and $running (not $plan) }}
+  {{- /* An earlier chart has installed the cluster, or the plan was deleted. */}}
+  {{- $restored =
+      ((lookup "v1" "ConfigMap" .Release.Namespace $name).data).ETCD_INITIAL_CLUSTER_TOKEN }}
+{{- end }}
 {{- $once := dict }}
 {{- if $restore }}
-  {{- if or (not $kept) (ne $restore ($plan.KVD_RESTORED | default "")) }}
-    {{- if and (ne $restore ($plan.KVD_RESTORE | default ""))
-        (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
-      {{- fail "before a restore, delete the StatefulSets and their volumes" }}
+  {{- if or (not $kept) (ne $restore ($restored | default "")) }}
+    {{- if and $running (ne $restore ($plan.KVD_RESTORE | default "")) }}
+      {{- fail (print "to keep the present data, clear backup.restore; to replace them, first"
+          " delete the StatefulSets and their volumes") }}
+    {{- else if and $running (ne (int $plan.KVD_MEMBERS) $members) }}
+      {{- /* Pods with another list of members would restore a second cluster. */}}
+      {{- fail (printf "a restore has not ended: upgrade with members=%s first"
+          $plan.KVD_MEMBERS) }}
     {{- end }}
     {{- $once = dict "KVD_RESTORE" $restore }}
   {{- end }}
@@ -90,11 +101,13 @@ metadata: {{- include "kvd.hook" (dict "root" . "name" "plan" "weight" 0
 data:
   {{- include "kvd.sizes" . | nindent 2 }}
   KVD_RESTORED: {{ quote $restore }}
+{{- if or $running (not $once.KVD_RESTORE) }}
 ---
 # Its time is less than Helm's, so that it removes nobody after Helm has given up.
 {{ include "kvd.job" (dict "root" . "name" "shrink" "events" "pre-upgrade,pre-rollback" "weight" 1
     "seconds" 240 "args" (list "shrink" $name (toString $members)
     (toString (int .Values.replicas)))) }}
+{{- end }}
 {{- if $once }}
 ---
 # Last, for tools that apply hooks like other objects.

@@ -50,15 +50,15 @@ final class ChartCluster {
     private Map<String, String> plan = Map.of();
     private String operation;
 
-    /// Creates the secrets in the folders `client`, `peer` and `root`.
+    /// Creates the secrets in the folders `client`, `peer` and `admin`.
     ChartCluster(Node node, Path directory) throws IOException {
         this.node = node;
         this.directory = directory;
         Certificate clients = createSecret("client", "DNS:kvd.default.svc," + MEMBERS);
         createSecret("peer", MEMBERS);
-        clients.issue("root.crt", "/CN=admin", "DNS:admin");
-        Command.script("mkdir root; mv client/root.crt root/tls.crt; mv client/root.key"
-                + " root/tls.key").in(directory).succeed();
+        clients.issue("admin.crt", "/CN=admin", "DNS:admin");
+        Command.script("mkdir admin; mv client/admin.crt admin/tls.crt; mv client/admin.key"
+                + " admin/tls.key").in(directory).succeed();
     }
 
     private Certificate createSecret(String name, String hosts) throws IOException {

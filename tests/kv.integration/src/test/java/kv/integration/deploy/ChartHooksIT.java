@@ -110,17 +110,28 @@ class ChartHooksIT {
 
     private void restore() throws IOException {
         String setting = "--set=backup.url=s3://b,backup.restore=--to-index 5";
-        assertTrue(helm().run("upgrade", "kvd", Release.CHART, "--reuse-values", setting)
-                .output().contains("before a restore, delete"));
+        requireRefusal(setting, "to keep the present data, clear backup.restore");
         api.kubectl().succeed("delete", "statefulset/kvd");
+        start("upgrade", "--reuse-values", setting); // no Job shrinks the cluster that is gone
+        endJob("founded", FAILED);
+        assertNotEquals(0, helm.awaitEnd());
+        assertFalse(plan("RESTORE").isEmpty());
+        requireRefusal(setting + ",members=7", "a restore has not ended");
         start("upgrade", "--reuse-values", setting);
         endJob("shrink", SUCCEEDED);
-        awaitJob("founded");
-        assertFalse(plan("RESTORE").isEmpty());
         finish("founded");
-        start("upgrade", "--reuse-values");
-        finish("shrink");
-        assertEquals("", plan("RESTORE"));
+        api.kubectl().succeed("delete", "configmap/kvd-plan"); // as with an earlier chart
+        for (int upgrade = 0; upgrade < 2; upgrade++) {
+            start("upgrade", "--reuse-values");
+            finish("shrink");
+            assertEquals("", plan("RESTORE"));
+        }
+    }
+
+    private void requireRefusal(String setting, String reason) throws IOException {
+        String output =
+                helm().run("upgrade", "kvd", Release.CHART, "--reuse-values", setting).output();
+        assertTrue(output.contains(reason), output);
     }
 
     private void upgradeTheReleasedChart() throws IOException {

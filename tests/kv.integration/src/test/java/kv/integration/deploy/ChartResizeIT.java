@@ -62,6 +62,7 @@ class ChartResizeIT {
                 step("1 replica", () -> resize("replicas=1", 5, 1));
                 requireAllWrites();
                 requireRefusedShrink();
+                requireStoppedMemberGoesFirst();
             }
         }
     }
@@ -79,7 +80,7 @@ class ChartResizeIT {
             try (var client = new SteadyWriter(directory.resolve("client"))) {
                 found(client);
                 step("the new chart", () -> {
-                    cluster.upgrade("join.certSecret=root");
+                    cluster.upgrade("join.certSecret=admin");
                     restartInTurn();
                 });
                 node.useImage(Image.BUILT);
@@ -194,5 +195,17 @@ class ChartResizeIT {
         assertNotEquals(0, hook.exitCode());
         assertTrue(hook.output().contains("is to stay and is not ready"), hook.output());
         requireMembers(5, 1);
+    }
+
+    private void requireStoppedMemberGoesFirst() throws IOException {
+        cluster.start(2);
+        cluster.awaitReady(2);
+        long stopped = ChartCluster.members(writer.client(cluster.pod(0))).stream()
+                .filter(member -> member.getName().equals("kvd-3")).findAny().orElseThrow().getID();
+        cluster.delete("kvd-3");
+        String removals = cluster.prepare("members=3").succeeded();
+        assertTrue(removals.lines().findFirst().orElseThrow().contains(Long.toHexString(stopped)),
+                removals);
+        requireMembers(3, 1);
     }
 }

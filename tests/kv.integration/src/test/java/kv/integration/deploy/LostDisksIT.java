@@ -95,7 +95,7 @@ class LostDisksIT {
         for (Map.Entry<String, String> variable : s3.environment().entrySet()) {
             Files.writeString(credentials.resolve(variable.getKey()), variable.getValue());
         }
-        cluster.install("join.certSecret=root,backup.keySecret=key,backup.credentialsSecret=aws,"
+        cluster.install("join.certSecret=admin,backup.keySecret=key,backup.credentialsSecret=aws,"
                 + "backup.url=" + URL);
         s3.awaitBucket();
     }
