@@ -74,8 +74,10 @@ class LostDisksIT {
             try (var client = new SteadyWriter(temp.resolve("client"))) {
                 writer = client;
                 writeAndLoseDisks();
-                cluster.start(0);
-                cluster.pod(0).process().awaitLine("the join waits");
+                for (int ordinal : MEMBERS) {
+                    cluster.start(ordinal);
+                    cluster.pod(ordinal).process().awaitLine("the join waits");
+                }
                 String setting = followChartPage();
                 List<ContainerSpec> restored = followBackupPage();
                 Set<String> keys = restoreWithChart(setting);
@@ -140,7 +142,7 @@ class LostDisksIT {
             find("kubectl delete (statefulset,pvc) ", page.take(CHART));
             cluster.killAll();
             for (int ordinal : MEMBERS) {
-                Files.move(Files.createDirectories(directory.resolve("data-kvd-" + ordinal)),
+                Files.move(directory.resolve("data-kvd-" + ordinal),
                         directory.resolve("old-data-kvd-" + ordinal));
             }
             String setting = find("--reuse-values +--set '(.*)'", page.take(CHART));
