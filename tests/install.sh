@@ -48,6 +48,8 @@ expect() {
 say "a fresh Debian"
 debootstrap --variant=minbase --include=adduser,systemd-sysv stable "$root" >"$work/debootstrap.log" \
     || { tail "$work/debootstrap.log"; exit 1; }
+# Debian's installer writes this file, and debootstrap does not.
+echo '127.0.0.1 localhost' >"$root/etc/hosts"
 cp "$old" "$root/root/old.deb"
 cp "$new" "$root/root/new.deb"
 tar -C "$root/opt" -xf "$packages"/kvd-*.tar.gz
