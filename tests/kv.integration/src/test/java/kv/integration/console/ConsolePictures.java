@@ -42,7 +42,8 @@ class ConsolePictures {
     void takesAllPictures() throws IOException {
         try (var cluster = Cluster.ofThree(data, "--listen-admin-urls", "http://127.0.0.1:0",
                         "--auth-token-ttl", "900", "--auto-compaction-retention", "1h",
-                        "--backup-url", data.resolve("backup").toUri()).start();
+                        "--backup-url", Files.createDirectory(data.resolve("backup")).toUri())
+                        .start();
                 var http = HttpClient.newHttpClient();
                 var _ = new Workload(http, cluster.members());
                 var browser = new Browser()) {
