@@ -30,6 +30,7 @@ class ConsolePictures {
     private static final Path ROOT = Path.of(System.getProperty("kvd.root")).normalize();
     /// The shortest time axis of the charts.
     private static final long CHARTS_MS = 300_000;
+    private static final long TWO_UPDATES_MS = 5_000;
 
     private final List<String> withPaths = new ArrayList<>();
     @TempDir
@@ -54,14 +55,17 @@ class ConsolePictures {
             takeData();
             takeOperation();
             Await.pause(Math.max(0, full - System.currentTimeMillis()));
-            take("overview", "", "#sentence", "Healthy");
+            open("");
+            Await.pause(TWO_UPDATES_MS); // a rate needs two readings
+            tab.shows("#sentence", "Healthy");
+            save("overview");
         }
         assertEquals(List.of(), withPaths, "pages that show a path of this machine");
     }
 
     /// The charts record the other members from this visit of the overview on.
     private void logIn() {
-        tab.page().setViewportSize(1024, 736);
+        tab.page().setViewportSize(1280, 800); // wide enough for the whole navigation
         open("");
         tab.fill("dialog [name=username]", "root");
         tab.enter("dialog [name=password]", Workload.PASSWORD);
