@@ -34,4 +34,24 @@
 /// only one. Such calls run on `FileThreads`. Plugins get virtual threads, because thousands of
 /// their tasks may wait for a server; for those that hang on a file, the program `kvd` has four
 /// carriers more than processors.
+///
+/// Each piece of state has one owner thread:
+///
+/// - `kvd-peer`: the peer port and all connections to other members. It is an event loop.
+/// - `kvd-raft`: the Raft core, waiting proposals and ticks. It is a loop on the thread of
+///   `kvd-peer`.
+/// - `kvd-wal`: log segments and their sync.
+/// - `kvd-apply`: all changes of keys, leases and members, and the published view.
+/// - `kvd-lease`: the remaining time of each lease, while this member leads.
+/// - `kvd-engine`: all commits, physical deletions and snapshots of the storage engine.
+/// - `kvd-rocksdb-clean`: a cleaning of blob files, while it runs.
+/// - `kvd-index`: the file of the saved index, while it is written.
+/// - Event loops: connections of clients, framing, short reads, and the watchers of their
+///   connections.
+/// - `kvd-read`: short reads that may wait for the disk.
+/// - `kvd-range`, `kvd-scan`, `kvd-watch`, `kvd-hash` and `kvd-upkeep`: ranges of thousands of
+///   keys, longer ranges, catch-ups of watchers, hashes and defragmentations. They are separate, so
+///   that long reads do not delay short ones.
+/// - `kvd-log`, `kvd-audit` and `kvd-tracing`: one output each.
+/// - `kvd-files`: the checks and reads of certificates, revocation lists and token keys.
 package kv.member;

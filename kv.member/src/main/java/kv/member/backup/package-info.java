@@ -35,5 +35,8 @@
 /// A piece takes at most 8 MiB of the heap, and one entry more. LZ4 unpacks a native library into
 /// the temporary directory; if it cannot, it compresses in Java with three times the CPU.
 ///
+/// Times are those of the leader, and do not go back within a history. A leader that begins a new
+/// history because its keys cannot read the last one warns of that.
+///
 /// Not here: the format (kv.member.backup.archive), and the targets, which are plugins.
 package kv.member.backup;

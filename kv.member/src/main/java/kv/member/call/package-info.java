@@ -25,4 +25,8 @@
 /// counted by version, and are in the histograms, the slow log and the trace. A stream gets its
 /// `TrackedCall` once the member knows its login, and that object applies the limits to its new
 /// watchers and its events. A change is recorded in the audit before its response is sent.
+///
+/// In the log of slow calls, `prefix` is `read-only range ` or `read-only txn ` for a read. The
+/// duration of a range includes the round trip for the read index, and that of a transaction does
+/// not. A key is cut after 1 KiB, and each list of a transaction after about 4 KiB.
 package kv.member.call;

@@ -12,4 +12,7 @@
 /// [System.Logger], with their fields at the end of the message.
 ///
 /// Levels: kvd's own loggers (`kv.…`) follow `--log-level`; libraries log warnings and errors only.
+///
+/// Each output has its own thread and a queue of 512 KiB. At a stop, a fatal error or a refused
+/// start, the outputs get two seconds for the rest.
 package kv.member.log;

@@ -33,5 +33,8 @@
 /// retried after a minute. Writing starts over after its pause if a compaction passes the revision
 /// of the new file, or waits for it while the data exceeds its share of the heap.
 ///
+/// A start deletes only files that kvd has written. A refused one may leave an empty `lock`, or the
+/// files of a new member.
+///
 /// Not here: how a snapshot is received (kv.member.storage.snapshot).
 package kv.member.storage;

@@ -18,6 +18,18 @@
 /// hold ([HeldHashes]), and [FileVerification] reads the member's own files. [Integrity] creates
 /// both, and reports what they have found.
 ///
+/// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a
+/// release of kvd before 0.4, or has not responded since this one started, unless it was added and
+/// has never run. A member that is down counts as what it last was. The needs of others count from
+/// the end of the log's replay. `HashKV` then responds in this way:
+///
+/// - At a revision after the compaction, or 0, it is always computed from the rows.
+/// - At the compact revision, it is the compaction's hash, and `compact_revision` is the previous
+///   one. Without that hash it is computed from the rows that are left, and `compact_revision` is
+///   this one.
+/// - At the revision of one of the ten newest compactions, it is that compaction's hash. Without
+///   it, the error is `required revision has been compacted`.
+///
 /// Not here: how a hash is computed (kv.store), and what the alarm forbids
 /// (kv.member.consensus.apply).
 package kv.member.upkeep;

@@ -8,5 +8,8 @@
 /// [Replacement] says when a member whose data is lost may remove its former entry.
 /// [ReplicaMemory] checks a replica, and [JoinReport] tells operators what a learner is doing.
 ///
+/// Before each step, the member syncs its intent, and it asks for a vote only with that record. It
+/// removes its former entry by id, and never answers as the former member.
+///
 /// Not here: the rules by which the cluster accepts a change (`kv.member.cluster`).
 package kv.server.join;

@@ -22,5 +22,11 @@
 /// - So does a program whose own certificate BoringSSL cannot verify, and one that connects to a
 ///   host name with an underscore.
 ///
+/// Signatures in a handshake are RSA, RSA-PSS or ECDSA with SHA-256 or better, or EdDSA. Without
+/// `--cipher-suites`, TLS 1.2 has Go's suites, and those with DHE or with CBC and SHA-2.
+///
+/// Repeated refusals of one address for one reason are summed in a line a minute, and so are those
+/// of a peer for its cluster, version or id. Beyond 100 such pairs, only their total is logged.
+///
 /// Not here: the flags that name the files, and how a protocol uses the name in a certificate.
 package kv.transport.tls;

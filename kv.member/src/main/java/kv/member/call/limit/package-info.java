@@ -3,4 +3,12 @@
 ///
 /// [LimitCalls] lists and changes the [Limit]s and keeps them in the [LimitFile]. [ClientLimits]
 /// applies them to calls, with an [Allowance] for each.
+///
+/// A few costly calls pass beside each limit: 10 `Alarm` calls a second, 10 logins of each user in
+/// five seconds, and as many wrong passwords for kvd's own calls. Further ones count like any call.
+/// Logins with other names, such as `oidc`, count as those of one user.
+///
+/// Connections that renew leases have another 10 logins for each user, so they get a new token
+/// during a flood of logins. A holder competes with a flood of its own user and address only if it
+/// must connect anew, or if the flood's connections renew leases too, as a proxy's do.
 package kv.member.call.limit;

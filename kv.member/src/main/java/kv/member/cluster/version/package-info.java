@@ -35,4 +35,19 @@
 /// At each start a member proposes its rules unless they are those of the cluster version, so none
 /// keeps an assumption to itself. The running members do not move their index for such a
 /// repetition.
+///
+/// A new kind of entry or rule of apply is used only when all members have responded with its
+/// level. Level 1 is an exception: it is used at once, unless a member has responded with level 0.
+/// Otherwise one member that is down would make kvd differ from etcd. Level 0 applies entries as
+/// etcd 3.7.1 does, at every cluster version, and so do later releases beside it and when they
+/// replay its log.
+///
+/// These rules may be wrong for entries from the time of etcd:
+///
+/// - At cluster version 3.4, a joining member applies them as 3.4.23. Otherwise it follows the
+///   present release of its peers, but 3.7.1 after a restart that comes before it has stored that
+///   assumption, and after any restart with the engine `heap`.
+/// - In the seconds after a change of etcd's release, a takeover, or a snapshot of an etcd leader,
+///   a member follows the last rules that it knows, or those of the cluster version. After a
+///   takeover, this includes the entries that etcd had not yet stored.
 package kv.member.cluster.version;

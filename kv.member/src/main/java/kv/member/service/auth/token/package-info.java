@@ -6,5 +6,8 @@
 /// [SigningMethod] lists the signature algorithms, which Nimbus JOSE computes, and [TokenKeys]
 /// reads the key files.
 ///
+/// A signed token names its password in the claim `kvd_login`, a digest of the hash's salt, which
+/// says nothing about the password.
+///
 /// Not here: passwords and permissions (kv.member.service.auth).
 package kv.member.service.auth.token;

@@ -35,4 +35,7 @@
 ///   runs kvd. It writes checkpoints only while that is the case, and resets them when an etcd
 ///   member joins. It also resets them when a member stops, which may come back as etcd. Snapshots
 ///   contain none.
+///
+/// A sole voter commits nothing while it applies a large change, so it answers the first renewal
+/// after a checkpoint only afterwards.
 package kv.member.service.lease.expiry;
