@@ -52,7 +52,7 @@ public final class Contest {
                     + " stay, and appear in the table and the chart.")
     private Path file;
 
-    @Option(names = "--chart", description = "Draws the ratios and their targets into an SVG file.")
+    @Option(names = "--chart", description = "Draws the main ratios into an SVG file.")
     private Path chart;
 
     private Results known;

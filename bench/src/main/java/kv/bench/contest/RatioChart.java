@@ -4,11 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Draws each ratio that has a target as a bar on a logarithmic scale, in SVG. The picture has its
+/// Draws the main ratios, those that have a target, as bars on a logarithmic scale, in SVG. The
+/// picture is for users, so it says which server is better and leaves the targets out. It has its
 /// own background, because a page may be dark while the browser is not. Used by one thread.
 final class RatioChart {
 
-    private static final int WIDTH = 900;
+    private static final int WIDTH = 780;
     private static final int TOP = 84;
     private static final int ROW = 22;
     private static final int LEFT = 350;
@@ -18,29 +19,29 @@ final class RatioChart {
     private static final String HEAD = """
             <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" \
             viewBox="0 0 %1$d %2$d" font-family="sans-serif" font-size="12" role="img">
-            <title>Ratios of kvd to etcd, and their targets</title>
+            <title>Ratios of kvd to etcd</title>
             <style>
-            svg { --page: #fff; --ink: #1f2328; --grid: #d1d9e0; --met: #4c9be8; --missed: #e8833a }
+            svg { --page: #fff; --ink: #1f2328; --grid: #d1d9e0; --kvd: #4c9be8; --etcd: #e8833a }
             @media (prefers-color-scheme: dark) {
-              svg { --page: #0d1117; --ink: #e6edf3; --grid: #3d444d; --met: #2f74c0;
-                --missed: #c2621b }
+              svg { --page: #0d1117; --ink: #e6edf3; --grid: #3d444d; --kvd: #2f74c0;
+                --etcd: #c2621b }
             }
-            text, .target { fill: var(--ink) }
+            text { fill: var(--ink) }
             line { stroke: var(--ink) }
             .page { fill: var(--page) }
             .grid { stroke: var(--grid) }
-            .met { fill: var(--met) }
-            .missed { fill: var(--missed) }
+            .kvd { fill: var(--kvd) }
+            .etcd { fill: var(--etcd) }
             </style>
             <rect class="page" width="%1$d" height="%2$d" rx="6"/>
             <text x="16" y="26" font-size="15" font-weight="bold">kvd : etcd</text>
-            <text x="16" y="46">Left is better. Rates are drawn inverted.</text>
-            <rect class="met" x="350" y="16" width="14" height="12"/><text x="370" y="26">met</text>
-            <rect class="missed" x="410" y="16" width="14" height="12"/>
-            <text x="430" y="26">missed</text>
-            <path class="target" d="M500 17l5 5l-5 5l-5 -5z"/><text x="512" y="26">target</text>
-            <line x1="570" x2="590" y1="22" y2="22"/><text x="596" y="26">lowest to highest</text>
-            <text x="756" y="70" text-anchor="end">ratio</text><text x="776" y="70">target</text>
+            <text x="16" y="46">Rates are drawn inverted.</text>
+            <rect class="kvd" x="350" y="16" width="14" height="12"/>
+            <text x="370" y="26">kvd is better</text>
+            <rect class="etcd" x="470" y="16" width="14" height="12"/>
+            <text x="490" y="26">etcd is better</text>
+            <line x1="600" x2="620" y1="22" y2="22"/><text x="626" y="26">lowest to highest</text>
+            <text x="756" y="70" text-anchor="end">ratio</text>
             """;
 
     private final StringBuilder svg = new StringBuilder();
@@ -78,19 +79,15 @@ final class RatioChart {
         double end = position(measure, ratio.value());
         add("<text x=\"16\" y=\"%d\">%s</text>", y + 4, measure.title());
         add("<rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"14\"/>",
-                ratio.verdict(), Math.min(end, position(1)), y - 7,
+                end <= position(1) ? "kvd" : "etcd", Math.min(end, position(1)), y - 7,
                 Math.max(2, Math.abs(end - position(1))));
         if (ratio.pairs().getCount() > 1) {
             add("<line x1=\"%.1f\" x2=\"%.1f\" y1=\"%d\" y2=\"%d\"/>",
                     position(measure, ratio.pairs().getMin()),
                     position(measure, ratio.pairs().getMax()), y, y);
         }
-        add("<path class=\"target\" d=\"M%.1f %dl5 5l-5 5l-5 -5z\"/>",
-                position(measure, measure.targetRatio().orElseThrow()), y - 5);
         add("<text x=\"756\" y=\"%d\" text-anchor=\"end\" font-weight=\"bold\">%s</text>",
                 y + 4, Ratio.text(ratio.value()));
-        add("<text x=\"776\" y=\"%d\">%s %s</text><text x=\"836\" y=\"%d\">%s</text>",
-                y + 4, measure.isRate() ? "≥" : "≤", measure.target(), y + 4, ratio.verdict());
     }
 
     private static double position(Measure measure, double ratio) {

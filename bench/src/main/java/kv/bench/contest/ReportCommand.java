@@ -21,7 +21,7 @@ public final class ReportCommand implements Callable<Integer> {
             description = "If several files have a row, the last one counts.")
     private List<Path> files;
 
-    @Option(names = "--chart", description = "Draws the ratios and their targets into an SVG file.")
+    @Option(names = "--chart", description = "Draws the main ratios into an SVG file.")
     private Path chart;
 
     @Spec

@@ -49,6 +49,16 @@ class ContestTest {
     }
 
     @Test
+    void theChartColorsEachBarByTheBetterServer() throws Exception {
+        run(reads(Measure.PODS_HIGHEST_RATE, 10, 20, 20, 10),
+                reads(Measure.IDLE_CPU, 10, 20, 20, 10), reads(Measure.EMPTY_RSS, 10, 5, 5, 10));
+        List<String> bars = Files.readAllLines(directory.resolve("chart.svg")).stream()
+                .filter(line -> line.endsWith("height=\"14\"/>"))
+                .map(line -> line.split("\"")[1]).toList();
+        assertEquals(List.of("kvd", "etcd", "kvd"), bars);
+    }
+
+    @Test
     void anotherFileIsNotOverwritten() throws IOException {
         Path file = Files.writeString(directory.resolve("results"), "some other text\n");
         assertThrows(IOException.class, () -> run(reads(Measure.IDLE_CPU, 1, 1, 1, 1)));
