@@ -4,7 +4,7 @@
 /// [ProductionCommand] runs groups of rows. Each group is a trial, which starts its servers through
 /// a [Site].
 ///
-/// Profiles on two cores show where kvd's time goes in the rows that etcd wins:
+/// Profiles on two cores show where kvd's time goes:
 ///
 /// - A write at a light load takes about 7 messages and 28 wake-ups, and each thread resumes after
 ///   a pause with cold caches. No Java method takes 1 %. Only delaying writes would let them share
