@@ -88,8 +88,8 @@
     -->
     <kvd.test.memory>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kvd.test.memory>
     <kvd.test.forks>1</kvd.test.forks>
-    <!-- The JUnit tag of tests that only the long build runs. -->
-    <kvd.test.excluded>long</kvd.test.excluded>
+    <!-- The JUnit tags of the tests that are left to .ci/run and .ci/long. -->
+    <kvd.test.excluded>slow,long</kvd.test.excluded>
     <!-- Further lint settings of a module, each after a comma. -->
     <kvd.lint></kvd.lint>
     <!-- The modules that others program against set it to false. -->
@@ -630,8 +630,7 @@
                 <systemPropertyVariables>
                   <kvd.seeds>1000</kvd.seeds>
                   <kvd.cluster.seeds>1000</kvd.cluster.seeds>
-                  <kvd.bugs.seeds>300</kvd.bugs.seeds>
-                  <kvd.tck.crashes>50</kvd.tck.crashes>
+                    <kvd.tck.crashes>50</kvd.tck.crashes>
                   <kvd.tck.images>30</kvd.tck.images>
                   <kvd.tck.flips>100</kvd.tck.flips>
                   <kvd.damages>1000</kvd.damages>

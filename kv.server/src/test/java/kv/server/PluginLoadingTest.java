@@ -97,7 +97,7 @@ class PluginLoadingTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void theRuleIsTheSameIfKvdIsOnTheClassPath() throws Exception {
         libraries("mine");
         PluginJars.modular(plugins.resolve("mine/mine.jar"), ENGINE, TestEngines.Heap.class,

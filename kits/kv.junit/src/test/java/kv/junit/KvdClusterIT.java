@@ -47,7 +47,7 @@ class KvdClusterIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void keepsItsDataWhileAllMembersAreStopped() {
         try (KvdCluster cluster = KvdCluster.builder().members(3).rootPassword("x").rocksDb()
                 .build().start()) {

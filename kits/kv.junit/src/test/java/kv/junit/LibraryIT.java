@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs [Application] in a JVM of its own, with the jars that `kvd-embedded` brings, and prints the
 /// times of its starts.
-@Tag("long")
+@Tag("slow")
 class LibraryIT {
 
     private static final String PROGRAM =

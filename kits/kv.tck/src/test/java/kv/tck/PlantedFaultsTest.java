@@ -69,14 +69,14 @@ class PlantedFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void findsABlockingDefragmentation() throws IOException {
         assertFinds(Fault.BLOCKS_WHILE_IT_DEFRAGMENTS,
                 kit::servesDuringADefragmentationIfItSaysSo, "ONLINE_DEFRAGMENT");
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void findsUndeclaredNativeCode() throws IOException {
         assertFinds(Fault.HIDES_NATIVE_CODE, kit::holdsACommittedPrefixAfterAKill,
                 "NATIVE_ACCESS");
@@ -86,7 +86,7 @@ class PlantedFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void findsCommitsThatACrashLoses() throws IOException {
         kit.provider().capabilities().add(Capability.SURVIVES_PROCESS_CRASH);
         assertFinds(Fault.NONE, kit::holdsACommittedPrefixAfterAHaltInsideACommit,
@@ -94,21 +94,21 @@ class PlantedFaultsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void findsAFileThatIsNotSynced() throws IOException {
         assertFinds(Fault.SYNCS_NO_FILE, kit::holdsACommittedPrefixAfterALossOfPower,
                 "-Dkvd.seed=7; power failure 0: cannot read");
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void findsAFolderThatIsNotSynced() throws IOException {
         assertFinds(Fault.SYNCS_THE_WRONG_FOLDER, kit::holdsACommittedPrefixAfterALossOfPower,
                 "power failure 0: a synced commit is lost");
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void findsAWriteThatAPowerFailureTears() throws IOException {
         assertFinds(Fault.WRITES_IN_PLACE, kit::holdsACommittedPrefixAfterALossOfPower,
                 "power failure 1: cannot read");

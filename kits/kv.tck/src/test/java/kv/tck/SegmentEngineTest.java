@@ -5,7 +5,7 @@ import kv.api.spi.storage.StorageProvider;
 import org.junit.jupiter.api.Tag;
 
 /// An engine passes that needs a setting, has small files in a folder, and gathers its writes.
-@Tag("long")
+@Tag("slow")
 class SegmentEngineTest extends StorageEngineContract {
 
     private final StorageProvider provider = new SegmentProvider();

@@ -80,7 +80,7 @@ class MemberCallsTest implements ClientSession {
     }
 
     @Test
-    @Tag("long")
+    @Tag("slow")
     void doesNotWaitForAHungMember() {
         var hung = new CompletableFuture<String>();
         responses.putAll(Map.of("a a", hung, "b b", clients(1, 1, 1), "c c", clients(1, 1, 1)));

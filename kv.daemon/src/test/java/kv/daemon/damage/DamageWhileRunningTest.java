@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A table file gets damaged under a running member. Whoever meets the damage stops the member,
 /// which tells why.
-@Tag("long")
+@Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DamageWhileRunningTest {
 

@@ -67,7 +67,7 @@ class DamagedFilesTest {
         return tests(SAMPLE);
     }
 
-    @Tag("long")
+    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> eachFile() throws IOException {
         return tests(Integer.getInteger("kvd.damages", LONG_SAMPLE));

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import kv.raft.simulation.RandomCluster.Faults;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Many short random runs. A failure names its seed. `-Dkvd.seed=N` repeats one seed,
 /// `-Dkvd.seeds=N` sets the number of runs.
+@Tag("seeds")
 class RandomRunTest {
 
     private static final int SEEDS = Integer.getInteger("kvd.seeds", 100);

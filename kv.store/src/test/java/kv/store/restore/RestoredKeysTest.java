@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Restores so many rows that several threads read them.
-@Tag("long")
+@Tag("slow")
 class RestoredKeysTest {
 
     private static final int ROWS = 150_000;

@@ -1,7 +1,10 @@
 package kv.harness;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
 
 /// A linked image of kvd.
 ///
@@ -10,6 +13,20 @@ public record Image(Path home) {
 
     /// The image of this build.
     public static final Image BUILT = new Image(Path.of(System.getProperty("kvd.image")));
+
+    private static final String MODULES = "lib/modules";
+
+    /// The image of an earlier release, from `-Dkvd.released=PATH`. Without that property the
+    /// calling test is skipped, and with a copy of this build it fails.
+    public static Image released() throws IOException {
+        String home = System.getProperty("kvd.released", "");
+        Assumptions.assumeFalse(home.isEmpty(), "needs -Dkvd.released=PATH");
+        Image released = new Image(Path.of(home));
+        Assertions.assertNotEquals(-1,
+                Files.mismatch(released.resolve(MODULES), BUILT.resolve(MODULES)),
+                "kvd.released names the image under test, and not an earlier release");
+        return released;
+    }
 
     /// A file of the image, such as `bin/kvsh`.
     public Path resolve(String file) {

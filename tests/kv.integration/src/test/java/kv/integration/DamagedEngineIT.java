@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A bit flips in an engine file while the server is down. The server must not serve the data, and
 /// must name the file.
-@Tag("long")
+@Tag("slow")
 class DamagedEngineIT {
 
     private static final int VALUE_BYTES = 100_000;

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dkvd.episodes=40` selects the long run with 20,000 requests, `-Dkvd.seed=N` repeats a run, and
 /// `-Dkvd.etcd=PATH` uses another etcd than Debian's.
-@Tag("long")
+@Tag("slow")
+@Tag("newer-etcd")
 class DifferentialIT {
 
     private static final int EPISODES = Integer.getInteger("kvd.episodes", 2);

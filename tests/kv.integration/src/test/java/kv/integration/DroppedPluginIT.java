@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Installs a third-party plugin into a copy of the image. This also tests that an image works at
 /// another path.
 @Timeout(180)
-@Tag("long")
+@Tag("slow")
 class DroppedPluginIT {
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Fills the file system of a server. After the server has exited, the file system is enlarged and
 /// the same server starts again on it.
-@Tag("long")
+@Tag("slow")
 class FullDiskIT {
 
     private static final String VALUE = "v".repeat(1_000_000);

@@ -62,7 +62,7 @@ class GoldenReplayIT {
                         ? Stream.of("random-1", "random-2", "random-3") : Stream.empty());
     }
 
-    @Tag("long")
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("longScenarios")
     void respondsLikeTheRecordedEtcdInLongScenarios(String scenario)

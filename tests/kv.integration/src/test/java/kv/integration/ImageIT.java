@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the contents of the image, and how its launchers handle options.
-@Tag("long")
+@Tag("slow")
 class ImageIT {
 
     private static final Map<String, List<String>> VERSIONS = new HashMap<>();

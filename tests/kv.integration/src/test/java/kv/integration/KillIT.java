@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills the server at random moments. Runs once with each durable engine. Each write has a unique
 /// key, so the store sorted by revision is the complete history. It must contain every acknowledged
 /// write at its revision, nothing that was not sent, nothing twice, and all revisions.
+@Tag("faults")
 class KillIT {
 
     private static final int CLIENTS = 16;

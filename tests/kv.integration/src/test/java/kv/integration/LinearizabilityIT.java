@@ -27,8 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// it. So must the events of another watcher, which continued after each kill and must have
 /// received every event once and in order. `-Dkvd.lives=N` sets the number of server starts,
 /// `-Dkvd.seed=N` repeats the random choices.
-@Tag("long")
+@Tag("slow")
 @Timeout(600)
+@Tag("faults")
 class LinearizabilityIT {
 
     private static final int LIVES = Integer.getInteger("kvd.lives", 2);

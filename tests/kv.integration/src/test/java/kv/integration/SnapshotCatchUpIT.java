@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests two members that need log entries which the leader no longer has, while clients write: one
 /// that was down and one that is new. Both must catch up from a snapshot.
-@Tag("long")
+@Tag("slow")
 @Timeout(180)
 class SnapshotCatchUpIT {
 

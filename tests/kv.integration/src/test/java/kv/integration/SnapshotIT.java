@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Moves data in snapshots from kvd to etcd and back. `-Dkvd.etcd=PATH` selects another etcd than
 /// Debian's.
-@Tag("long")
+@Tag("slow")
+@Tag("any-etcd")
 class SnapshotIT {
 
     private static final int KEYS = 100;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Makes real handshakes with each generated chain, and compares the outcome with that of etcd
 /// 3.7.1 in `tests/golden/tls`: first with Java's TLS alone, then between members with BoringSSL.
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 class RecordedChainsTest {
 

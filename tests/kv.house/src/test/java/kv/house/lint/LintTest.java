@@ -21,7 +21,7 @@ class LintTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
+    @Tag("slow")
     @Test
     void newJavaFilesPassCheckstyle() throws CheckstyleException {
         Findings findings = new Findings("a Java file must follow the rules of checkstyle.xml");

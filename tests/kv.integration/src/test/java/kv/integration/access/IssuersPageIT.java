@@ -66,7 +66,6 @@ class IssuersPageIT {
 
     @Test
     @Tag("kubernetes")
-    @Tag("not-in-ci")
     void discoveryFindsTheKeysIfTheApiServerIsTheIssuer() throws IOException {
         URI api = https();
         page.replace(KEYS_URL, "");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// One of three members has a different value for one key. It must refuse to start if it is
 /// configured to check for corruption; otherwise the leader must detect the difference. After its
 /// removal from the cluster, it must exit.
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 class CorruptionIT {
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import kv.harness.Await;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// and in order. `-Dkvd.rounds=N` sets the number of faults, `-Dkvd.seed=N` repeats the random
 /// choices, and `-Dkvd.faults=KILL,…` selects the kinds.
 @Timeout(1_800)
+@Tag("faults")
 class FaultsIT {
 
     private static final int ROUNDS = Integer.getInteger("kvd.rounds", 2);

@@ -41,8 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// It joins as a learner through a snapshot, is promoted, becomes leader, sends a snapshot to a
 /// third etcd member and transfers leadership back. All members must have the same data after each
 /// stage.
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
+@Tag("any-etcd")
 class MixedClusterIT {
 
     private static final int PUTS = 100;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Sends invalid input to the peer ports of three members under load. The members must reject and
 /// count it, without failing or accumulating memory, and must have the same data afterwards.
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 class PeerPortIT {
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// versions cannot join a cluster that kvd has created.
 @Tag("long")
 @Timeout(300)
+@Tag("newer-etcd")
 class RestoredClusterIT {
 
     private static final Path SNAPSHOT = Path.of(System.getProperty("kvd.root"),

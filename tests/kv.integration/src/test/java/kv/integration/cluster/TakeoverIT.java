@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// members have the same data after each step.
 @Tag("long")
 @Timeout(1200)
+@Tag("any-etcd")
 class TakeoverIT {
 
     /// Number of times that the whole cluster moves to kvd and back. With 0, one member moves once.

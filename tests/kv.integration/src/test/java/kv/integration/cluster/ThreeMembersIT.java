@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Suspends and kills the leader of three members from the image under load. All responses must be
 /// linearizable, and the members must have the same data at the end.
-@Tag("long")
+@Tag("slow")
 @Timeout(300)
 class ThreeMembersIT {
 

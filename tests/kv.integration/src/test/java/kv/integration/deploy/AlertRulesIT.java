@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the alert rules for Prometheus.
-@Tag("long")
+@Tag("slow")
 class AlertRulesIT {
 
     private static final Path RULES = ContainerSpec.JLINK.resolve("deploy/alerts.yaml");

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs helm against a kube-apiserver, for the order of the hooks and for what the templates look
 /// up. No pod runs there, so the test ends the Jobs and creates the claims.
 @Tag("long")
-@Tag("not-in-ci")
 @Tag("helm")
 @Tag("kubernetes")
 class ChartHooksIT {

@@ -10,14 +10,18 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import kv.harness.Await;
 import kv.harness.ExternalProgram;
+import kv.harness.Outcome;
 import kv.integration.program.OwnNetwork;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the Helm chart, and runs the commands that it renders.
 @Tag("helm")
@@ -36,15 +40,24 @@ class ChartIT {
         Release.helm("lint", ChartCluster.VALUES).succeeded();
     }
 
-    @Test
-    void refusesWrongValues() throws IOException {
-        assertTrue(Release.helm("template", "members=3").output().contains("set image"));
-        for (String wrong : List.of("members=2", "memory=512", "tls.secret=x", "replicas=17",
-                "join.certSecret=root",
-                "backup.url=bucket", "backup.url=file:///var/backups/kvd",
-                "backup.restore=--to-index 5", "backup.url=s3://b,backup.restore=5")) {
-            assertNotEquals(0, Release.helm("template", "image=kvd," + wrong).exitCode(), wrong);
-        }
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image=                               | set image
+            members=2                            | members.*must be one of
+            memory=512k                          | memory.*not match pattern
+            tls.secret=x                         | tls.*secret.*not allowed
+            replicas=17                          | replicas.*16
+            join.certSecret=root                 | join.certSecret needs tls.clientSecret
+            backup.url=bucket                    | backup.url.*not match pattern
+            backup.url=file:///var/backups/kvd   | set backup.claimName
+            backup.restore=--to-index 5          | a restore needs backup.url
+            backup.url=s3://b,backup.restore=now | backup.restore.*not match pattern
+            """)
+    void refusesWrongValues(String wrong, String reason) throws IOException {
+        Outcome refusal = Release.helm("template", "image=kvd," + wrong);
+
+        assertNotEquals(0, refusal.exitCode());
+        assertTrue(Pattern.compile(reason).matcher(refusal.output()).find(), refusal.output());
     }
 
     @Test

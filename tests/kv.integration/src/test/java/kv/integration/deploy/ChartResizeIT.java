@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Changes the chart's cluster under writes, with TLS and users, by the commands of its pods and
 /// hooks. It prints how long each step takes, and its longest time without an acknowledged write.
 @Tag("long")
-@Tag("not-in-ci")
 @Tag("helm")
 class ChartResizeIT {
 
@@ -67,14 +66,14 @@ class ChartResizeIT {
         }
     }
 
-    /// With `-Dkvd.released=PATH`, the members first run that image, also with the new chart.
+    /// The members first run the image in `-Dkvd.released=PATH`, also with the new chart.
     @Test
+    @Tag("released")
     @ExtendWith(OwnNetwork.class)
     void upgradesTheReleasedChart(@TempDir Path directory) throws Throwable {
         try (var machine = new Node(directory)) {
             node = machine;
-            node.useImage(new Image(Path.of(
-                    System.getProperty("kvd.released", Image.BUILT.home().toString()))));
+            node.useImage(Image.released());
             cluster = new ChartCluster(node, directory);
             cluster.installReleased();
             try (var client = new SteadyWriter(directory.resolve("client"))) {

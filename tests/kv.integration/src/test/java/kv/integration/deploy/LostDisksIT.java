@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// docs/recovery.md, and with those of docs/kubernetes.md.
 @Tag("long")
 @Tag("alone")
-@Tag("not-in-ci")
 @Tag("helm")
 @Tag("s3")
 class LostDisksIT {

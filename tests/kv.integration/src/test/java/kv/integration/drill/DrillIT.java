@@ -53,6 +53,7 @@ class DrillIT {
 
     @TestFactory
     @Tag("long")
+    @Tag("any-etcd")
     List<DynamicTest> membersAgreeAfterEachStep() throws IOException {
         List<Program> given = new ArrayList<>();
         for (String path : split(PATHS)) {

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The [Drill] with members that join and replace themselves, and with replicas: all [Joins], in
 /// an order that the seed selects. `kvd.drill.seeds` and `kvd.seed` work as in [DrillIT].
 @Tag("long")
-@Tag("not-in-ci")
 @Timeout(1_800)
 class JoinDrillIT {
 

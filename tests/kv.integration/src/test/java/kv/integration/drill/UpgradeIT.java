@@ -1,7 +1,6 @@
 package kv.integration.drill;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import kv.harness.Image;
 import kv.harness.Program;
@@ -11,21 +10,21 @@ import org.junit.jupiter.api.Timeout;
 
 /// Upgrades three members of a released kvd, whose image is in `-Dkvd.released=PATH`, one after the
 /// other under load, with users and leases. While the cluster is mixed, both releases lead in
-/// turn. Without the property, the members are restarted with the image under test.
+/// turn.
 @Tag("long")
 @Timeout(900)
+@Tag("released")
 class UpgradeIT {
 
-    private static final String RELEASED = System.getProperty("kvd.released", "");
     private static final long SEED = Long.getLong("kvd.upgrade.seed", 1);
 
     @Test
     void membersAreUpgradedOneByOne() throws IOException {
-        Program next = Program.KVD;
-        Program released = RELEASED.isEmpty() ? next : Program.kvd(new Image(Path.of(RELEASED)));
-        String repeat = DrillIT.COMMAND + "UpgradeIT -Dkvd.released=" + RELEASED
+        Image image = Image.released();
+        Program released = Program.kvd(image);
+        String repeat = DrillIT.COMMAND + "UpgradeIT -Dkvd.released=" + image.home()
                 + " -Dkvd.upgrade.seed=" + SEED;
-        Drill.run(new Drill.Programs(released, released, next), SEED, repeat, drill -> {
+        Drill.run(new Drill.Programs(released, released, Program.KVD), SEED, repeat, drill -> {
             drill.found(3);
             drill.take(List.of(Step.SWITCH_USERS));
             drill.beginMove();

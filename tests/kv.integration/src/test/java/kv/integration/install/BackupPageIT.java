@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs all commands of docs/backup.md, and the restores from a backup in docs/recovery.md: a
 /// prefix is deleted and compacted away, and comes back. Then the whole member is restored.
-@Tag("long")
+@Tag("slow")
 class BackupPageIT {
 
     private static final String KEYS = "After a compaction";

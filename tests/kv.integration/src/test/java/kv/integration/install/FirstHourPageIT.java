@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs all commands of docs/first-hour.md, on free ports. A named pipe stands for the keyboard of
 /// the first terminal.
-@Tag("long")
+@Tag("slow")
 class FirstHourPageIT {
 
     private static final String START = "Start three members";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the commands of docs/recovery.md on one member, to which one mishap after the other
 /// happens, and then changes its engine. [BackupPageIT] runs those that need a continuous backup,
 /// and `IncidentsIT` has the incidents of a running cluster.
-@Tag("long")
+@Tag("slow")
 class RecoveryPageIT {
 
     private static final String LOG = "Damaged log";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the set-up with TLS and users of docs/security.md.
-@Tag("long")
+@Tag("slow")
 class SecurityPageIT {
 
     private static final String SET_UP = "A member with TLS and users";

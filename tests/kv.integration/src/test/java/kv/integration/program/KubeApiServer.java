@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import kv.harness.Certificate;
 import kv.harness.Command;
 import kv.harness.ExternalProgram;
@@ -32,7 +33,9 @@ public final class KubeApiServer implements AutoCloseable {
     /// @param url on which it listens
     /// @param issuer the claim `iss` of its tokens; its discovery document has the keys below it
     /// @param store the client URL of a kvd or etcd
-    public KubeApiServer(Path directory, URI url, String issuer, URI store) throws IOException {
+    /// @param flags further flags; `--etcd-servers` adds to the store
+    public KubeApiServer(Path directory, URI url, String issuer, URI store, String... flags)
+            throws IOException {
         this.directory = directory;
         Path program = ExternalProgram.require(
                 "kube-apiserver", "kubernetes-server, which Debian lacks: conda-forge");
@@ -47,10 +50,10 @@ public final class KubeApiServer implements AutoCloseable {
                         "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.0.0.0/24",
                         "--tls-cert-file=" + own.file(), "--tls-private-key-file=" + own.key(),
                         "--token-auth-file=users.csv", "--authorization-mode=RBAC",
-                        "--watch-cache=false", "--service-account-issuer=" + issuer,
+                        "--service-account-issuer=" + issuer,
                         "--service-account-jwks-uri=" + issuer + "/openid/v1/jwks",
                         "--service-account-key-file=" + own.key(),
-                        "--service-account-signing-key-file=" + own.key())
+                        "--service-account-signing-key-file=" + own.key(), List.of(flags))
                 .in(directory).unset(".*").start();
     }
 

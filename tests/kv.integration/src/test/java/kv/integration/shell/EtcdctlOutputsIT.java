@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares outputs, errors and exit codes of kvsh with those that etcdctl 3.7.1 had with etcd
 /// 3.7.1. `differences.tsv` lists the commands that differ on purpose.
-@Tag("long")
+@Tag("slow")
 class EtcdctlOutputsIT {
 
     private static final Path RECORDED =

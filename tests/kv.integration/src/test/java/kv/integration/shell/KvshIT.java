@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `bin/kvsh` of the image with `bin/kvd`.
-@Tag("long")
+@Tag("slow")
 class KvshIT {
 
     @TempDir

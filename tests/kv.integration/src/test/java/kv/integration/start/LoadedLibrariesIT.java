@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A member uses the libraries for security and DNS only if it needs them. The AOT cache is off,
 /// because it loads all its classes.
-@Tag("long")
+@Tag("slow")
 class LoadedLibrariesIT {
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the quota is reached, writes are rejected. The documented steps (delete, compact,
 /// defragment, disarm the alarm) must free the space at once.
-@Tag("long")
+@Tag("slow")
 class QuotaIT {
 
     private static final int QUOTA_BYTES = 12 * 1024 * 1024;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Simulated clusters with faults write a backup to a failing target. Restores to random revisions
 /// must equal the model, and so must what a leader reports as healthy amid damage and disasters.
 /// `-Dkvd.seed=N` runs only one seed, `-Dkvd.backup.seeds=N` the seeds 1 to N.
+@Tag("seeds")
 class BackupSimulationTest {
 
     static LongStream seeds() {

@@ -9,13 +9,18 @@ import java.util.List;
 import java.util.stream.LongStream;
 import kv.simulation.checker.Report;
 import kv.simulation.checker.Rights;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulated clusters of three, five and seven members with injected faults. `-Dkvd.seed=N` runs
 /// only one seed, `-Dkvd.cluster.seeds=N` the seeds 1 to N.
+@Tag("seeds")
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterSimulationTest {
 
     static LongStream seeds() {

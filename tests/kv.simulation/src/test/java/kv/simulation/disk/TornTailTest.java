@@ -142,7 +142,7 @@ class TornTailTest {
     }
 
     /// Flipped bits must be detected, except those in padding, which is never read.
-    @Tag("long")
+    @Tag("slow")
     @Test
     void rejectsFlippedBits() {
         int harmless = 0;

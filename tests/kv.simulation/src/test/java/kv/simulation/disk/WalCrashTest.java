@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the log on a disk that loses power at any change, becomes full or fails to sync, as the
 /// seed decides. Synced records must always remain; of the others, a prefix may remain.
-@Tag("long")
+@Tag("slow")
 class WalCrashTest {
 
     private static final int SEEDS_PER_TEST = 250;

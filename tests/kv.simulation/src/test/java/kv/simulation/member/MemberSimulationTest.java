@@ -9,11 +9,13 @@ import java.util.stream.LongStream;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
 import kv.simulation.disk.PowerLoss;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Crashes one member repeatedly at random disk writes. `-Dkvd.seed=N` runs only one seed,
 /// `-Dkvd.seeds=N` that number of seeds.
+@Tag("seeds")
 class MemberSimulationTest {
 
     private static final int LIVES = 6;

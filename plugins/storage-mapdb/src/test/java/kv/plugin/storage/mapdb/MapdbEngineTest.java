@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("slow")
 class MapdbEngineTest extends StorageEngineContract {
 
     private static final long BUFFER_BYTES = 1 << 20;

@@ -1,0 +1,137 @@
+# shellcheck shell=bash
+# What .ci/run and .ci/long share: timed steps, the installation of programs, Maven, and the summary.
+# It is sourced in the root of the repository.
+work=$(mktemp -d) || exit 1
+# An installation that is cut off would leave the machine's packages broken.
+trap 'wait; rm -rf "$work"' EXIT
+mkdir "$work/bin"
+PATH=$work/bin:$PATH
+: >"$work/classes"
+: >"$work/problems"
+total=0 failed=0 skipped=0
+
+say() { printf '\n== %s\n' "$*"; }
+die() { printf 'ci: %s\n' "$*" >&2; exit 1; }
+
+# problem TEXT: notes why the run fails, for the summary.
+problem() {
+    echo "$*" | tee -a "$work/problems" >&2
+    return 1
+}
+
+# step TITLE COMMAND...: runs a command, and notes its time.
+step() {
+    local title=$1 start=$SECONDS status
+    shift
+    say "$title"
+    "$@"
+    status=$?
+    printf '%6d s  %s\n' $(( SECONDS - start )) "$title" >>"$work/times"
+    return "$status"
+}
+
+# package:program; the package is installed if the program is missing
+debian_programs='maven:mvn etcd-server:etcd etcd-client:etcdctl chromium:chromium tmux:tmux curl:curl
+    python3:python3 strace:strace util-linux:prlimit nodejs:node npm:npm shellcheck:shellcheck
+    iproute2:ip openssl:openssl prometheus:promtool'
+
+install_debian_packages() {
+    local missing=() pair policy=/usr/sbin/policy-rc.d made=
+    for pair in $debian_programs; do
+        command -v "${pair#*:}" >/dev/null || missing+=("${pair%%:*}")
+    done
+    [ "${#missing[@]}" -gt 0 ] || return 0
+    echo "installing: ${missing[*]}"
+    # Prevents the packages from starting their services.
+    if [ ! -e "$policy" ]; then
+        printf '#!/bin/sh\nexit 101\n' >"$policy" && chmod +x "$policy" && made=yes
+    fi
+    apt-get -q update >/dev/null 2>&1
+    DEBIAN_FRONTEND=noninteractive apt-get -q -y install --no-install-recommends "${missing[@]}" \
+        >"$work/apt.log" 2>&1 || tail -n 20 "$work/apt.log" >&2
+    [ -z "$made" ] || rm -f "$policy"
+    for pair in $debian_programs; do
+        command -v "${pair#*:}" >/dev/null \
+            || problem "${pair#*:} is missing: install the Debian package ${pair%%:*}" || return
+    done
+}
+
+# provide PROGRAM VARIABLE PACKAGE: puts a program that Debian lacks on the PATH. It is the one in
+# the variable, or else the one on the PATH, or else that of conda-forge's package.
+provide() {
+    local program=$1 variable=$2 package=$3 path
+    path=${!variable:-$(command -v "$program")}
+    if [ -z "$path" ] && command -v micromamba >/dev/null; then
+        path=$work/$package/bin/$program
+        micromamba create -q -y -p "$work/$package" -c conda-forge "$package" \
+            >"$work/conda.log" 2>&1 || tail -n 20 "$work/conda.log" >&2
+    fi
+    [ -x "$path" ] || problem "$program is missing: set $variable to its path, or install" \
+        "micromamba, which takes it from conda-forge's $package" || return
+    [ "$path" = "$work/bin/$program" ] || ln -sf "$(realpath -s "$path")" "$work/bin/$program"
+}
+
+find_jdk25() {
+    local home
+    for home in "${JAVA_HOME_25_X64:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* /opt/java/* /opt/jdk*; do
+        if [ -x "$home/bin/javac" ] && grep -q '^JAVA_VERSION="25' "$home/release" 2>/dev/null; then
+            echo "$home"
+            return
+        fi
+    done
+    die "there is no JDK 25: set JAVA_HOME to one"
+}
+
+jdk=$(find_jdk25) || exit 1
+
+# The compiler keeps the classes of an earlier step; by default it would take each new jar for a
+# changed dependency.
+mvnw() { JAVA_HOME=$jdk ./mvnw -B -ntp -Dmaven.compiler.useIncrementalCompilation=false "$@"; }
+
+# run_tests TAGS ARGUMENT...: runs Maven with the tests that match an expression of JUnit tags, and
+# counts them. A test whose program is missing fails.
+run_tests() {
+    local tags=$1 before=$total status
+    shift
+    find . -type d -name '*-reports' -path '*/target/*' -prune -exec rm -rf {} +
+    mvnw -fae -Dkvd.ci=true -Dkvd.test.excluded="!($tags)" "$@"
+    status=$?
+    count_reports
+    [ "$status" -eq 0 ] || problem "Maven has failed with the tags $tags" || return
+    [ "$total" -gt "$before" ] || problem "no test has the tags $tags"
+}
+
+attribute() { [[ $1 =~ \ $2=\"([^\"]*) ]] && echo "${BASH_REMATCH[1]}"; }
+
+# Adds to $total, $failed and $skipped, and notes the time of each class.
+count_reports() {
+    local report suite name broken left_out
+    while IFS= read -r report; do
+        suite=$(grep -m1 -o '<testsuite [^>]*' "$report") || continue
+        name=$(attribute "$suite" name)
+        broken=$(( $(attribute "$suite" failures) + $(attribute "$suite" errors) ))
+        left_out=$(attribute "$suite" skipped)
+        total=$(( total + $(attribute "$suite" tests) ))
+        failed=$(( failed + broken ))
+        skipped=$(( skipped + left_out ))
+        echo "$(attribute "$suite" time) $name" >>"$work/classes"
+        [ "$broken" -eq 0 ] || problem "failed: $name"
+        [ "$left_out" -eq 0 ] || problem "skipped, although its programs are installed: $name"
+    done < <(find . -path '*/target/*-reports/TEST-*.xml' | sort)
+}
+
+summarize_times() {
+    say "the 20 slowest test classes"
+    LC_ALL=C sort -rn "$work/classes" | awk 'NR <= 20 { printf "%6d s  %s\n", $1, $2 }'
+    say "steps"
+    cat "$work/times"
+    printf '%6d s  in all\n' "$SECONDS"
+}
+
+# Prints the problems and the numbers of tests, and fails if there was a problem.
+summarize_result() {
+    say "result"
+    cat "$work/problems"
+    echo "$(( total - failed - skipped )) passed, $failed failed, $skipped skipped"
+    [ ! -s "$work/problems" ]
+}
