@@ -47,9 +47,9 @@ import kv.member.cluster.reconfiguration.Reconfiguration;
 import kv.member.cluster.reconfiguration.ReconfigurationRules;
 import kv.member.cluster.reconfiguration.SchemeRule;
 import kv.member.cluster.version.Deviation;
+import kv.member.cluster.version.EtcdVersions;
 import kv.member.config.LimitConfig;
 import kv.member.config.ServerConfig;
-import kv.member.config.Version;
 import kv.member.consensus.apply.OldestMemberCheck;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.Proposer;
@@ -93,13 +93,9 @@ import kv.store.auth.AuthState;
 import kv.store.file.DataDirectory;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerLinks;
-import kv.transport.peer.PeerVersion;
 
 /// Creates the services of a member and connects them to its loops.
 public final class MemberServices {
-
-    private static final PeerVersion OWN_VERSION =
-            PeerVersion.parse(Version.ETCD).orElseThrow();
 
     private final ServerConfig config;
     private final MemberEnvironment world;
@@ -128,7 +124,8 @@ public final class MemberServices {
         this.state = state;
         this.loops = loops;
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(config.timing().requestTimeoutMs());
-        var kept = new KeptVersion(world.files(), config.member().dataDirectory(), OWN_VERSION);
+        var kept = new KeptVersion(world.files(), config.member().dataDirectory(),
+                EtcdVersions.NEWEST);
         survey = newSurvey(kept);
         growth = new DataGrowth(state.id(), config.member().name(), state.store(),
                 !state.engines().durable(), world.memory(), world.metrics());

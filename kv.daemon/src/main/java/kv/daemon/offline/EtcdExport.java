@@ -18,6 +18,7 @@ import kv.member.cluster.ConfStates;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.WireSnapshots;
+import kv.member.cluster.version.EtcdVersions;
 import kv.raft.model.ConfState;
 import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltFile;
@@ -48,7 +49,6 @@ import kv.transport.peer.PeerVersion;
 /// `member` gets its name when it is complete and durable. Used by one thread.
 final class EtcdExport {
 
-    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
     private static final String UNFINISHED = "member.migrating";
 
     private final FileAccess files;
@@ -74,7 +74,8 @@ final class EtcdExport {
         log = Wal.inspect(member.log(), at.index(), entry -> entry.index() > at.index());
         Membership stored = new Cluster(
                 TableRows.load(member.engine()), new LearnerLimit(1)).membership();
-        PeerVersion version = wanted.or(() -> PeerVersion.parse(stored.version())).orElse(NEWEST);
+        PeerVersion version =
+                wanted.or(() -> PeerVersion.parse(stored.version())).orElse(EtcdVersions.NEWEST);
         PeerVersion cluster = TargetVersion.ofCluster(version, stored);
         TargetVersion.requireReadable(version, log.entries());
         database = new ExportedDatabase(member.engine(), at, version, cluster);

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.EtcdVersions;
 import kv.member.config.RefusedStart;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.V2Request;
@@ -13,8 +14,6 @@ import kv.transport.peer.PeerVersion;
 /// Decides which versions of etcd can continue as a given kvd member. Stateless.
 final class TargetVersion {
 
-    private static final PeerVersion OLDEST = new PeerVersion(3, 4);
-    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
     private static final PeerVersion LAST_WITH_V2_ENTRIES = new PeerVersion(3, 6);
     private static final PeerVersion FIRST_WITH_V3_ENTRIES = new PeerVersion(3, 5);
 
@@ -30,9 +29,9 @@ final class TargetVersion {
     /// @throws RefusedStart if kvd cannot write a directory for that version
     static PeerVersion parse(String text) {
         return PeerVersion.parse(text + ".0")
-                .filter(version -> version.compareTo(OLDEST) >= 0 && version.compareTo(NEWEST) <= 0)
+                .filter(EtcdVersions.ALL::contains)
                 .orElseThrow(() -> refused("target version \"" + text + "\" is not supported; use "
-                        + OLDEST + " to " + NEWEST));
+                        + EtcdVersions.OLDEST + " to " + EtcdVersions.NEWEST));
     }
 
     /// Returns the cluster version after this member was replaced by an etcd member. If there are
@@ -43,7 +42,7 @@ final class TargetVersion {
         if (members.members().size() == 1) {
             return target;
         }
-        PeerVersion cluster = PeerVersion.parse(members.version()).orElse(OLDEST);
+        PeerVersion cluster = PeerVersion.parse(members.version()).orElse(EtcdVersions.OLDEST);
         if (target.compareTo(cluster) < 0) {
             throw refused("the cluster has version " + cluster + ", and etcd " + target
                     + " cannot join it; start the member with kvd again and downgrade the cluster"

@@ -5,6 +5,7 @@ import java.util.Optional;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.cluster.version.EntryFields;
+import kv.member.cluster.version.EtcdVersions;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 import kv.store.schema.ClusterRows;
@@ -18,7 +19,6 @@ import kv.transport.peer.PeerVersion;
 /// sends a snapshot in their place.
 public final class StandingRules {
 
-    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
 
     /// The value of the row, which may be [ApplyRules#BY_VERSION].
     private volatile ApplyRules given;
@@ -39,7 +39,7 @@ public final class StandingRules {
         follow(row.orElse(is34(version) ? ApplyRules.CURRENT : ApplyRules.BY_VERSION), version);
         // Earlier releases stored no index. Entry 1 is enough for a new member to get a snapshot.
         boolean afterEtcd = row.isPresent() || ClusterVersions.decided(version)
-                .filter(decided -> decided.compareTo(NEWEST) < 0).isPresent();
+                .filter(decided -> decided.compareTo(EtcdVersions.NEWEST) < 0).isPresent();
         byte[] setAt =
                 stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.RULES_INDEX)).orElse(null);
         index = Math.max(MetaRows.number(setAt, 0), afterEtcd ? 1 : 0);

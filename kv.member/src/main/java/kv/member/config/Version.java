@@ -2,12 +2,13 @@ package kv.member.config;
 
 import java.util.Locale;
 import java.util.Optional;
+import kv.api.text.EtcdReleases;
 
 /// The versions that kvd reports: the compatible etcd version, and its own.
 public final class Version {
 
     /// The etcd version that kvd is compatible with, as reported to clients.
-    public static final String ETCD = "3.7.1";
+    public static final String ETCD = EtcdReleases.NEWEST;
 
     private Version() {
     }

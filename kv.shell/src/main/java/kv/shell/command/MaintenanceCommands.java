@@ -19,6 +19,7 @@ import kv.api.pb.etcdserverpb.MoveLeaderResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.MaintenanceService;
+import kv.api.text.EtcdReleases;
 import kv.api.text.GoDuration;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
@@ -229,16 +230,13 @@ final class MaintenanceCommands {
     @Command(name = "version", description = "Prints the versions of the shell and of the API.")
     record Version(Kvsh kvsh) implements Callable<Integer> {
 
-        /// The API version that `version` prints, which is that of etcd.
-        private static final String API = "3.7";
-
         @Override
         public Integer call() {
             String own = Version.class.getModule().getDescriptor() == null
                     ? "unknown"
                     : Version.class.getModule().getDescriptor().rawVersion().orElse("unknown");
             kvsh.streams().out().println("kvsh version: " + own);
-            kvsh.streams().out().println("API version: " + API);
+            kvsh.streams().out().println("API version: " + EtcdReleases.newestVersion());
             return 0;
         }
     }

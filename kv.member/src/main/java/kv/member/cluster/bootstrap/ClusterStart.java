@@ -13,6 +13,7 @@ import kv.member.cluster.dns.HostAddresses;
 import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.peer.RemoteCluster.Described;
+import kv.member.cluster.version.EtcdVersions;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.RefusedStart;
@@ -32,8 +33,6 @@ import kv.transport.peer.PeerVersion;
 ///   says. It refuses to start if the cluster knows that it has run before, because then it has
 ///   lost its data.
 public final class ClusterStart {
-
-    private static final PeerVersion OWN = new PeerVersion(3, 7);
 
     private final FileAccess files;
     private final Network network;
@@ -173,7 +172,8 @@ public final class ClusterStart {
     ///
     /// @throws RefusedStart if it cannot, with etcd's text
     public static void requireSupported(PeerVersion cluster) {
-        if (cluster.compareTo(OWN) > 0 || cluster.compareTo(PeerIdentity.MIN_CLUSTER) < 0) {
+        if (cluster.compareTo(EtcdVersions.NEWEST) > 0
+                || cluster.compareTo(PeerIdentity.MIN_CLUSTER) < 0) {
             throw FoundingCheck.refused("incompatible with current running cluster");
         }
     }

@@ -10,7 +10,9 @@ import static kv.member.cluster.version.Deviation.TXN_PUT_KEY_ONLY;
 import static kv.member.cluster.version.Deviation.UPDATE_UNMARKS_LEARNER;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequestOrBuilder;
@@ -21,7 +23,7 @@ import kv.transport.peer.PeerVersion;
 /// A test compares it with the messages. Stateless.
 public final class EntryFields {
 
-    /// The oldest version beside which kvd runs.
+    /// The version that understands the fewest fields.
     public static final PeerVersion ETCD_34 = new PeerVersion(3, 4);
 
     private static final PeerVersion ETCD_35 = new PeerVersion(3, 5);
@@ -142,8 +144,9 @@ public final class EntryFields {
             // etcd panics. All versions know its four types; 3.4 refuses a second learner.
             always("ConfChange", "type node_id context id", UPDATE_UNMARKS_LEARNER));
 
-    private static final List<Row> RECENT =
-            ROWS.stream().filter(row -> row.since().compareTo(ETCD_34) > 0).toList();
+    /// For each known version, the rows that it does not understand.
+    private static final Map<PeerVersion, List<Row>> NEWER = EtcdVersions.ALL.stream()
+            .collect(Collectors.toUnmodifiableMap(version -> version, EntryFields::newerThan));
 
     private EntryFields() {
     }
@@ -166,8 +169,12 @@ public final class EntryFields {
 
     /// Returns the rows of the fields for which a member of this version would misread a command.
     public static List<Row> misread(InternalRaftRequestOrBuilder command, PeerVersion version) {
-        return version.compareTo(ETCD_36) >= 0 ? List.of() : RECENT.stream()
-                .filter(row -> row.since().compareTo(version) > 0 && row.misread().test(command))
-                .toList();
+        List<Row> newer = NEWER.containsKey(version) ? NEWER.get(version) : newerThan(version);
+        return newer.isEmpty() ? newer
+                : newer.stream().filter(row -> row.misread().test(command)).toList();
+    }
+
+    private static List<Row> newerThan(PeerVersion version) {
+        return ROWS.stream().filter(row -> row.since().compareTo(version) > 0).toList();
     }
 }

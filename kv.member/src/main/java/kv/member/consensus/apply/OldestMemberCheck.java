@@ -18,6 +18,7 @@ import kv.member.cluster.peer.MemberSurvey;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.cluster.version.Deviation;
 import kv.member.cluster.version.EntryFields;
+import kv.member.cluster.version.EtcdVersions;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.V2Request;
 import kv.store.auth.AuthEdits;
@@ -31,8 +32,7 @@ import kv.transport.peer.PeerVersion;
 /// this member get the rules of 3.7 beside any version.
 public final class OldestMemberCheck implements ProposalCheck {
 
-    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
-    private static final String NEWEST_TEXT = ClusterVersions.text(NEWEST);
+    private static final String NEWEST_TEXT = ClusterVersions.text(EtcdVersions.NEWEST);
 
     private final MemberSurvey survey;
     private final Cluster cluster;
@@ -51,7 +51,8 @@ public final class OldestMemberCheck implements ProposalCheck {
     @Override
     public void admit(InternalRaftRequest.Builder command) {
         PeerVersion oldest = oldest(command);
-        boolean older = oldest.compareTo(NEWEST) < 0 || !cluster.rules().deviations().isEmpty();
+        boolean older = oldest.compareTo(EtcdVersions.NEWEST) < 0
+                || !cluster.rules().deviations().isEmpty();
         if (command.hasTxn() && older) {
             checkTxn(command.getTxn(), CommandApplier.caller(command.getHeader()));
         } else if (command.hasAuthEnable() && !view.get().users().enabled()) {
@@ -74,7 +75,7 @@ public final class OldestMemberCheck implements ProposalCheck {
     /// as long as they understand that.
     private PeerVersion oldest(InternalRaftRequest.Builder command) {
         if (cluster.membership().version().equals(NEWEST_TEXT)) {
-            return NEWEST; // spares every write the parsing of the version
+            return EtcdVersions.NEWEST; // spares every write the parsing of the version
         }
         Optional<PeerVersion> running =
                 command.hasDowngradeInfoSet() && cluster.downgrade().enabled()

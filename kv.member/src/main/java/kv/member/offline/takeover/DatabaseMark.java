@@ -7,6 +7,7 @@ import java.util.Optional;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.EtcdVersions;
 import kv.raft.model.ConfState;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
@@ -33,7 +34,6 @@ import kv.transport.peer.PeerVersion;
 record DatabaseMark(Path database, long index, PeerVersion version, Membership members,
         ConfState configuration) {
 
-    private static final PeerVersion NEWEST = new PeerVersion(3, 7);
     private static final PeerVersion NAMES_ITSELF = new PeerVersion(3, 6);
 
     /// Reads a database.
@@ -46,9 +46,10 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
                     .map(ClusterRows::version).flatMap(PeerVersion::parse)
                     .orElseGet(() -> new PeerVersion(
                             3, row(tables, MetaRows.TERM).isPresent() ? 5 : 4));
-            if (version.compareTo(NEWEST) > 0) {
+            if (version.compareTo(EtcdVersions.NEWEST) > 0) {
                 throw new StoreRefusal(database, "has version " + version + ", newer than "
-                        + NEWEST, "downgrade the cluster to " + NEWEST + " with etcd first.");
+                        + EtcdVersions.NEWEST,
+                        "downgrade the cluster to " + EtcdVersions.NEWEST + " with etcd first.");
             }
             long index = row(tables, MetaRows.CONSISTENT_INDEX)
                     .map(row -> MetaRows.number(row, 0)).orElse(0L);

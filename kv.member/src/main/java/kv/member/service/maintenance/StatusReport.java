@@ -7,6 +7,7 @@ import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.DowngradeInfo;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.spi.storage.StorageEngine;
+import kv.member.config.Version;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftView;
 import kv.member.consensus.apply.Alarms;
@@ -22,16 +23,13 @@ public record StatusReport(ServiceContext context, RaftLoop raft, Supplier<RaftV
         EngineLoop engine, Alarms alarms, long quotaBytes, Supplier<Optional<String>> memoryFault)
         implements Supplier<StatusResponse> {
 
-    /// The version reported to clients: the etcd version whose behaviour kvd implements.
-    public static final String ETCD_VERSION = "3.7.1";
-
     @Override
     public StatusResponse get() {
         RaftView view = reported.get();
         StorageEngine.Sizes sizes = engine.sizes();
         StatusResponse.Builder answer = StatusResponse.newBuilder()
                 .setHeader(context.header())
-                .setVersion(ETCD_VERSION)
+                .setVersion(Version.ETCD)
                 .setDbSize(sizes.totalBytes())
                 .setDbSizeInUse(sizes.inUseBytes())
                 .setDbSizeQuota(quotaBytes)

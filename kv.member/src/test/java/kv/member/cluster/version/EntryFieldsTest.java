@@ -1,6 +1,7 @@
 package kv.member.cluster.version;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.raftpb.ConfChange;
 import org.junit.jupiter.api.Test;
@@ -44,20 +46,46 @@ class EntryFieldsTest {
     }
 
     @Test
-    void eachRecentCommandIsMisreadUpToItsVersion() {
+    void everyRowNamesAKnownVersion() {
         for (EntryFields.Row row : EntryFields.ROWS) {
-            if (row.message().equals("InternalRaftRequest")) {
-                Stream.of(row.fields().split(" ")).forEach(field -> checkCommand(row, field));
+            assertTrue(EtcdVersions.ALL.contains(row.since()), row.fields());
+        }
+    }
+
+    @Test
+    void everyRowIsMisreadByAllOlderVersionsAndByNoOther() {
+        for (EntryFields.Row row : EntryFields.ROWS) {
+            for (InternalRaftRequest command : examples(row)) {
+                assertEquals(EtcdVersions.ALL.stream()
+                        .filter(version -> version.compareTo(row.since()) < 0).toList(),
+                        EtcdVersions.ALL.stream().filter(
+                                version -> EntryFields.misread(command, version).contains(row))
+                                .toList(), row.message() + ": " + row.fields());
             }
         }
     }
 
-    private static void checkCommand(EntryFields.Row row, String name) {
+    /// Commands that use the fields of a row. A new row of a recent version needs one here.
+    private static List<InternalRaftRequest> examples(EntryFields.Row row) {
+        return switch (row.message()) {
+            case "InternalRaftRequest" ->
+                    Stream.of(row.fields().split(" ")).map(EntryFieldsTest::command).toList();
+            case "AlarmRequest" -> List.of(InternalRaftRequest.newBuilder().setAlarm(
+                    AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE))
+                    .build());
+            case "AuthUserAddRequest" -> List.of(command("auth_user_add"));
+            case "AuthUserChangePasswordRequest" -> List.of(command("auth_user_change_password"));
+            case "AuthRoleGrantPermissionRequest" -> List.of(command("auth_role_grant_permission"));
+            default -> {
+                assertEquals(EtcdVersions.OLDEST, row.since(), "no example: " + row.fields());
+                yield List.of(InternalRaftRequest.getDefaultInstance());
+            }
+        };
+    }
+
+    private static InternalRaftRequest command(String name) {
         FieldDescriptor field = InternalRaftRequest.getDescriptor().findFieldByName(name);
         InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder();
-        command.setField(field, command.getField(field));
-        assertEquals(!row.since().equals(EntryFields.ETCD_34),
-                EntryFields.misread(command, EntryFields.ETCD_34).contains(row), name);
-        assertEquals(false, EntryFields.misread(command, row.since()).contains(row), name);
+        return command.setField(field, command.getField(field)).build();
     }
 }
