@@ -1,6 +1,7 @@
 package kv.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -17,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kv.member.offline.takeover.EtcdTakeover;
+import kv.server.Kvd;
+import kv.server.StartException;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
@@ -96,6 +99,19 @@ class CheckCommandTest {
         assertHas(check(ExitCode.REFUSED, "--heartbeat-interval=5000"), "refused  flags");
         assertHas(check(ExitCode.REFUSED, "--storage-option=unknown=1"), "refused  plugins");
         assertHas(check(ExitCode.REFUSED, "--storage-engine=heap"), "does not store its data");
+    }
+
+    @Test
+    void refusesAnAuditFileThatTheStartRefuses() throws IOException {
+        String missing = "--audit-file=" + data.resolve("missing/audit.log");
+        String reason = assertThrows(StartException.class, () -> Kvd.builder()
+                .flag("data-dir", data).flag("listen-peer-urls", ANY_PORT)
+                .flag("listen-client-urls", ANY_PORT).flag("advertise-client-urls", ANY_PORT)
+                .arguments(List.of(missing)).start().close()).reason();
+
+        assertHas(check(ExitCode.REFUSED, missing), "refused  audit: unusable --audit-file", reason,
+                "of etcd, stopped");
+        check(ExitCode.STOPPED, "--audit-file=" + data.resolve("audit.log"));
     }
 
     @Test

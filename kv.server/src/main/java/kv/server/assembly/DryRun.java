@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -16,13 +15,10 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.version.Program;
-import kv.member.config.BackupConfig;
 import kv.member.config.MemberConfig;
 import kv.member.config.ServerConfig;
-import kv.member.loop.Clock;
 import kv.member.offline.takeover.MixedDirectory;
 import kv.member.offline.takeover.TakeoverPreview;
-import kv.member.service.auth.token.TokenOptions;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
@@ -40,8 +36,9 @@ import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
 import kv.transport.netty.EventLoops;
 
-/// Makes the checks of a first start on a directory of etcd, with the parts that the start uses,
-/// and changes nothing. etcd may be running. A refusal only skips the checks that depend on the
+/// Makes the checks of a first start on a directory of etcd, and changes nothing. It runs
+/// [StartChecks] as the start does. Where the start opens the data and the ports, it only reads and
+/// tries them, because etcd may be running. A refusal only skips the checks that depend on the
 /// refused one. Confined to one thread.
 public final class DryRun {
 
@@ -102,10 +99,11 @@ public final class DryRun {
     private void run() {
         Optional<PluginCatalog> plugins =
                 findings.attempt("plugins", () -> PluginCatalog.open(config.storage().plugins()));
-        Optional<StorageProvider> engine =
-                plugins.flatMap(found -> findings.attempt("plugins", () -> engine(found)));
-        plugins.ifPresent(found -> config.storage().backup().ifPresent(
-                backup -> findings.check("backup", () -> backup(found, backup))));
+        Optional<StorageProvider> engine;
+        try (var created = new Assembly()) {
+            engine = new StartChecks(config, created, findings).run(plugins).engine()
+                    .flatMap(found -> findings.attempt("plugins", () -> engine(found.provider())));
+        }
         running = inUse();
         Optional<TakeoverPreview> data =
                 engine.flatMap(provider -> findings.attempt("data", () -> data(provider)));
@@ -113,15 +111,13 @@ public final class DryRun {
             findings.check("disk", () -> disk(preview));
             memory(preview);
         });
-        findings.check("tokens", this::tokens);
         findings.attempt("certificates", this::certificates).ifPresent(tls -> {
             plugins.ifPresent(found -> findings.check("ports", () -> ports(found, tls)));
             data.ifPresent(preview -> findings.check("peers", () -> peers(preview, tls)));
         });
     }
 
-    private StorageProvider engine(PluginCatalog plugins) throws IOException {
-        StorageProvider provider = ServerAssembler.engine(config, plugins).provider();
+    private StorageProvider engine(StorageProvider provider) throws IOException {
         provider.open(Files.createDirectory(scratch.resolve("engine")), engineOptions()).close();
         findings.ok("plugins", "storage engine " + provider.name());
         return provider;
@@ -129,11 +125,6 @@ public final class DryRun {
 
     private StorageOptions engineOptions() {
         return ServerAssembler.memoryPlan(config).engineOptions(config.storage().options());
-    }
-
-    private void backup(PluginCatalog plugins, BackupConfig backup) throws IOException {
-        plugins.backupTarget(backup.url(), backup.keyFile()).close();
-        findings.ok("backup", "a plugin takes the URL; the target was not contacted");
     }
 
     private boolean inUse() {
@@ -209,13 +200,6 @@ public final class DryRun {
 
     private static String megabytes(long bytes) {
         return String.format(Locale.ROOT, "%d MB", Math.ceilDiv(bytes, 1_000_000));
-    }
-
-    private void tokens() {
-        if (!config.auth().token().equals("simple")) {
-            TokenOptions.open(config.auth(), Clock.SYSTEM, new SecureRandom(), 0);
-            findings.ok("tokens", "--auth-token can be used");
-        }
     }
 
     private TlsPorts certificates() {

@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 import kv.member.config.RefusedStart;
 import kv.server.flags.NothingToRun;
 
-/// The results of a [DryRun], each printed as a line when it is known. Confined to one thread.
+/// The results of checks. A [DryRun] prints each as a line when it is known; a start ends at the
+/// first refusal. Confined to one thread.
 public final class Findings {
 
     /// A check with a result that later checks need.
@@ -21,12 +22,23 @@ public final class Findings {
     }
 
     private final Consumer<String> lines;
+    private final boolean goesOn;
     private boolean warned;
     private boolean refused;
 
     /// @param lines receives each result
     public Findings(Consumer<String> lines) {
+        this(lines, true);
+    }
+
+    private Findings(Consumer<String> lines, boolean goesOn) {
         this.lines = lines;
+        this.goesOn = goesOn;
+    }
+
+    /// Creates findings that print nothing, and throw the failure of a step.
+    static Findings ofStart() {
+        return new Findings(_ -> { }, false);
     }
 
     void ok(String topic, String text) {
@@ -64,6 +76,9 @@ public final class Findings {
     }
 
     private void refuse(String topic, RuntimeException failure) {
+        if (!goesOn) {
+            throw failure;
+        }
         RefusedStart refusal = StartFailure.of(failure);
         refuse(topic, refusal.getMessage() + ": " + refusal.reason()
                 + refusal.nextStep().map(step -> "\n         Next: " + step).orElse(""));

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.http.Port;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
@@ -157,25 +156,38 @@ final class ServerAssembler {
                 && TlsPorts.shared(url, configured) ? url : bound.next().url()).toList();
     }
 
-    /// Opens the data directory and the member in it.
+    /// Makes the checks that need no data.
+    StartChecks.Parts checkSettings() {
+        return new StartChecks(config, assembly, Findings.ofStart()).run(Optional.of(plugins));
+    }
+
+    /// Opens the data directory, checks it and has the cluster admit the member. Then opens the
+    /// member, and compares it with the others.
     ///
     /// @param working called from time to time while this takes minutes
-    RunningMember openMember(Runnable working) {
-        Plugin<StorageProvider> engine = engine(config, plugins);
-        plan.engine(engine.toString());
-        AuditStart.check(config.process().audit());
-        var authenticators =
-                plugins.createAuthenticators(one -> assembly.add(Part.AUTHENTICATORS, one));
-        final Optional<BackupTarget> backup = config.storage().backup().map(given -> assembly.add(
-                Part.BACKUP_TARGET, plugins.backupTarget(given.url(), given.keyFile())));
-        backup.ifPresent(BackupProbe::start);
-        Trace.Starter traces = traces();
+    RunningMember openMember(StartChecks.Parts parts, Runnable working) {
+        parts.backup().ifPresent(BackupProbe::start);
+        final Trace.Starter traces = traces();
         join = assembly.add(Part.JOIN, new Join(config, files, network, plugins::client,
                 memory.plan().bytes(Share.DATA)));
         final Optional<ClusterBootstrap> named = checkCluster();
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
-        boolean initialized = wal.holdsLog();
+        final boolean initialized = wal.holdsLog();
         converts = initialized && !guarded();
+        openData(parts.engine().orElseThrow(), wal, working);
+        ClusterBootstrap founding = named.orElseGet(() -> admit(wal, working));
+        var chance = new SplittableRandom();
+        var world = new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
+                network, memory).with(parts.authenticators(), traces);
+        member = assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
+        parts.backup().ifPresent(target -> member.backUpTo(target, Clock.SYSTEM));
+        checkPeers(founding, initialized);
+        equipMember();
+        return member;
+    }
+
+    private void openData(Plugin<StorageProvider> engine, WalDirectory wal, Runnable working) {
+        plan.engine(engine.toString());
         boolean forced = config.cluster().state() == ClusterState.FORCED;
         if (converts || forced) {
             tryLaterPorts(); // before a takeover spends minutes, or members are removed
@@ -192,22 +204,15 @@ final class ServerAssembler {
         if (converts && directory.engine().isPresent() && !forced) {
             StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
         }
-        ClusterBootstrap founding = named.orElseGet(() -> admit(wal, working));
-        var chance = new SplittableRandom();
-        var world = new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
-                network, memory).with(authenticators, traces);
-        ThreadedMember server =
-                assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
-        backup.ifPresent(target -> server.backUpTo(target, Clock.SYSTEM));
+    }
+
+    private void checkPeers(ClusterBootstrap founding, boolean initialized) {
         join.checkReplica(
-                server.memberId(), founding.joins() ? founding.members() : server.members());
-        server.requireCompatiblePeers(founding, converts);
+                member.memberId(), founding.joins() ? founding.members() : member.members());
+        member.requireCompatiblePeers(founding, converts);
         if (initialized && config.corruption().initial()) {
-            server.compareWithPeers();
+            member.compareWithPeers();
         }
-        member = server;
-        equipMember();
-        return member;
     }
 
     /// Connects the member to plugins, the audit and the metrics.

@@ -90,7 +90,8 @@ public final class Startup implements AutoCloseable {
             fallBackToProxy(config);
             return;
         }
-        RunningMember member = server.openMember(host::working);
+        StartChecks.Parts checked = server.checkSettings();
+        RunningMember member = server.openMember(checked, host::working);
         server.claimDirectory();
         server.servePeers();
         server.serveMetrics();

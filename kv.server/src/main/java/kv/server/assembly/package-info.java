@@ -19,7 +19,8 @@
 ///    instead.
 /// 4. Open the listeners, before anything changes on disk (`kv.server.port`).
 /// 5. Without a log, find the cluster (`kv.server.discovery`, `kv.member.cluster.bootstrap`).
-/// 6. Open the member, which checks the engine against the log, or loads a database of etcd.
+/// 6. Run the [StartChecks], which `kvd check` runs too ([DryRun]). Then open the member, which
+///    checks the engine against the log, or loads a database of etcd.
 /// 7. Claim the directory (`kv.member.storage`). This is the first step that changes existing
 ///    files, and it adds the guard against etcd.
 /// 8. Serve peers and metrics (`kv.server.http`), and start the member, whose threads replay the

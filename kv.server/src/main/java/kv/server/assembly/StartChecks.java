@@ -1,0 +1,56 @@
+package kv.server.assembly;
+
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import kv.api.spi.authentication.Authenticator;
+import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.storage.StorageProvider;
+import kv.member.config.BackupConfig;
+import kv.member.config.ServerConfig;
+import kv.member.loop.Clock;
+import kv.member.service.auth.token.TokenOptions;
+import kv.server.plugin.Plugin;
+import kv.server.plugin.PluginCatalog;
+
+/// The list of the checks that need neither a port nor the data directory. A start runs it before
+/// it changes its disk or its cluster, and so does [DryRun]. No check may change anything.
+///
+/// @param assembly closes the parts that a check has to create
+/// @param findings gets the results, and decides whether a refusal ends the list
+record StartChecks(ServerConfig config, Assembly assembly, Findings findings) {
+
+    /// What the checks have found or created. A part that was refused is missing.
+    record Parts(Optional<Plugin<StorageProvider>> engine,
+            Map<String, Authenticator> authenticators, Optional<BackupTarget> backup) {
+    }
+
+    /// @param plugins empty if they cannot be loaded; the checks that need them are then skipped
+    Parts run(Optional<PluginCatalog> plugins) {
+        final var engine = plugins.flatMap(found ->
+                findings.attempt("plugins", () -> ServerAssembler.engine(config, found)));
+        findings.check("audit", () -> AuditStart.check(config.process().audit()));
+        final var authenticators = plugins.flatMap(found -> findings.attempt("plugins",
+                () -> found.createAuthenticators(one -> assembly.add(Part.AUTHENTICATORS, one))));
+        final var backup = plugins.flatMap(found -> config.storage().backup()
+                .flatMap(given -> findings.attempt("backup", () -> backup(found, given))));
+        plugins.filter(_ -> config.process().tracing().isPresent())
+                .ifPresent(found -> findings.check("tracing", found::client));
+        findings.check("tokens", this::tokens);
+        return new Parts(engine, authenticators.orElse(Map.of()), backup);
+    }
+
+    private BackupTarget backup(PluginCatalog plugins, BackupConfig backup) {
+        BackupTarget target = assembly.add(
+                Part.BACKUP_TARGET, plugins.backupTarget(backup.url(), backup.keyFile()));
+        findings.ok("backup", "a plugin takes the URL; the target was not contacted");
+        return target;
+    }
+
+    private void tokens() {
+        if (!config.auth().token().equals("simple")) {
+            TokenOptions.open(config.auth(), Clock.SYSTEM, new SecureRandom(), 0);
+            findings.ok("tokens", "--auth-token can be used");
+        }
+    }
+}
