@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Continuous backups of a released version must restore, up to their end and to an earlier moment.
 @Tag("long")
@@ -21,9 +23,9 @@ class ReleasedBackupIT {
     @TempDir
     private Path folder;
 
-    @Test
-    void clearBackupIsRestored() throws IOException {
-        String name = "backup/d9b154be/clear";
+    @ParameterizedTest
+    @ValueSource(strings = {"backup/d9b154be/clear", "backup/8171441c/clear"})
+    void clearBackupIsRestored(String name) throws IOException {
         long earlier = Served.recorded(name).revision() - Served.OLDER;
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }
@@ -33,6 +35,14 @@ class ReleasedBackupIT {
         String name = "backup/d9b154be/encrypted";
         assertRestored(name, List.of("--backup-key-file=" + Released.file(name + ".key")),
                 "--to-time=" + Released.json(name).get("oldTime").getAsString());
+    }
+
+    /// Without `--history`, the newer of two histories is restored only if its origin is known.
+    @Test
+    void historyOfARestoredClusterIsChosen() throws IOException {
+        String name = "backup/8171441c/restored";
+        assertRestored(name, List.of("--backup-key-file=" + Released.file(name + ".key")),
+                "--to-revision=" + (Served.recorded(name).revision() - Served.OLDER));
     }
 
     /// @param access the flags for reading the backup

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kv.harness.Image;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,11 +33,21 @@ class ReleasedPluginsIT {
         }
     }
 
+    @Test
+    void theNewestExamplesServe() throws Exception {
+        assertExamplesServe("8171441c");
+    }
+
+    @Tag("long")
+    @Test
+    void olderExamplesServe() throws Exception {
+        assertExamplesServe("d9b154be");
+    }
+
     /// A key arrives through the transport `registry`, outlasts a restart in the engine `journal`,
     /// and is read with the protocol `lines`.
-    @Test
-    void theExamplesServe() throws Exception {
-        Path plugins = install("d9b154be");
+    private void assertExamplesServe(String release) throws Exception {
+        Path plugins = install(release);
         Files.copy(Released.onClassPath("pcollections"), plugins.resolve("journal/library.jar"));
         String ports = "registry.folder=" + folder.resolve("ports");
         try (Member server = Member.kvd(folder.resolve("data"))) {

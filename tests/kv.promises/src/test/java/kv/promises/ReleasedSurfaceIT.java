@@ -45,7 +45,7 @@ class ReleasedSurfaceIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"flags", "former-flags", "unset-flags"})
+    @ValueSource(strings = {"flags", "former-flags", "unset-flags", "join-flags"})
     void flagsAreAccepted(String list) throws IOException {
         Command kvd = Image.BUILT.kvd().with(recorded(list), "--version");
 
@@ -56,7 +56,7 @@ class ReleasedSurfaceIT {
     /// The server logs which environment variables it uses, and then fails to start because of its
     /// data directory.
     @ParameterizedTest
-    @ValueSource(strings = {"flags", "former-flags", "unset-flags"})
+    @ValueSource(strings = {"flags", "former-flags", "unset-flags", "join-flags"})
     void environmentVariablesAreUsed(String list, @TempDir Path folder) throws IOException {
         Map<String, String> environment = variables(list);
         String file = Files.createFile(folder.resolve("file")).toString();
