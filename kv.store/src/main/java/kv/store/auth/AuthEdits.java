@@ -252,7 +252,7 @@ public final class AuthEdits {
     }
 
     /// Adds a permission on a range of keys to a role. If the role has one for the same range, only
-    /// its type changes.
+    /// its type changes, with the exception that [WiderPermission] finds.
     ///
     /// @throws KvException if the permission is missing, its range is empty, or the role does not
     ///         exist

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.authpb.Permission;
 import kv.api.pb.authpb.Role;
 import kv.api.pb.etcdserverpb.AuthDisableRequest;
@@ -57,6 +58,7 @@ import kv.member.service.ServiceContext;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.Account;
 import kv.store.auth.AuthState;
+import kv.store.auth.WiderPermission;
 import kv.store.mvcc.ReadView;
 
 /// `etcdserverpb.Auth`. Changes are proposed to the log, and every member checks the caller's
@@ -88,10 +90,16 @@ public final class ReplicatedAuth implements AuthService {
     private <M extends MessageLite> void change(CallContext call,
             InternalRaftRequest.Builder command, Reply<M> reply,
             Function<ResponseHeader, M> response) {
+        propose(call, command, reply, () -> reply.complete(response.apply(context.header())));
+    }
+
+    /// @param respond runs if the command was applied without an error
+    private void propose(CallContext call, InternalRaftRequest.Builder command, Reply<?> reply,
+            Runnable respond) {
         context.proposer().propose(call, command, new PendingProposal.Waiter() {
             @Override
             public void applied(Object result) {
-                reply.complete(response.apply(context.header()));
+                respond.run();
             }
 
             @Override
@@ -294,11 +302,41 @@ public final class ReplicatedAuth implements AuthService {
                 .setHeader(header).addAllRoles(users.roleNames()).build());
     }
 
+    /// Refuses a grant that would leave a [WiderPermission] in force. Apply cannot do that, because
+    /// it must store the same role as members of etcd and of earlier releases.
     @Override
     public void roleGrantPermission(CallContext call, AuthRoleGrantPermissionRequest request,
             Reply<AuthRoleGrantPermissionResponse> reply) {
-        change(call, InternalRaftRequest.newBuilder().setAuthRoleGrantPermission(request), reply,
-                header -> AuthRoleGrantPermissionResponse.newBuilder().setHeader(header).build());
+        context.reads().linearizable(call, () -> {
+            try {
+                ReadView view = context.view().get();
+                if (WiderPermission.wouldStay(view.users(), request)) {
+                    view.access(context.callers().of(call)).root();
+                    throw notNarrowed("the role would keep");
+                }
+                propose(call, InternalRaftRequest.newBuilder().setAuthRoleGrantPermission(request),
+                        reply, () -> confirmGrant(request, reply));
+            } catch (KvException refusal) {
+                reply.fail(refusal);
+            }
+        }, reply::fail);
+    }
+
+    /// Checks again, because another change of the role may have entered the log first.
+    private void confirmGrant(
+            AuthRoleGrantPermissionRequest request, Reply<AuthRoleGrantPermissionResponse> reply) {
+        if (WiderPermission.hasStayed(context.view().get().users(), request)) {
+            reply.fail(notNarrowed("the permission was added, but the role also has"));
+        } else {
+            reply.complete(AuthRoleGrantPermissionResponse.newBuilder()
+                    .setHeader(context.header()).build());
+        }
+    }
+
+    private static KvException notNarrowed(String beginning) {
+        return new KvException(StatusCode.FAILED_PRECONDITION, "kvd: " + beginning
+                + " a permission for the same range that allows more; run `role revoke-permission`"
+                + " for the range, and then `role grant-permission` again");
     }
 
     @Override

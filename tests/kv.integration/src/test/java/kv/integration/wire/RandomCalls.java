@@ -10,8 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// Random calls of all services, determined by a seed. The callers are users whose roles and
@@ -45,6 +48,8 @@ public final class RandomCalls {
     private final RandomRequests requests;
     private final boolean several;
     private final Deque<JsonObject> first = new ArrayDeque<>();
+    /// The range ends of all grants so far, by role and key.
+    private final Map<String, Set<String>> grantedEnds = new HashMap<>();
     private RandomRequests.Asked asked;
     /// Number of calls until authentication is turned on again; 0 while it is on.
     private int off;
@@ -194,8 +199,14 @@ public final class RandomCalls {
     }
 
     private JsonObject grant(String role) {
-        JsonObject permission = object("permType", random(40) ? "READ" : random(50)
-                ? "WRITE" : "READWRITE", "key", key(), "range_end", end());
+        String type = random(40) ? "READ" : random(50) ? "WRITE" : "READWRITE";
+        String key = key();
+        String end = end();
+        Set<String> ends = grantedEnds.computeIfAbsent(role + " " + key, _ -> new HashSet<>());
+        // etcd may fail to narrow one of several ranges with the same key, which kvd refuses.
+        boolean ambiguous = !ends.add(end) && ends.size() > 1;
+        JsonObject permission =
+                object("permType", ambiguous ? "READWRITE" : type, "key", key, "range_end", end);
         JsonObject request = object("name", role);
         request.add("perm", permission);
         return step("etcdserverpb.Auth/RoleGrantPermission", "auth/role/grant", request);

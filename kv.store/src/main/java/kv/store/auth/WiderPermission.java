@@ -1,0 +1,44 @@
+package kv.store.auth;
+
+import java.util.List;
+import kv.api.pb.authpb.Permission;
+import kv.api.pb.authpb.Role;
+import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
+
+/// Finds a permission that defeats a grant: it is for the same range, and allows something that the
+/// grant does not. A grant should replace it, but etcd's rule in [PermissionList#with] can miss it.
+/// Stateless.
+public final class WiderPermission {
+
+    private WiderPermission() {
+    }
+
+    /// Whether the role would still have such a permission after the grant.
+    public static boolean wouldStay(AuthState before, AuthRoleGrantPermissionRequest grant) {
+        return isAmong(PermissionList.with(permissions(before, grant), grant.getPerm()),
+                grant.getPerm());
+    }
+
+    /// Whether the role has such a permission beside the granted one. If the granted one is gone,
+    /// a later change has replaced it.
+    public static boolean hasStayed(AuthState after, AuthRoleGrantPermissionRequest grant) {
+        List<Permission> permissions = permissions(after, grant);
+        return permissions.contains(grant.getPerm()) && isAmong(permissions, grant.getPerm());
+    }
+
+    private static List<Permission> permissions(
+            AuthState users, AuthRoleGrantPermissionRequest grant) {
+        return users.role(grant.getName()).map(Role::getKeyPermissionList).orElse(List.of());
+    }
+
+    private static boolean isAmong(List<Permission> permissions, Permission granted) {
+        return permissions.stream().anyMatch(other -> other.getKey().equals(granted.getKey())
+                && other.getRangeEnd().equals(granted.getRangeEnd())
+                && allowsMore(other.getPermType(), granted.getPermType()));
+    }
+
+    private static boolean allowsMore(Permission.Type other, Permission.Type granted) {
+        return other != granted && other != Permission.Type.UNRECOGNIZED
+                && granted != Permission.Type.READWRITE;
+    }
+}
