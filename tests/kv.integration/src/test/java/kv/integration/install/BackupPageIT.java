@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BackupPageIT {
 
+    private static final String REHEARSAL = "Rehearse a restore";
     private static final String KEYS = "After a compaction";
     private static final String CLUSTER = "Restore from the backup";
     private static final String SNAPSHOT_TIME = "kvd_backup_snapshot_timestamp_seconds";
@@ -60,6 +61,7 @@ class BackupPageIT {
             loseKeys(member);
             page.run("List and verify");
             page.run("List and verify");
+            rehearse(member);
             bringKeysBack();
             page.run("Snapshots");
             page.run("Snapshots");
@@ -94,6 +96,20 @@ class BackupPageIT {
         etcdctl.succeed("compact", "--physical", member.revision());
         assertTrue(etcdctl.run("get", "/app/a", "--rev", "3").output().contains("compacted"));
         awaitBackup(member);
+    }
+
+    /// The copy has the deleted keys, and neither the cluster nor the backup gets anything from it.
+    private void rehearse(Member member) throws IOException {
+        final long revision = member.revision();
+        page.run(REHEARSAL);
+        Running copy = page.start(REHEARSAL).awaitReady();
+        page.run(REHEARSAL);
+        page.requireAllRun(REHEARSAL);
+        copy.kill();
+        assertEquals(revision, member.revision());
+        assertEquals(List.of("/other", "3"),
+                etcdctl.succeed("get", "", "--from-key").lines().toList());
+        assertEquals(1, temp.resolve("backup/histories").toFile().list().length);
     }
 
     private void bringKeysBack() throws IOException {
