@@ -12,7 +12,7 @@
   </parent>
 
   <artifactId>bench</artifactId>
-  <name>bench: load generator, comparisons and micro-benchmarks</name>
+  <name>bench: load generator and comparisons</name>
 
   <dependencies>
     <dependency>
@@ -25,10 +25,6 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
       <artifactId>kv.store</artifactId>
     </dependency>
     <dependency>
@@ -37,19 +33,7 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kv.plugin.storage.heap</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
-      <artifactId>kv.plugin.storage.rocksdb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
       <artifactId>kv.plugin.protocol.grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvd</groupId>
-      <artifactId>kv.plugin.metrics.prometheus</artifactId>
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
@@ -66,10 +50,6 @@
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
     </dependency>
     <!-- BoringSSL, because the load generator shares the CPU cores with the servers. -->
     <dependency>
@@ -99,24 +79,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-          <!-- Code that JMH generates does not pass the usual lint checks. -->
-          <compilerArgs combine.self="override">
-            <arg>-Xlint:all,-processing,-serial,-cast,-rawtypes,-unchecked,-static</arg>
-            <arg>-Xdoclint:none</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <!-- Libraries for the class path of bench/run. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

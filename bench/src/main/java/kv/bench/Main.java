@@ -5,12 +5,9 @@ import java.util.List;
 import kv.bench.backup.BackupCommand;
 import kv.bench.contest.ReportCommand;
 import kv.bench.flood.FloodCommand;
-import kv.bench.kube.KubeCommand;
 import kv.bench.large.LargeCommand;
-import kv.bench.lease.LeaseCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.micro.IndexCommand;
-import kv.bench.micro.MicroCommand;
 import kv.bench.pods.GrowthCommand;
 import kv.bench.pods.PodsCommand;
 import kv.bench.pods.SendCommand;
@@ -28,9 +25,9 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             PodsCommand.class, SendCommand.class, GrowthCommand.class, SoakCommand.class,
-            ProductionCommand.class, KubeCommand.class, ReportCommand.class,
-            LoadCommand.class, LeaseCommand.class, WatchCommand.class, LargeCommand.class,
-            SecureCommand.class, FloodCommand.class, MicroCommand.class, BackupCommand.class,
+            ProductionCommand.class, ReportCommand.class,
+            LoadCommand.class, WatchCommand.class, LargeCommand.class,
+            SecureCommand.class, FloodCommand.class, BackupCommand.class,
             IndexCommand.class})
 public final class Main {
 

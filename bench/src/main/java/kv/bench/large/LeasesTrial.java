@@ -1,16 +1,20 @@
 package kv.bench.large;
 
 import java.io.IOException;
-import kv.api.KvException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.bench.contest.Contest;
 import kv.bench.contest.Measure;
 import kv.bench.contest.ServerCluster;
 import kv.bench.contest.ServerProcess;
-import kv.bench.lease.LeaseRun;
 import kv.bench.load.Clients;
+import kv.bench.load.Responses;
 
 /// Measures a cluster with many leases that have one key each. Used by one thread.
 record LeasesTrial(Sizes sizes, Contest.Turn turn) {
@@ -35,16 +39,25 @@ record LeasesTrial(Sizes sizes, Contest.Turn turn) {
     }
 
     /// Repeats a refused renewal: with a million leases, it may time out at a new etcd leader.
-    private static void renewFirstLease(Clients clients) throws InterruptedException {
+    private static void renewFirstLease(Clients clients) {
+        AtomicLong ttl = new AtomicLong();
         for (int attempt = 1; ; attempt++) {
+            var responses = new Responses<LeaseKeepAliveResponse>(
+                    response -> ttl.set(response.getTTL()));
+            var requests = clients.leases(0).leaseKeepAlive(ClientCall.unlimited(), responses);
+            requests.next(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+            requests.halfClosed();
             try {
-                new LeaseRun(clients, new LeaseRun.Plan(1, 1, 0, 0, true, 1, 1)).renew();
-                return;
-            } catch (KvException refusal) {
+                responses.end().join();
+                break;
+            } catch (CompletionException refusal) {
                 if (attempt == ATTEMPTS) {
                     throw refusal;
                 }
             }
+        }
+        if (ttl.get() <= 0) {
+            throw new IllegalStateException("the first lease was gone before it was renewed");
         }
     }
 

@@ -1,5 +1,4 @@
-/// JMH benchmarks of single components.
+/// Measures the key index in this process, without a server.
 ///
-/// [kv.bench.micro.MicroCommand] runs them. Each class `…Benchmark` measures one component. They
-/// help to explain results of `production`, but do not replace it.
+/// [IndexCommand] is the command line, and [IndexRun] fills and reads the index.
 package kv.bench.micro;

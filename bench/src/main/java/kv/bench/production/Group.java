@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// The groups of rows that `--only` selects.
 enum Group {
-    APISERVER, DIRECT, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, GAP,
+    APISERVER, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, GAP,
     VALUES, CONNECTIONS, WATCHERS, SHELL, RESTART;
 
     @Override

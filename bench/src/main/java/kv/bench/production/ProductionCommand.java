@@ -37,9 +37,6 @@ public final class ProductionCommand implements Callable<Integer> {
     private ApiTrial api;
 
     @Mixin
-    private DirectTrial direct;
-
-    @Mixin
     private StartTrial start;
 
     @Mixin
@@ -70,7 +67,6 @@ public final class ProductionCommand implements Callable<Integer> {
         }
         // The trials whose times depend on a warm client come after those that measure CPU time.
         add(RequestsTrial.GROUPS, site -> requests.run(site, groups));
-        add(List.of(Group.DIRECT), direct::run);
         add(List.of(Group.START), start::firstWrite);
         add(List.of(Group.FAILOVER), failover::run);
         add(MemberTrial.GROUPS, site -> member.run(site, groups));

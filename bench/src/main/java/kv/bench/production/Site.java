@@ -14,7 +14,6 @@ import kv.bench.contest.Contest;
 import kv.bench.contest.Measure;
 import kv.bench.contest.ServerCluster;
 import kv.bench.contest.ServerProcess;
-import kv.bench.kube.DirectStore;
 import kv.bench.kube.KubeLoad;
 import kv.bench.load.Clients;
 import kv.bench.load.LoadResult;
@@ -74,10 +73,6 @@ record Site(Contest.Turn turn, Certificates certificates) {
 
     Clients connect(List<String> endpoints, int connections) {
         return Clients.connect(endpoints, connections, certificates.client());
-    }
-
-    DirectStore direct(ServerCluster cluster) {
-        return new DirectStore(cluster.endpoints(), certificates.client());
     }
 
     /// Measures a running load from now on.

@@ -49,10 +49,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.Throwable", "printStackTrace", "log through System.Logger, and say what"
                     + " failed", "kv.member.log.RecordHandler", "kv.junit.MemberLog"),
             ban("java.lang.Class", "forName", "a hidden dependency: declare uses and provides",
-                    // CrashingWriter and FullDisk run as separate processes and EngineBenchmark has
-                    // a parameter, so all of them need the class name of an engine.
-                    "kv.tck.CrashingWriter", "kv.tck.FullDisk",
-                    "kv.bench.micro.EngineBenchmark"),
+                    // CrashingWriter and FullDisk run as separate processes, so they need the
+                    // class name of an engine.
+                    "kv.tck.CrashingWriter", "kv.tck.FullDisk"),
             ban("java.util.ServiceLoader", "load", "only the plugin catalog, and clients that run"
                     + " without a server, load providers",
                     "kv.plugin.protocol.grpc.GrpcClientProvider",
