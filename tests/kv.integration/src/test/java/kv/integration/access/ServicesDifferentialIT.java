@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,7 @@ class ServicesDifferentialIT {
                 {"rpc": "etcdserverpb.KV/Range", "req": {"key": "YQ=="}}""").getAsJsonObject();
 
         static Side start(Path folder, Program program) throws IOException {
+            Files.createDirectories(folder);
             // With the gate, kvd has the hashes of past compactions too.
             Object gate = program.isKvd() ? "--feature-gates=CompactHashCheck=true" : List.of();
             Cluster cluster =
