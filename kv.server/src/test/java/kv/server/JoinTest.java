@@ -197,6 +197,43 @@ class JoinTest {
     }
 
     @Test
+    void aMemberThatWouldStopTheWritesIsNotAdded() throws IOException {
+        TestServer first = start("a", "--memory-limit=512m", "--quota-backend-bytes=4000000000");
+        String put = "{'key':'YQ==','value':'" + "A".repeat(1 << 20) + "'}";
+        while (TestServer.sum(first.ask("/metrics", ""), "kvd_data_needed_bytes") < 32 << 20) {
+            await(first, "/v3/kv/put", put, "'revision'");
+        }
+
+        assertTrue(refusal("b", JOIN, "--replica").contains("the cluster has 4000000000"));
+        assertTrue(refusal("b", JOIN, "--memory-limit=128m", "--quota-backend-bytes=4000000000")
+                .contains("the stored data already needs"));
+        assertFalse(first.ask("/v3/cluster/member/list", "{}").contains("memory://b"));
+        assertTrue(first.ask("/v3/kv/put", put).contains("'revision'"));
+    }
+
+    @Test
+    void aMemberThatTheLeaderCannotReachGetsNoVote() throws IOException {
+        TestServer first = start("a");
+        TestServer second = start("b", JOIN, "--initial-advertise-peer-urls=memory://nobody");
+
+        await(second, "/kvd/join", "", "has not reached this member at [memory://nobody]");
+        assertTrue(first.ask("/v3/cluster/member/list", "{}").contains("'isLearner':true"));
+    }
+
+    @Test
+    void aMemberWithDataStartsWithoutAnAnswerAndReportsAnotherCluster() throws IOException {
+        try (TestServer alone = start("b")) {
+            await(alone, "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+        }
+        TestServer second = start("b", JOIN, "--join-replace");
+        await(second, "/v3/kv/range", "{'key':'YQ=='}", "'kvs'");
+        assertFalse(second.ask("/kvd/join", "").contains("otherCluster"));
+
+        start("a");
+        await(second, "/kvd/join", "", "'otherCluster'");
+    }
+
+    @Test
     void onlyRootAddsAMember() throws IOException {
         TestServer first = start("a");
         first.ask("/v3/auth/user/add", "{'name':'root','password':'secret'}");

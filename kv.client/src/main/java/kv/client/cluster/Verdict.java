@@ -60,7 +60,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             reads(view, faults);
             silentMembers(view, faults);
         }
-        stuckJoins(view, faults);
+        faults.addAll(stuckJoins(view));
         versions(view, faults);
         space(view, faults);
         lostLogins(view, faults);
@@ -134,13 +134,21 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 advice(silent)));
     }
 
-    private static void stuckJoins(ClusterView view, List<Verdict> faults) {
+    /// The stuck joins that [#of] does not describe, because another problem comes first. That is
+    /// often their cause.
+    public static List<Verdict> furtherStuckJoins(ClusterView view) {
+        return stuckJoins(view).stream().filter(join -> !join.equals(of(view))).toList();
+    }
+
+    private static List<Verdict> stuckJoins(ClusterView view) {
+        List<Verdict> faults = new ArrayList<>();
         for (MemberView member : view.members()) {
             member.learning().filter(join -> join.state().equals("stuck")).ifPresent(join ->
                     faults.add(new Verdict(Level.CONCERN, member.shownName() + " cannot finish its"
                             + " join: " + join.obstacle() + ".",
                             "Next: " + join.nextStep() + ".")));
         }
+        return faults;
     }
 
     private static void lostLogins(ClusterView view, List<Verdict> faults) {

@@ -1,6 +1,7 @@
 package kv.client.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,18 @@ class LearnerReaderTest implements ClientSession {
         assertEquals(List.of(), Verdict.faults(view(running(1), running(2), nameless(0xa))));
         assertEquals(new Verdict(Verdict.Level.CONCERN, "m3 cannot finish its join: m7 is down.",
                 "Next: start it.", List.of()), Verdict.of(view(running(1), running(3))));
+    }
+
+    @Test
+    void theReasonOfAStuckJoinIsGivenOnceAlsoBesideAVoterThatIsDown() {
+        var down = new MemberView(
+                7, "m7", false, List.of("m7"), Optional.empty(), Optional.of("refused"));
+        ClusterView view = view(running(1), running(3), down);
+
+        assertTrue(Verdict.of(view).sentence().startsWith("Not reachable: m7."));
+        assertEquals(List.of("m3 cannot finish its join: m7 is down."),
+                Verdict.furtherStuckJoins(view).stream().map(Verdict::sentence).toList());
+        assertEquals(List.of(), Verdict.furtherStuckJoins(view(running(1), running(3))));
     }
 
     @Override

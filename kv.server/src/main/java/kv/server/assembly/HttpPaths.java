@@ -24,6 +24,7 @@ import kv.server.http.LogLevelHandler;
 import kv.server.http.MembersText;
 import kv.server.http.PromoteHandler;
 import kv.server.http.VersionText;
+import kv.server.join.Join;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
 import kv.transport.http.HttpProtocol;
@@ -49,14 +50,13 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     /// The paths of the peer port.
     ///
     /// @param links the handlers for the streams and messages of other members
-    /// @param joins returns whether the member is going to have itself promoted
-    HttpProtocol peers(List<HttpHandler> links, BooleanSupplier joins) {
+    HttpProtocol peers(List<HttpHandler> links, Join join) {
         String clusterId = Long.toHexString(member.clusterId());
-        List<HttpHandler> handlers = new ArrayList<>(links);
+        List<HttpHandler> handlers = new ArrayList<>(join.peerHandlers(links, member.memberId()));
         handlers.add(new ProbingHandler(InstantSource.system()));
-        // The voters would keep the limit of a replica that is then refused as too small.
-        handlers.add(JsonDocument.version(() -> VersionText.forPeers(member, joins.getAsBoolean(),
-                !config.cluster().replica() || serves.getAsBoolean())));
+        // The voters would keep the limit of a learner that is then refused as too small.
+        handlers.add(JsonDocument.version(() -> VersionText.forPeers(member, join.wantsVote(),
+                !join.mayRefuse() || serves.getAsBoolean())));
         handlers.add(JsonDocument.members(clusterId, () -> MembersText.of(member.members())));
         handlers.add(JsonDocument.at(RunningMember.HASHES_PATH, member::compactionHashes));
         handlers.add(JsonDocument.at(RunningMember.DIGESTS_PATH, member::digests));

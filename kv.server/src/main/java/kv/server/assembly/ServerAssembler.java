@@ -340,7 +340,7 @@ final class ServerAssembler {
 
     void servePeers() {
         List<ConnectionProtocol> served = binding.assembler()
-                .only(Port.PEER, paths().peers(network.handlers(), join::wantsVote));
+                .only(Port.PEER, paths().peers(network.handlers(), join));
         for (Listener listener : peers) {
             listener.serve(served);
             plan.listens("peer", listener.url(), served.getFirst().name());
@@ -396,7 +396,7 @@ final class ServerAssembler {
     ///
     /// @return the console's first address; empty if there is no console
     Optional<URI> serveClients() {
-        join.checkReplica(member.memberId(), member.members());
+        join.checkCaughtUp(member);
         serves = true; // first, so that /readyz never fails for this at the client port
         boolean apart = !http.isEmpty();
         serve(clients, config.listen().client(), protocols.stream()

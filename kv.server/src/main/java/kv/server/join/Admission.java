@@ -14,9 +14,8 @@ import kv.store.schema.MemberRow;
 ///
 /// @param self the name and the peer URLs of this member
 /// @param replacement empty if an entry that has been used must stay
-/// @param replica empty unless this member is to be one
 record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile file,
-        Optional<Replacement> replacement, Optional<ReplicaMemory> replica) {
+        Optional<Replacement> replacement, SharedLimits limits) {
 
     private static final Log LOG = Log.of(Admission.class);
 
@@ -30,6 +29,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
         intent.ifPresent(begun -> requireSameCluster(begun, roster));
         Optional<MemberRow> entry = ownEntry(roster);
         if (entry.isPresent() && unused(entry.get(), intent)) {
+            limits.checkNew(roster); // an operator may have added it, or a start with other flags
             return Optional.of(new ClusterBootstrap(
                     entry.get(), roster.members(), roster.clusterId(), true));
         }
@@ -39,7 +39,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
                     + " files are lost, add --join-replace, or remove it from the cluster");
         }
         peers.requireUsable(roster);
-        replica.ifPresent(memory -> memory.check(roster.members()));
+        limits.checkNew(roster);
         entry.ifPresentOrElse(lost -> remove(lost, roster), () -> add(roster, intent));
         return Optional.empty();
     }

@@ -2,10 +2,14 @@ package kv.server.join;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kv.api.spi.client.ClientProvider;
+import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.RunningMember;
 import kv.member.call.local.LocalCall;
@@ -22,6 +26,7 @@ import kv.server.join.IntentFile.Step;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.schema.MemberRow;
+import kv.transport.peer.JsonDocument;
 
 /// The part of `--join` and `--replica` in one start of a member. The starting thread calls the
 /// methods in the order in which they stand here, also without the flags; any thread may close.
@@ -34,10 +39,15 @@ public final class Join implements AutoCloseable {
     private final PeerPorts peers;
     /// Empty without `--join`.
     private final Optional<MemberApi> cluster;
-    /// Empty without `--replica`.
-    private final Optional<ReplicaMemory> replica;
+    private final SharedLimits limits;
+    private final ClusterComparison comparison;
+    private final IncomingStreams streams = new IncomingStreams();
     private final Rounds rounds = new Rounds(Clock.SYSTEM);
+    /// Whether the member has come without data to this start.
+    private volatile boolean fresh;
     private volatile boolean wantsVote;
+    /// Whether the member has passed [#checkCaughtUp].
+    private volatile boolean checked;
 
     /// @param clients provides the client for the cluster; it is asked only if a call is needed
     /// @param dataBytes this member's memory for data
@@ -46,12 +56,19 @@ public final class Join implements AutoCloseable {
         this.config = config;
         file = new IntentFile(files, DataDirectory.joinIntent(config.member().dataDirectory()));
         peers = new PeerPorts(network, 1_000 + config.timing().electionMs());
-        replica = Optional.of(new ReplicaMemory(peers, dataBytes))
-                .filter(_ -> config.cluster().replica());
-        cluster = config.cluster().discovery() instanceof Discovery.Join settings
-                ? Optional.of(new RemoteMemberApi(settings, clients,
-                        Duration.ofMillis(config.timing().requestTimeoutMs())))
-                : Optional.empty();
+        limits = new SharedLimits(
+                peers, dataBytes, config.limits().quotaBytes(), config.cluster().replica());
+        Duration timeout = Duration.ofMillis(config.timing().requestTimeoutMs());
+        Map<String, MemberApi> endpoints = new HashMap<>();
+        if (config.cluster().discovery() instanceof Discovery.Join flags) {
+            cluster = Optional.of(new RemoteMemberApi(flags, clients, timeout));
+            flags.endpoints().forEach(url -> endpoints.put(url.toString(), new RemoteMemberApi(
+                    new Discovery.Join(List.of(url), flags.tls(), flags.user(),
+                            flags.passwordFile(), false), clients, timeout)));
+        } else {
+            cluster = Optional.empty();
+        }
+        comparison = new ClusterComparison(endpoints);
     }
 
     /// Whether a member without a log gets its cluster from [#admit].
@@ -80,9 +97,15 @@ public final class Join implements AutoCloseable {
         var admission = new Admission(self, cluster.orElseThrow(), peers, file,
                 Optional.of(new Replacement(peers, config.limits().maxLearners()))
                         .filter(_ -> config.cluster().discovery() instanceof Discovery.Join flags
-                                && flags.replaces()), replica);
+                                && flags.replaces()), limits);
         ClusterBootstrap admitted = rounds.until(admission::round, _ -> working.run());
-        if (admitted.self().learner() && replica.isEmpty()
+        fresh = true;
+        if (!limits.replica()) {
+            limits.warnIfSmallest(admitted.others());
+            LeaderSettings.of(config).warnIfDifferent(peers,
+                    admitted.others().stream().filter(member -> !member.learner()).toList());
+        }
+        if (admitted.self().learner() && !limits.replica()
                 && file.read().filter(intent -> intent.step() == Step.ADD).isEmpty()) {
             LOG.warn("this member did not add itself, so it stays a learner",
                     "next-step", "promote it with `member promote` when it has caught up");
@@ -90,14 +113,13 @@ public final class Join implements AutoCloseable {
         return admitted;
     }
 
-    /// Checks a replica at each start, because its memory may have changed. Called before the
-    /// member reports its limit, and again after its replay: its engine may have lacked the list.
+    /// Checks a replica at each start, before the member answers any other.
     ///
     /// @param members the cluster as the member knows it
-    /// @throws RefusedStart if it has too little
+    /// @throws RefusedStart if it has too little memory
     public void checkReplica(long id, List<MemberRow> members) {
         if (members.stream().anyMatch(member -> member.id() == id && member.learner())) {
-            replica.ifPresent(memory -> memory.check(members));
+            limits.checkRestart(members);
         }
     }
 
@@ -110,7 +132,7 @@ public final class Join implements AutoCloseable {
                     && intent.equals(new Intent(Step.ADD, member.clusterId(), 0));
             // A forced member keeps its ids, so the former cluster might still promote it.
             boolean forced = config.cluster().state() == ClusterState.FORCED;
-            boolean kept = replica.isEmpty() && !forced && (added || intent.equals(own));
+            boolean kept = !limits.replica() && !forced && (added || intent.equals(own));
             if (kept) {
                 file.write(own);
             } else {
@@ -118,6 +140,19 @@ public final class Join implements AutoCloseable {
             }
             wantsVote = kept && cluster.isPresent();
         });
+    }
+
+    /// The handlers of the peer port for the links of other members, and for those that join.
+    public List<HttpHandler> peerHandlers(List<HttpHandler> links, long memberId) {
+        String settings = LeaderSettings.of(config).own().toString();
+        return Stream.concat(
+                links.stream().map(link -> wantsVote ? streams.watch(link, memberId) : link),
+                Stream.of(JsonDocument.at(LeaderSettings.PATH, () -> settings))).toList();
+    }
+
+    /// Whether [#checkCaughtUp] may refuse the member. Any thread.
+    public boolean mayRefuse() {
+        return fresh || wantsVote || limits.replica();
     }
 
     /// Whether the member is a learner that is going to have itself promoted. Any thread.
@@ -129,14 +164,32 @@ public final class Join implements AutoCloseable {
     /// added itself. Called when it has been started.
     public void finish(RunningMember member, MetricRegistry metrics) {
         var report = new JoinReport(
-                Clock.SYSTEM, this::wantsVote, () -> replica.isPresent() && member.learner());
+                Clock.SYSTEM, this::wantsVote, () -> limits.replica() && member.learner());
         report.export(metrics);
-        member.localCalls().add(LocalCall.forUsers("join", (_, _) -> report.json()));
+        member.localCalls().add(LocalCall.forUsers(
+                "join", (_, _) -> report.json(comparison.otherCluster())));
         member.ready().thenRun(report::serves);
+        if (cluster.isPresent() && !fresh) {
+            comparison.start(member);
+        }
         if (wantsVote) {
-            var request = new VoteRequest(new RunningLearner(member), cluster.orElseThrow(), peers);
+            var request = new VoteRequest(new RunningLearner(member, () -> checked),
+                    cluster.orElseThrow(), peers, streams::requestedBy);
             Thread.ofPlatform().name("kvd-join").daemon().start(() -> obtainVote(request, report));
         }
+    }
+
+    /// Checks the memory of a new member or a replica after its replay. Only then does the first
+    /// know the size of the data, and the engine of the second may have lacked the list of members.
+    ///
+    /// @throws RefusedStart if it has too little
+    public void checkCaughtUp(RunningMember member) {
+        if (member.learner() && (fresh || wantsVote)) {
+            limits.checkCaughtUp(member.members(), member.room().neededBytes());
+        } else {
+            checkReplica(member.memberId(), member.members());
+        }
+        checked = true;
     }
 
     private void obtainVote(VoteRequest request, JoinReport report) {
@@ -152,7 +205,7 @@ public final class Join implements AutoCloseable {
                 LOG.failure("the join has failed; the next start resumes it", failure);
             }
         } finally {
-            close();
+            cluster.ifPresent(MemberApi::close);
         }
     }
 
@@ -172,6 +225,7 @@ public final class Join implements AutoCloseable {
     @Override
     public void close() {
         rounds.close();
+        comparison.close();
         cluster.ifPresent(MemberApi::close);
     }
 }

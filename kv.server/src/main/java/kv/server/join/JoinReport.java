@@ -47,12 +47,15 @@ final class JoinReport {
     }
 
     /// The response to the call `/kvd/join`.
-    JsonObject json() {
+    ///
+    /// @param otherCluster the cluster that `--join` names, if the data belongs to another
+    JsonObject json(Optional<Long> otherCluster) {
         Optional<Obstacle> shown = obstacle.filter(_ -> joins.getAsBoolean());
         var json = new JsonObject();
         json.addProperty("state", state());
         json.addProperty("error", shown.map(Obstacle::getMessage).orElse(""));
         json.addProperty("nextStep", shown.map(Obstacle::nextStep).orElse(""));
+        otherCluster.ifPresent(id -> json.addProperty("otherCluster", Long.toHexString(id)));
         return json;
     }
 

@@ -11,6 +11,9 @@ interface MemberApi extends AutoCloseable {
 
     Roster list();
 
+    /// The id of the cluster. Unlike the list, it needs no quorum.
+    long clusterId();
+
     void addLearner(List<String> peerUrls);
 
     void remove(long id);

@@ -1,5 +1,7 @@
 package kv.server.join;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.version.Program;
 import kv.store.schema.MemberRow;
+import kv.transport.peer.client.PeerRequest;
 
 /// What a join asks the members on their peer ports, where it needs no login. The caller waits.
 ///
@@ -40,6 +43,16 @@ record PeerPorts(Network network, long timeoutMs) {
         var remote = new RemoteCluster(network, timeoutMs);
         return members.stream().map(member -> remote.program(urls(member))).toList()
                 .stream().map(CompletableFuture::join).toList();
+    }
+
+    /// Asks the members at once for a JSON document, and returns those that arrive.
+    List<JsonObject> documents(List<MemberRow> members, String path) {
+        return members.stream().map(member -> network
+                .askAny(urls(member), url -> PeerRequest.get(url, path, timeoutMs))
+                .thenApply(answer -> Optional.of(
+                        JsonParser.parseString(answer.text()).getAsJsonObject()))
+                .exceptionally(_ -> Optional.empty())).toList()
+                .stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
     }
 
     /// Whether a member answers, and says that it is going to ask for a vote.

@@ -62,9 +62,7 @@ final class RemoteMemberApi implements MemberApi {
     @Override
     public Roster list() {
         try {
-            logIn();
-            StatusResponse status = ask(endpoint(), MaintenanceService.class,
-                    MaintenanceService::status, StatusRequest.getDefaultInstance());
+            StatusResponse status = status();
             if (status.getVersion().startsWith("3.4.")) {
                 throw leave("it runs etcd 3.4, whose list of members may be stale",
                         "name a member with etcd 3.5 or later in --join, or use `member add`");
@@ -75,10 +73,26 @@ final class RemoteMemberApi implements MemberApi {
             return new Roster(list.getHeader().getClusterId(), status.getLeader(),
                     status.getRaftIndex(), list.getMembersList().stream().map(RemoteMemberApi::row)
                             .sorted(Comparator.comparing(MemberRow::id, Long::compareUnsigned))
-                            .toList());
+                            .toList(),
+                    new Roster.Space(status.getDbSizeInUse(), status.getDbSizeQuota()));
         } catch (KvException failure) {
             throw judge("cannot list the members", failure);
         }
+    }
+
+    @Override
+    public long clusterId() {
+        try {
+            return status().getHeader().getClusterId();
+        } catch (KvException failure) {
+            throw judge("cannot get the status", failure);
+        }
+    }
+
+    private StatusResponse status() {
+        logIn();
+        return ask(endpoint(), MaintenanceService.class, MaintenanceService::status,
+                StatusRequest.getDefaultInstance());
     }
 
     private static MemberRow row(Member member) {

@@ -8,7 +8,15 @@ import kv.store.schema.MemberRow;
 ///
 /// @param leader the id of the leader; 0 if it is unknown
 /// @param commitIndex the newest committed entry
-record Roster(long clusterId, long leader, long commitIndex, List<MemberRow> members) {
+/// @param space that of the member which has answered
+record Roster(long clusterId, long leader, long commitIndex, List<MemberRow> members, Space space) {
+
+    /// The disk space of a member.
+    ///
+    /// @param usedBytes the part of its database that is in use
+    /// @param quotaBytes negative if it has no quota; 0 if it does not tell, as etcd 3.5
+    record Space(long usedBytes, long quotaBytes) {
+    }
 
     Optional<MemberRow> find(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst();

@@ -1,5 +1,6 @@
 package kv.server.join;
 
+import java.util.function.BooleanSupplier;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.AwaitedReply;
@@ -9,7 +10,10 @@ import kv.member.call.CallOrigin;
 import kv.member.call.OwnCall;
 
 /// The member of this server, as its join sees it.
-record RunningLearner(RunningMember member) implements VoteRequest.Learner {
+///
+/// @param checked whether it has replayed its log, and passed the checks that follow
+record RunningLearner(RunningMember member, BooleanSupplier checked)
+        implements VoteRequest.Learner {
 
     @Override
     public long id() {
@@ -31,17 +35,13 @@ record RunningLearner(RunningMember member) implements VoteRequest.Learner {
 
     @Override
     public boolean caughtUp() {
-        return serves() && member.probe(false).handle((_, failure) -> failure == null).join();
+        return checked.getAsBoolean()
+                && member.probe(false).handle((_, failure) -> failure == null).join();
     }
 
     @Override
     public boolean votes() {
-        return serves() && member.members().stream()
+        return checked.getAsBoolean() && member.members().stream()
                 .anyMatch(row -> row.id() == id() && !row.learner());
-    }
-
-    /// Before that, the member may not have replayed its log.
-    private boolean serves() {
-        return member.ready().isDone() && !member.ready().isCompletedExceptionally();
     }
 }

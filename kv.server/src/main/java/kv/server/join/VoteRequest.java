@@ -1,10 +1,14 @@
 package kv.server.join;
 
 import java.util.List;
+import java.util.function.LongPredicate;
 import kv.store.schema.MemberRow;
 
-/// Has a learner that runs promoted, once it has caught up and its vote endangers no quorum.
-record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers) {
+/// Has a learner that runs promoted, once it has caught up, the leader has reached it, and its vote
+/// endangers no quorum.
+///
+/// @param reachedBy whether the member with an id has reached this one at its advertised URL
+record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers, LongPredicate reachedBy) {
 
     /// What a join needs to know of its own member.
     interface Learner {
@@ -43,9 +47,23 @@ record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers) {
                     + roster.commitIndex() + " is applied",
                     "check that the leader reaches the peer URL of this member");
         }
+        requireReached(roster);
         requireQuorum(roster.voters());
         cluster.promote(self.id(), roster);
         return false;
+    }
+
+    /// As a leader, this member would get no renewals of leases from those that cannot reach it.
+    private void requireReached(Roster roster) {
+        MemberRow leader = roster.find(roster.leader()).orElseThrow(() -> new Obstacle(
+                "the cluster has no leader", "check that more than half of the voters run"));
+        if (!reachedBy.test(leader.id())) {
+            throw new Obstacle("the leader " + Roster.names(List.of(leader)) + " has not reached"
+                    + " this member at " + roster.find(self.id()).orElseThrow().peerUrls(),
+                    "check --listen-peer-urls, the network and the peer certificates; if the URL is"
+                            + " wrong, remove this member, delete its data and correct"
+                            + " --initial-advertise-peer-urls");
+        }
     }
 
     /// The new quorum must not depend on this member, which may fail at its first vote. Only the

@@ -6,7 +6,12 @@
 /// linearizable list of members, and takes one step or names an [Obstacle]. So a crash or a lost
 /// response needs no handling of its own. What the list cannot tell is in the [IntentFile].
 /// [Replacement] says when a member whose data is lost may remove its former entry.
-/// [ReplicaMemory] checks a replica, and [JoinReport] tells operators what a learner is doing.
+/// [JoinReport] tells operators what a learner is doing.
+///
+/// A new member must not hurt the cluster. [SharedLimits] refuses it if its memory or its quota
+/// would, and [LeaderSettings] warns of other differences. It tells the others its limit only after
+/// the last of these checks. It asks for its vote only when [IncomingStreams] shows that the leader
+/// reaches it. With data, [ClusterComparison] reports a `--join` that names another cluster.
 ///
 /// Before each step, the member syncs its intent, and it asks for a vote only with that record. It
 /// removes its former entry by id, and never answers as the former member.

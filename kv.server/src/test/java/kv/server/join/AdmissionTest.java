@@ -15,10 +15,13 @@ import kv.member.config.RefusedStart;
 import kv.server.join.IntentFile.Intent;
 import kv.server.join.IntentFile.Step;
 import kv.store.file.DiskFiles;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.Share;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each round has a new [Admission], as after a crash.
@@ -33,7 +36,9 @@ class AdmissionTest {
     private String url = FakeCluster.url(9);
     private boolean replaces;
     private int maxLearners = 1;
-    private Optional<Long> replicaBytes = Optional.empty();
+    private boolean replica;
+    private long dataBytes = 100 << 20;
+    private long quotaBytes = 1_000;
     @TempDir
     Path temp;
 
@@ -45,7 +50,20 @@ class AdmissionTest {
         return new Admission(new MemberRow(0, List.of(url), true, name, List.of()), cluster,
                 cluster.peers(), file(),
                 Optional.of(new Replacement(cluster.peers(), maxLearners)).filter(_ -> replaces),
-                replicaBytes.map(bytes -> new ReplicaMemory(cluster.peers(), bytes))).round();
+                limits()).round();
+    }
+
+    private SharedLimits limits() {
+        return new SharedLimits(cluster.peers(), dataBytes, quotaBytes, replica);
+    }
+
+    private void reportRoom(long voter, long neededMb, long limitMb) {
+        cluster.running.put(FakeCluster.url(voter),
+                ",'kvdDataNeeded':" + (neededMb << 20) + ",'kvdDataLimit':" + (limitMb << 20));
+    }
+
+    private String advice() {
+        return assertThrows(RefusedStart.class, this::round).nextStep().orElseThrow();
     }
 
     private ClusterBootstrap admit() {
@@ -193,11 +211,68 @@ class AdmissionTest {
         cluster.running.put(FakeCluster.url(1), room + (200 << 20));
         cluster.running.put(FakeCluster.url(2), room + (100 << 20));
         cluster.run(4, true, room + (10 << 20));
-        replicaBytes = Optional.of(90L << 20);
+        replica = true;
+        dataBytes = 90 << 20;
         assertRefused("it has 90 MiB for data, and would lower the cluster's limit of 100 MiB");
 
-        replicaBytes = Optional.of(99L << 20);
+        dataBytes = 99 << 20;
         assertEquals(0x10, admit().self().id());
+    }
+
+    @Test
+    void aVoterIsAddedOnlyWithRoomForTheDataAndIsToldHowMuchThatIs() {
+        reportRoom(2, 150, 400);
+        dataBytes = 199 << 20;
+        assertRefused("199 MiB of memory for data, and the stored data already needs 150 MiB");
+
+        long memoryBytes = Long.parseLong(advice().split(" ")[2]) << 20;
+        dataBytes = new MemoryPlan(memoryBytes, memoryBytes / 2, 2).bytes(Share.DATA);
+        assertTrue(dataBytes < 300 << 20);
+        assertEquals(0x10, admit().self().id());
+    }
+
+    @Test
+    void aFullClusterReplacesAMemberOnlyByOneWithTheSettingsOfTheOthers() {
+        loseDisk();
+        reportRoom(2, 101, 100);
+        cluster.space = new Roster.Space(1_100, 1_000);
+        dataBytes = 90 << 20;
+        assertRefused("already needs 101 MiB");
+        dataBytes = 100 << 20;
+        quotaBytes = 999;
+        assertRefused("the cluster has 1000");
+
+        quotaBytes = 1_000;
+        assertEquals(0x10, admit().self().id());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 2000, 2000", "10, -1, -1", "900, 0, 1200"})
+    void aQuotaMustBeThatOfTheClusterOrElseHoldTheData(long used, long theirs, long needed) {
+        cluster.space = new Roster.Space(used, theirs);
+        assertRefused("its quota of 1000 bytes would limit all members");
+        assertTrue(advice().contains("--quota-backend-bytes=" + needed), advice());
+
+        quotaBytes = needed;
+        assertEquals(0x10, admit().self().id());
+    }
+
+    @Test
+    void theEntryOfAnOperatorIsNotUsedWithoutTheChecks() {
+        cluster.members.add(new MemberRow(7, List.of(url), true, "", List.of()));
+        reportRoom(1, 150, 400);
+        assertRefused("already needs 150 MiB");
+        cluster.running.clear();
+        assertWaits("no voter answers");
+    }
+
+    @Test
+    void besideEtcdTheMemoryIsCheckedByTheMembersOwnCount() {
+        limits().checkCaughtUp(cluster.members, 75 << 20);
+        assertThrows(RefusedStart.class, () -> limits().checkCaughtUp(cluster.members, 76 << 20));
+
+        cluster.running.clear();
+        limits().checkCaughtUp(cluster.members, 76 << 20);
     }
 
     @ParameterizedTest

@@ -25,6 +25,7 @@ final class FakeCluster implements MemberApi, Network {
     /// By the URL of each member that answers, what it adds to its `/version`.
     final Map<String, String> running = new HashMap<>();
     long clusterId = ID;
+    Roster.Space space = new Roster.Space(0, 0);
     String version = "3.7.0";
     Runnable beforeChange = () -> { };
     Runnable afterChange = () -> { };
@@ -55,7 +56,13 @@ final class FakeCluster implements MemberApi, Network {
 
     @Override
     public Roster list() {
-        return new Roster(clusterId, 1, 100, List.copyOf(members));
+        return new Roster(clusterId, 1, 100, List.copyOf(members), space);
+    }
+
+    @Override
+    public long clusterId() {
+        beforeChange.run();
+        return clusterId;
     }
 
     @Override

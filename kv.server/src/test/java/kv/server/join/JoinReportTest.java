@@ -2,6 +2,7 @@ package kv.server.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,8 @@ class JoinReportTest implements Clock {
     }
 
     private void assertReport(String state, String error) {
-        assertEquals(state, report.json().get("state").getAsString());
-        assertEquals(error, report.json().get("error").getAsString());
+        assertEquals(state, report.json(Optional.empty()).get("state").getAsString());
+        assertEquals(error, report.json(Optional.empty()).get("error").getAsString());
     }
 
     @Test

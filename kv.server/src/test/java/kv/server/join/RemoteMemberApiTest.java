@@ -94,7 +94,8 @@ class RemoteMemberApiTest {
 
     private void promote(String... leaderUrls) {
         api.promote(9, new Roster(1, 1, 0,
-                List.of(new MemberRow(1, List.of(), false, "leader", List.of(leaderUrls)))));
+                List.of(new MemberRow(1, List.of(), false, "leader", List.of(leaderUrls))),
+                new Roster.Space(0, 0)));
     }
 
     @Test

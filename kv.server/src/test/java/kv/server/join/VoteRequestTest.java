@@ -20,6 +20,7 @@ class VoteRequestTest {
     private static final Self READY = new Self(9, FakeCluster.ID, 100, true, false);
 
     private FakeCluster cluster = withLearner(3);
+    private List<Long> reachedBy = List.of(1L);
 
     private static FakeCluster withLearner(int voters) {
         var cluster = new FakeCluster(voters);
@@ -28,7 +29,7 @@ class VoteRequestTest {
     }
 
     private boolean round(Self self) {
-        return new VoteRequest(self, cluster, cluster.peers()).round();
+        return new VoteRequest(self, cluster, cluster.peers(), reachedBy::contains).round();
     }
 
     private String obstacle(Self self) {
@@ -55,6 +56,14 @@ class VoteRequestTest {
         LongStream.rangeClosed(1, down).forEach(cluster::stop);
 
         assertTrue(obstacle(READY).endsWith("do not answer: " + silent));
+    }
+
+    @Test
+    void aLearnerWaitsUntilTheLeaderHasReachedIt() {
+        reachedBy = List.of(2L, 3L);
+
+        assertEquals("the leader m1 has not reached this member at [http://m9:2380]",
+                obstacle(READY));
     }
 
     @Test

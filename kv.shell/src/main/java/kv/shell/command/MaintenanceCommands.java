@@ -59,9 +59,9 @@ final class MaintenanceCommands {
             Verdict verdict = Verdict.of(view);
             StatusText.print(view, kvsh.out());
             kvsh.out().println();
-            List<Verdict> more = Stream.concat(
-                    LoadStatus.of(kvsh.connection(), kvsh.place(), view).stream(),
-                    safety(view).verdicts().stream()).toList();
+            List<Verdict> more = Stream.of(JoinStatus.of(kvsh.connection(), view),
+                    LoadStatus.of(kvsh.connection(), kvsh.place(), view),
+                    safety(view).verdicts()).flatMap(List::stream).toList();
             if (verdict.level() != Level.HEALTHY
                     || more.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
                 StatusText.print(verdict, kvsh.streams().program(), kvsh.out());

@@ -1,0 +1,105 @@
+package kv.server.join;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import kv.member.RunningMember;
+import kv.member.config.RefusedStart;
+import kv.member.log.Log;
+
+/// Finds out in the background whether `--join` names another cluster than that of the data. It
+/// only reports that: a start must not depend on these endpoints, and a member must not stop
+/// because another cluster has taken over an address, as after a restore. Any thread.
+final class ClusterComparison implements AutoCloseable {
+
+    private static final Log LOG = Log.of(ClusterComparison.class);
+    private static final long READY_S = 10;
+    private static final long SHORTEST_PAUSE_S = 2;
+    private static final long LONGEST_PAUSE_S = 60;
+
+    /// The endpoints that are not known to belong to the member's cluster.
+    private final Map<String, MemberApi> open;
+    /// The id of the other cluster at each endpoint that has one.
+    private final Map<String, Long> others = new ConcurrentHashMap<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    /// @param endpoints the calls at each URL of `--join`
+    ClusterComparison(Map<String, MemberApi> endpoints) {
+        open = new ConcurrentHashMap<>(endpoints);
+    }
+
+    /// Begins when the member is ready. One with the data of a former cluster may never be.
+    void start(RunningMember member) {
+        Thread thread = Thread.ofPlatform().name("kvd-join-check").daemon()
+                .unstarted(() -> run(member));
+        member.ready().copy().orTimeout(READY_S, TimeUnit.SECONDS)
+                .whenComplete((_, _) -> thread.start());
+    }
+
+    private void run(RunningMember member) {
+        // So the usual restart, with the URLs of the cluster's own members, makes no call.
+        Predicate<String> listed = url -> member.ready().isDone()
+                && member.members().stream().anyMatch(row -> row.clientUrls().contains(url));
+        try {
+            long pauseS = SHORTEST_PAUSE_S;
+            while (closed.getCount() > 0 && !round(member.clusterId(), listed)
+                    && !closed.await(pauseS, TimeUnit.SECONDS)) {
+                pauseS = Math.min(2 * pauseS, LONGEST_PAUSE_S);
+            }
+        } catch (InterruptedException | RuntimeException failure) {
+            if (closed.getCount() > 0) {
+                LOG.failure("cannot compare the cluster of --join with this member's", failure);
+            }
+        }
+    }
+
+    /// Asks each endpoint that may belong to another cluster.
+    ///
+    /// @param listed whether an endpoint is known to be a member's
+    /// @return whether none is left
+    boolean round(long clusterId, Predicate<String> listed) {
+        open.forEach((url, cluster) -> {
+            if (listed.test(url) || settled(url, cluster, clusterId)) {
+                others.remove(url);
+                open.remove(url);
+                cluster.close();
+            }
+        });
+        return open.isEmpty();
+    }
+
+    private boolean settled(String url, MemberApi cluster, long clusterId) {
+        try {
+            long found = cluster.clusterId();
+            if (found != clusterId) {
+                others.put(url, found);
+                LOG.warn("--join names another cluster than that of the data; this member stays in"
+                        + " its own", "endpoint", url, "join-cluster-id", Long.toHexString(found),
+                        "local-cluster-id", Long.toHexString(clusterId), "next-step",
+                        "correct --join; or, to join that cluster, stop this member and move its"
+                                + " data directory away");
+            }
+            return found == clusterId;
+        } catch (Obstacle _) {
+            return false;
+        } catch (RefusedStart refusal) { // not repeated, because wrong passwords lock a user out
+            LOG.warn("cannot tell whether --join names the cluster of the data", "endpoint", url,
+                    "reason", refusal.reason(), "next-step", refusal.nextStep().orElse(""));
+            return true;
+        }
+    }
+
+    /// The id of another cluster that `--join` names.
+    Optional<Long> otherCluster() {
+        return others.values().stream().findFirst();
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        open.values().forEach(MemberApi::close);
+    }
+}
