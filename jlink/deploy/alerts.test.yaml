@@ -289,6 +289,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_data_contradicted{job="kvd", instance="bad"}', values: 1x60}
+      - {series: 'kvd_data_contradicted{job="kvd", instance="good"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdDataContradicted
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: A majority has other data than this member, so it sends no snapshot. Replace it.
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_log_damaged{job="kvd", instance="bad"}', values: 1x60}
       - {series: 'kvd_log_damaged{job="kvd", instance="good"}', values: 0x60}
     alert_rule_test:

@@ -168,6 +168,13 @@ groups:
         annotations:
           summary: A member's data differs from that of the others. kvsh status names it.
 
+      - alert: KvdDataContradicted
+        # Unlike the leader's count, this outlasts a restart of the member.
+        expr: kvd_data_contradicted{job="kvd"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: A majority has other data than this member, so it sends no snapshot. Replace it.
+
       - alert: KvdLogDamaged
         expr: kvd_log_damaged{job="kvd"} == 1
         labels: {severity: warning}

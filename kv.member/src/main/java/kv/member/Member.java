@@ -39,8 +39,11 @@ import kv.member.upkeep.CompactionProposals;
 import kv.member.upkeep.CompactionSchedule;
 import kv.member.upkeep.CorruptionChecks;
 import kv.member.upkeep.FileVerification;
+import kv.member.upkeep.HeldHashes;
 import kv.member.upkeep.Integrity;
 import kv.member.upkeep.PeerHashes;
+import kv.member.upkeep.Quarantine;
+import kv.member.upkeep.StepDown;
 import kv.member.upkeep.timeline.RevisionSampler;
 import kv.member.upkeep.timeline.TimelineFile;
 import kv.store.memory.Share;
@@ -60,6 +63,7 @@ public final class Member {
     private final MemberServices services;
     private final ServiceContext context;
     private final CorruptionChecks corruption;
+    private final Quarantine quarantine;
     private final Integrity integrity;
     private final RevisionSampler sampler;
     private final List<Loop> tasks;
@@ -75,14 +79,16 @@ public final class Member {
         indexFile = new IndexFile(world.files(), config.member().dataDirectory(), engines);
         state = MemberState.open(
                 config, bootstrap, engines, indexFile, world, () -> loops().raft().view());
-        loops = new MemberLoops(state, config, world, wakeups);
+        var peers = new PeerHashes(world.network(), state.cluster()::membership, state.id(),
+                Long.toHexString(state.clusterId()), config.timing());
+        quarantine = new Quarantine(new Quarantine.Parts(state.store(), peers, this::leadsAlone,
+                world.clock(), wakeups.engine()), world.files(), config.member().dataDirectory());
+        loops = new MemberLoops(state, config, world, wakeups, quarantine);
         connect(bootstrap);
         services = new MemberServices(config, world, state, loops, pool, wakeups.leases());
         context = services.context();
-        var peers = new PeerHashes(world.network(), state.cluster()::membership, state.id(),
-                Long.toHexString(state.clusterId()), config.timing().requestTimeoutMs());
         corruption = new CorruptionChecks(state.id(), state.store(), peers);
-        integrity = newIntegrity(peers);
+        integrity = newIntegrity();
         state.store().hashCompactionsWhile(
                 () -> needsHashes() || services.versions().othersNeedHashes());
         sampler = RevisionSampler.of(context.view(), loops.raft().state().contact(),
@@ -92,6 +98,10 @@ public final class Member {
         tasks = newTasks(wakeups.engine());
         services.localCalls().add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
         services.localCalls().add(LocalCall.forUsers("integrity", (_, _) -> integrity.report()));
+        services.localCalls().add(LocalCall.change("trust-data", (_, _) -> {
+            quarantine.trust();
+            return integrity.report();
+        }));
         MemberMetrics.bind(world.metrics(), state, loops);
         MemberMetrics.bind(world.metrics(), state.store().lessor(), services.leases());
     }
@@ -117,11 +127,15 @@ public final class Member {
         return open(config, bootstrap, Engines.only(storage), world, wakeups, reads);
     }
 
-    private Integrity newIntegrity(PeerHashes peers) {
+    private boolean leadsAlone() {
+        return loops.leadingTerm() != 0 && state.cluster().membership().voters().size() == 1;
+    }
+
+    private Integrity newIntegrity() {
         var files = new FileVerification.Parts(state.store()::view, config.member().dataDirectory(),
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
                 (step, again) -> context.pool().run(ReadLane.HASH, step, _ -> again.run()));
-        return new Integrity(config.corruption(), state.store(), peers,
+        return new Integrity(config.corruption(), quarantine,
                 () -> loops.leadingTerm() != 0, files, world.metrics());
     }
 
@@ -140,6 +154,8 @@ public final class Member {
                 () -> loops.engine().sizes().totalBytes(), context.pool().threads(ReadLane.INDEX),
                 thread), world.limits().unsavedBytes()));
         all.addAll(integrity.loops());
+        all.add(new StepDown(() -> quarantine.contradicted() && loops.raft().view().leads(),
+                loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
         if (config.compaction().enabled()) {
             all.add(new AutoCompactor(CompactionSchedule.of(config.compaction()),
                     new AutoCompactor.Member(() -> loops.leadingTerm() != 0,
@@ -246,6 +262,17 @@ public final class Member {
     /// Whether this member compares etcd's hashes of compactions when it leads.
     public boolean needsHashes() {
         return config.corruption().compactions();
+    }
+
+    /// The verdict on this member's data.
+    public Quarantine quarantine() {
+        return quarantine;
+    }
+
+    /// The page [HeldHashes#DIGESTS_PATH].
+    public String digests() {
+        return HeldHashes.digestsText(
+                state.store().committer().hashes().digests(), quarantine.contradicted());
     }
 
     /// The member's state, which the loops own.

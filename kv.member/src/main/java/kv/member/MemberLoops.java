@@ -28,6 +28,7 @@ import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.storage.snapshot.RetiredEngines;
+import kv.member.storage.snapshot.SnapshotGate;
 import kv.member.storage.snapshot.SnapshotInstall;
 import kv.member.storage.snapshot.SnapshotSender;
 import kv.raft.RaftNode;
@@ -66,6 +67,7 @@ public final class MemberLoops {
     private final EngineLoop engine;
     private final Peers peers;
     private final RetiredEngines retired;
+    private final SnapshotGate snapshotGate;
     private final Outputs outputs = new Outputs();
     /// Whether this is a replica that has not heard its leader for the longest election timeout.
     private final BooleanSupplier cutOff;
@@ -84,7 +86,9 @@ public final class MemberLoops {
                 new Wakeups(Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE, Wakeup.NONE);
     }
 
-    MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups) {
+    MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups,
+            SnapshotGate snapshotGate) {
+        this.snapshotGate = snapshotGate;
         store = state.store();
         TimingConfig timing = config.timing();
         long catchUpEntries = config.member().catchUpEntries();
@@ -150,7 +154,7 @@ public final class MemberLoops {
     private Peers.Snapshots snapshots(
             SnapshotInstall install, PeerLinks links, MemberState state) {
         SnapshotSender sender = new SnapshotSender(
-                apply, state.store(), state.cluster()::membership, links, raft::tell);
+                apply, state.store(), state.cluster()::membership, links, raft::tell, snapshotGate);
         return new Peers.Snapshots() {
             @Override
             public void send(Message.InstallSnapshot wish) {
@@ -186,6 +190,10 @@ public final class MemberLoops {
     /// The number of entries that are committed and not yet applied. Any thread.
     long backlog() {
         return raft.commitIndex() - store.view().appliedIndex();
+    }
+
+    SnapshotGate snapshotGate() {
+        return snapshotGate;
     }
 
     /// The task that closes engines which a snapshot has replaced. It runs on the thread of the

@@ -140,8 +140,8 @@ public final class MemberServices {
         var times = new LeaseTimes(context, leases);
         leaseRouting = new LeaseRouting(
                 context, times, loops.raft(), world.network(), world.clock(), timeoutNs);
-        snapshots = new SnapshotStreams(
-                loops.apply(), state.store(), pool::run, MemberMetrics.snapshots(world));
+        snapshots = new SnapshotStreams(loops.apply(), state.store(), pool::run,
+                MemberMetrics.snapshots(world), loops.snapshotGate());
         leadership = new Leadership(loops.raft(), state.cluster()::membership,
                 loops.peers().links(), world.clock(), config.timing());
         var reconfiguration = new Reconfiguration(context.proposer());

@@ -270,7 +270,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public String digests() {
-        return HeldHashes.digestsText(state.store().committer().hashes().digests());
+        return member.digests();
     }
 
     @Override

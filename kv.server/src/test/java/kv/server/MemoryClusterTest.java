@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +148,46 @@ class MemoryClusterTest {
                 "kvd_files_verified_timestamp_seconds") == 0) {
             LockSupport.parkNanos(PAUSE_NS);
         }
+    }
+
+    /// Member b never finishes the compaction, so its hash keeps the deleted rows.
+    @Test
+    void theCompactionOfAnEmptyStoreRaisesNoAlarm() throws IOException {
+        List.of("a", "b").forEach(name -> start(name, "memory://" + name,
+                "--initial-cluster=a=memory://a,b=memory://b", "--corrupt-check-time=20ms",
+                "--election-timeout=1000", "--compaction-batch-limit=1",
+                "--compaction-sleep-interval=" + (name.equals("b") ? "1h" : "1ms")));
+        TestServer first = members.getFirst();
+        for (int i = 0; i < 5; i++) {
+            await(first, "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+        }
+        await(first, "/v3/kv/deleterange", "{'key':'YQ=='}", "'revision':'7'");
+        await(first, "/v3/kv/compaction", "{'revision':7}", "'revision'");
+        await(first, "/metrics", "", "\netcd_debugging_mvcc_db_compaction_keys_total 5");
+        TestServer leader = members.get(awaitLeader());
+        String hashes = "etcd_mvcc_hash_rev_duration_seconds_count";
+        double before = TestServer.sum(leader.ask("/metrics", ""), hashes);
+        while (TestServer.sum(leader.ask("/metrics", ""), hashes) < before + 8) {
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        assertFalse(leader.ask("/v3/maintenance/alarm", "{}").contains("CORRUPT"));
+    }
+
+    @Test
+    void aContradictedMemberStaysReadyAndSendsNoSnapshotUntilItIsTrusted() throws IOException {
+        String cluster = "--initial-cluster=a=memory://a,b=memory://b";
+        List.of("a", "b").forEach(name -> start(name, "memory://" + name, cluster));
+        members.forEach(TestServer::url);
+        members.removeLast().close();
+        Files.writeString(temp.resolve("b/member/verdict"), "contradicted 9\n");
+        TestServer member = start("b", "memory://b", cluster);
+        await(member, "/readyz", "", " 200 ");
+        await(member, "/metrics", "", "\nkvd_data_contradicted 1");
+        await(member, "/kvd/integrity", "", "'contradicted':true");
+        await(member, "/v3/maintenance/snapshot", "{}", "sends no snapshot");
+        String report = member.ask("/kvd/trust-data", "{}", "Content-Type: application/json");
+        assertTrue(report.contains("'contradicted':false,'trusted':true"), report);
+        await(member, "/v3/maintenance/snapshot", "{}", "'blob'");
     }
 
     @Test

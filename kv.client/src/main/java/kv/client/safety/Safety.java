@@ -50,6 +50,18 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
 
     static List<Verdict> findings(String member, JsonObject report) {
         List<Verdict> found = new ArrayList<>();
+        if (isSet(report, "contradicted")) {
+            found.add(new Verdict(Level.CONCERN, "A majority contradicts the data of " + member
+                    + ", so it gives up the leadership and sends no snapshot.", "Replace it. If its"
+                    + " data is the right one, see Members differ in docs/recovery.md.",
+                    List.of()));
+        }
+        if (isSet(report, "trusted")) {
+            found.add(new Verdict(Level.CONCERN, "An operator trusts the data of " + member
+                    + ", whatever the others have.", "Make it the leader, and replace the members"
+                    + " that differ from it. This ends when a majority agrees after a compaction.",
+                    List.of()));
+        }
         difference(report).ifPresent(found::add);
         if (report.get("logDamaged").getAsBoolean()) {
             found.add(new Verdict(Level.CONCERN, "The log of " + member + " is damaged, so it may"
@@ -57,6 +69,11 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
                     + " member.", List.of()));
         }
         return found;
+    }
+
+    /// Earlier releases lack some fields.
+    private static boolean isSet(JsonObject report, String field) {
+        return report.has(field) && report.get(field).getAsBoolean();
     }
 
     private static Optional<Verdict> difference(JsonObject report) {

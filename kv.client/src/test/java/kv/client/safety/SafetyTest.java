@@ -81,6 +81,18 @@ class SafetyTest {
     }
 
     @Test
+    void aMemberTellsTheVerdictOnItsData() {
+        assertEquals(List.of("A majority contradicts the data of m1, so it gives up the leadership"
+                        + " and sends no snapshot.",
+                "An operator trusts the data of m1, whatever the others have."),
+                Stream.of("contradicted", "trusted").map(field -> JsonParser.parseString(
+                        "{revision: 0, different: [], majority: true, logDamaged: false, " + field
+                                + ": true}").getAsJsonObject())
+                        .flatMap(json -> Safety.findings("m1", json).stream())
+                        .map(Verdict::sentence).toList());
+    }
+
+    @Test
     void damageNamesTheMember() {
         List<List<Verdict>> reports = Stream.of(
                         "{revision: 9, different: [], majority: true, logDamaged: false}",

@@ -30,8 +30,8 @@ public interface BackupSource {
     /// @param to the index after the last one
     CompletableFuture<List<EncodedEntry>> read(long from, long to, long maxBytes);
 
-    /// Asks the other members whether this one's data differs from that of most of them. False if
-    /// there is nothing to compare.
+    /// Asks the other members whether this one's data differs from that of most of them. If there
+    /// is nothing to compare, an earlier contradiction still counts.
     CompletableFuture<Boolean> differs();
 
     /// Takes a snapshot of the newest state. The caller closes it.

@@ -129,7 +129,7 @@ final class Upkeep {
             if (differs) {
                 LOG.warn("the backup gets no snapshots and loses none, because the data of this"
                         + " member differs from that of the others",
-                        "next-step", "move the leadership, and replace this member");
+                        "next-step", "see Members differ in docs/recovery.md");
             }
             return differs;
         });

@@ -39,7 +39,7 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
         store.orderSnapshot(snapshot -> {
             try (snapshot) {
-                own.complete(new MemberHash(snapshot.hashKv(0), snapshot.position().revision()));
+                own.complete(own(snapshot.hashKv(0), snapshot.position().revision()));
             }
         });
         store.committer().finishBatches(durableIndex);
@@ -52,17 +52,22 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
             MaintenanceService maintenance, Reads reads, Proposer proposer) {
         return new CorruptionMonitor(config, new CorruptionMonitor.Parts(selfId, leads,
                 revision -> own(maintenance, revision), peers, reads::catchUp,
-                () -> store.committer().hashes().newestFirst(), id -> raise(id, proposer))).loops();
+                () -> store.committer().hashes().comparable(), id -> raise(id, proposer))).loops();
     }
 
-    private static CompletableFuture<MemberHash> own(
+    private MemberHash own(KvHash hash, long revision) {
+        return new MemberHash(hash, revision,
+                hash.compactRevision() < 0 || store.view().hasKeysAt(hash.revision()));
+    }
+
+    private CompletableFuture<MemberHash> own(
             MaintenanceService maintenance, long revision) {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
         maintenance.hashKv(new OwnCall(),
                 HashKVRequest.newBuilder().setRevision(revision).build(), new Reply<>() {
                     @Override
                     public void complete(HashKVResponse hash) {
-                        own.complete(new MemberHash(new KvHash(hash.getHash(),
+                        own.complete(own(new KvHash(hash.getHash(),
                                 hash.getHashRevision(), hash.getCompactRevision()),
                                 hash.getHeader().getRevision()));
                     }

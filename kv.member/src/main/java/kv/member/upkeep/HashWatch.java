@@ -35,14 +35,17 @@ public final class HashWatch {
     private volatile Result result = Result.NONE;
 
     /// The hashes and digests of one member; none if they are unknown.
-    public record Held(String member, List<KvHash> hashes, List<Digest> digests) {
+    ///
+    /// @param contradicted whether another member says that a majority contradicts it
+    public record Held(String member, List<KvHash> hashes, List<Digest> digests, boolean voter,
+            boolean contradicted) {
     }
 
     /// What has the same value at all healthy members.
     ///
     /// @param revision that of the compaction
     /// @param previous the previous compact revision, on which only a hash depends
-    private record Subject(long revision, boolean digest, long previous) {
+    record Subject(long revision, boolean digest, long previous) {
 
         static final Comparator<Subject> NEWEST_FIRST = Comparator.comparingLong(Subject::revision)
                 .reversed().thenComparing(Subject::digest).thenComparingLong(Subject::previous);
@@ -96,7 +99,8 @@ public final class HashWatch {
     /// A member is judged by the newest compaction that it shares with another one. So one that
     /// lags is still compared, and damage that has been compacted away no longer counts. Unlike
     /// in [CompactionCheck], the majority is that of the members that hold this hash, because a
-    /// member holds none after a start, or if it runs etcd.
+    /// member holds none after a start, or if it runs etcd. But learners never outvote a majority
+    /// of the voters, see [Witnesses].
     public static Result compare(List<Held> all) {
         SortedSet<String> different = new TreeSet<>();
         SortedSet<String> judged = new TreeSet<>();
@@ -107,8 +111,10 @@ public final class HashWatch {
             Subject at = subject.getKey();
             Collection<List<String>> groups = subject.getValue().values();
             List<String> holders = groups.stream().flatMap(List::stream).toList();
-            List<String> most = groups.stream().filter(same -> 2 * same.size() > holders.size())
-                    .findAny().orElse(List.of());
+            List<String> most = groups.stream().filter(same -> isQuorum(same, all)).findAny()
+                    .or(() -> groups.stream().filter(same -> 2 * same.size() > holders.size())
+                            .findAny())
+                    .orElse(List.of());
             for (String member : holders) {
                 if (holders.size() > 1 && judged.add(member) && !most.contains(member)) {
                     different.add(member);
@@ -122,7 +128,12 @@ public final class HashWatch {
                 majority);
     }
 
-    private static Map<Subject, Map<Record, List<String>>> holdersByValue(List<Held> all) {
+    static boolean isQuorum(List<String> members, List<Held> all) {
+        return all.stream().filter(held -> held.voter() && members.contains(held.member())).count()
+                >= Witnesses.quorum(all);
+    }
+
+    static Map<Subject, Map<Record, List<String>>> holdersByValue(List<Held> all) {
         Map<Subject, Map<Record, List<String>>> subjects = new TreeMap<>(Subject.NEWEST_FIRST);
         for (Held held : all) {
             BiConsumer<Subject, Record> add = (subject, value) -> subjects

@@ -1,6 +1,7 @@
 package kv.member.upkeep;
 
 import com.google.gson.Gson;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ public final class HeldHashes {
     public static final String DIGESTS_PATH = "/members/digests";
 
     private static final int OK = 200;
+    private static final int DIGEST_FIELDS = 3;
 
     private HeldHashes() {
     }
@@ -32,21 +34,25 @@ public final class HeldHashes {
                     hash.compactRevision()}).toArray(long[][]::new));
     }
 
-    /// The page for these digests: an array of value, compact revision and revision each.
-    public static String digestsText(List<Digest> digests) {
-        return new Gson().toJson(digests.stream().map(digest ->
-                new long[] {digest.value(), digest.compactRevision(), digest.revision()})
-                .toArray(long[][]::new));
+    /// The page for these digests: an array of value, compact revision and revision each. A member
+    /// that a majority contradicts adds a 1 to each, which kvd 0.4.0 ignores.
+    public static String digestsText(List<Digest> digests, boolean contradicted) {
+        return new Gson().toJson(digests.stream().map(digest -> Arrays.copyOf(
+                new long[] {digest.value(), digest.compactRevision(), digest.revision(), 1},
+                contradicted ? DIGEST_FIELDS + 1 : DIGEST_FIELDS)).toArray(long[][]::new));
     }
 
     /// Asks a member. A page that it does not serve, or not in time, counts as empty.
     ///
     /// @param get requests a path from the member
     static CompletableFuture<HashWatch.Held> ask(
-            String member, Function<String, CompletableFuture<PeerAnswer>> get) {
-        return parse(get.apply(PATH), row -> new KvHash((int) row[0], row[1], row[2])).thenCombine(
-                parse(get.apply(DIGESTS_PATH), row -> new Digest(row[0], row[1], row[2])),
-                (hashes, digests) -> new HashWatch.Held(member, hashes, digests));
+            String member, boolean voter, Function<String, CompletableFuture<PeerAnswer>> get) {
+        var hashes = parse(get.apply(PATH), row -> new KvHash((int) row[0], row[1], row[2]));
+        CompletableFuture<PeerAnswer> page = get.apply(DIGESTS_PATH);
+        var digests = parse(page, row -> new Digest(row[0], row[1], row[2]));
+        var marks = parse(page, row -> row.length > DIGEST_FIELDS && row[DIGEST_FIELDS] == 1);
+        return CompletableFuture.allOf(hashes, digests, marks).thenApply(_ -> new HashWatch.Held(
+                member, hashes.join(), digests.join(), voter, marks.join().contains(true)));
     }
 
     private static <T> CompletableFuture<List<T>> parse(

@@ -18,7 +18,7 @@ public final class InitialCheck {
 
     /// Compares hashes. Members are skipped if they do not respond, do not have the revision
     /// (because it was compacted, or because they are behind), or were compacted at another
-    /// revision.
+    /// revision. All are skipped unless the own hash is [MemberHash#comparable].
     ///
     /// @throws RefusedStart when another member has a different hash
     public static void compare(long selfId, MemberHash own, List<PeerHash> peers) {
@@ -43,7 +43,7 @@ public final class InitialCheck {
             return false;
         }
         MemberHash held = peer.held().get();
-        if (held.hash().hash() == own.hash().hash()) {
+        if (!own.comparable() || held.hash().hash() == own.hash().hash()) {
             return false;
         }
         boolean comparable = held.hash().compactRevision() == own.hash().compactRevision();

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.CorruptionConfig;
 import kv.member.loop.Loop;
+import kv.member.loop.Periodic;
 import kv.store.engine.CompactionHashes;
 import kv.store.mvcc.MvccStore;
 
@@ -19,24 +20,31 @@ public final class Integrity {
 
     private final MvccStore store;
     private final PeerHashes peers;
+    private final Quarantine quarantine;
     private final HashWatch hashes;
     private final Optional<FileVerification> files;
     private final List<Loop> loops = new ArrayList<>();
 
     /// @param leads whether this member leads, and has applied an entry of its term
     /// @param verified the member's files
-    public Integrity(CorruptionConfig config, MvccStore store, PeerHashes peers,
-            BooleanSupplier leads, FileVerification.Parts verified, MetricRegistry metrics) {
-        this.store = store;
-        this.peers = peers;
+    public Integrity(CorruptionConfig config, Quarantine quarantine, BooleanSupplier leads,
+            FileVerification.Parts verified, MetricRegistry metrics) {
+        this.quarantine = quarantine;
+        store = quarantine.parts().store();
+        peers = quarantine.parts().peers();
         hashes = new HashWatch(
-                () -> leads.getAsBoolean() && !holdsNone(), () -> peers.askHeld(own()));
+                () -> leads.getAsBoolean() && !own().isEmpty(), () -> peers.askHeld(own()));
         metrics.gauge("kvd_members_with_different_data", "At the leader: the number of"
                 + " members whose digest of a compaction differs from that of the others.",
                 Map.of(), () -> hashes.result().different().size());
+        metrics.gauge("kvd_data_contradicted", "1 while a majority of the voters has other data"
+                + " than this member, which then gives up the leadership and sends no snapshot.",
+                Map.of(), () -> quarantine.contradicted() ? 1 : 0);
         files = Optional.of(config.filesNs()).filter(ns -> ns > 0)
                 .map(ns -> new FileVerification(ns, verified, metrics));
         loops.add(hashes.loop(config.compactionsNs()));
+        loops.add(new Periodic(0, config.compactionsNs(), _ -> quarantine.compare()));
+        loops.add(quarantine);
         files.ifPresent(loops::add);
     }
 
@@ -46,16 +54,13 @@ public final class Integrity {
     }
 
     /// Whether this member is among those that differ. Compares now, because a new leader has no
-    /// result yet.
+    /// result yet. An operator's trust and an earlier contradiction count first.
     public CompletableFuture<Boolean> differs() {
         Optional<String> self = peers.ownName();
-        return holdsNone() ? CompletableFuture.completedFuture(false)
+        return own().isEmpty() || quarantine.contradicted() || quarantine.trusted()
+                ? CompletableFuture.completedFuture(quarantine.contradicted())
                 : peers.askHeld(own()).thenApply(all ->
                         self.filter(HashWatch.compare(all).different()::contains).isPresent());
-    }
-
-    private boolean holdsNone() {
-        return own().digests().isEmpty() && own().newestFirst().isEmpty();
     }
 
     private CompactionHashes own() {
@@ -71,6 +76,8 @@ public final class Integrity {
         json.addProperty("revision", result.revision());
         json.add("different", different);
         json.addProperty("majority", result.majority());
+        json.addProperty("contradicted", quarantine.contradicted());
+        json.addProperty("trusted", quarantine.trusted());
         json.addProperty("logDamaged", files.flatMap(FileVerification::damage).isPresent());
         return json;
     }

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.Network;
+import kv.member.config.TimingConfig;
 import kv.member.log.Log;
 import kv.store.engine.CompactionHashes;
 import kv.store.engine.KvHash;
@@ -33,16 +35,18 @@ public final class PeerHashes {
     private final long selfId;
     private final String clusterId;
     private final long timeoutMs;
+    private final long heldTimeoutMs;
 
     /// @param clusterId the cluster's id in hexadecimal
-    /// @param timeoutMs time limit for each request
     public PeerHashes(Network network, Supplier<Membership> membership, long selfId,
-            String clusterId, long timeoutMs) {
+            String clusterId, TimingConfig timing) {
         this.network = network;
         this.membership = membership;
         this.selfId = selfId;
         this.clusterId = clusterId;
-        this.timeoutMs = timeoutMs;
+        timeoutMs = timing.requestTimeoutMs();
+        // These requests read no data, and a snapshot waits for them.
+        heldTimeoutMs = 1_000 + timing.electionMs();
     }
 
     /// Requests the hashes of the other members up to a revision. The result is sorted by member
@@ -59,23 +63,37 @@ public final class PeerHashes {
     ///
     /// @param own those of this member
     CompletableFuture<List<HashWatch.Held>> askHeld(CompactionHashes own) {
+        return askHeld(own, _ -> true);
+    }
+
+    /// Like [#askHeld(CompactionHashes)], without the other learners.
+    CompletableFuture<List<HashWatch.Held>> askVoters(CompactionHashes own) {
+        return askHeld(own, member -> !member.learner() || member.id() == selfId);
+    }
+
+    private CompletableFuture<List<HashWatch.Held>> askHeld(
+            CompactionHashes own, Predicate<MemberRow> asked) {
         return all(membership.get().members().stream()
-                .filter(member -> !member.peerUrls().isEmpty())
+                .filter(member -> !member.peerUrls().isEmpty()).filter(asked)
                 .map(member -> member.id() == selfId
-                        ? CompletableFuture.completedFuture(
-                                new HashWatch.Held(name(member), own.newestFirst(), own.digests()))
-                        : HeldHashes.ask(name(member), path -> get(member, path)))
+                        ? CompletableFuture.completedFuture(new HashWatch.Held(name(member),
+                                own.comparable(), own.digests(), !member.learner(), false))
+                        : HeldHashes.ask(name(member), !member.learner(), at -> get(member, at)))
                 .toList());
     }
 
     private CompletableFuture<PeerAnswer> get(MemberRow member, String path) {
         return network.askAny(member.peerUrls().stream().map(URI::create).toList(),
-                url -> PeerRequest.get(url, path, timeoutMs));
+                url -> PeerRequest.get(url, path, heldTimeoutMs));
     }
 
     /// The name of this member in [#askHeld]; empty if it is no member.
     Optional<String> ownName() {
-        return membership.get().find(selfId).map(PeerHashes::name);
+        return name(selfId);
+    }
+
+    Optional<String> name(long id) {
+        return membership.get().find(id).map(PeerHashes::name);
     }
 
     /// With the id, because names need not differ.

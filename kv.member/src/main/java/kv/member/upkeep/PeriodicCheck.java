@@ -20,13 +20,14 @@ final class PeriodicCheck {
     ///     leader had confirmed that it still leads
     static OptionalLong firstInconsistent(
             long leader, MemberHash before, MemberHash after, List<PeerHash> peers) {
-        OptionalLong found = changed(before.hash(), after.hash())
+        OptionalLong found = before.comparable() && changed(before.hash(), after.hash())
                 ? OptionalLong.of(leader) : OptionalLong.empty();
         int checked = 0;
         for (PeerHash peer : peers) {
             if (peer.held().isPresent()) {
                 checked++;
-                boolean wrong = ahead(peer, after) | differs(peer, before.hash(), after.hash());
+                boolean wrong = ahead(peer, after)
+                        | (before.comparable() && differs(peer, before.hash(), after.hash()));
                 if (wrong && found.isEmpty()) {
                     found = OptionalLong.of(peer.id());
                 }

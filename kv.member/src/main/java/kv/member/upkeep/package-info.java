@@ -18,6 +18,14 @@
 /// hold ([HeldHashes]), and [FileVerification] reads the member's own files. [Integrity] creates
 /// both, and reports what they have found.
 ///
+/// Every member also compares itself with the voters ([Witnesses]), at the same interval and before
+/// each snapshot for another member. If a majority of all voters, and at least two, agree on other
+/// data, its [Verdict] is *contradicted*: [Quarantine] lets no snapshot out, and [StepDown] gives
+/// up the leadership. Silence is never evidence, so members that are down, run etcd or hold no
+/// common compaction hold nothing up. The verdict is stored ([VerdictFile]), because a restart
+/// loses the digests. It ends when a majority agrees at a later compaction, a snapshot replaces the
+/// state, the member is the only voter, or an operator trusts its data.
+///
 /// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a
 /// release of kvd before 0.4, or has not responded since this one started, unless it was added and
 /// has never run. A member that is down counts as what it last was. The needs of others count from

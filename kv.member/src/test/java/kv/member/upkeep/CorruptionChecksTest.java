@@ -83,6 +83,14 @@ class CorruptionChecksTest {
                 peer(2, new MemberHash(new KvHash(8, 10, 4), 12))));
     }
 
+    @Test
+    void aHashWithoutKeysProvesNothing() {
+        var empty = new MemberHash(new KvHash(7, 10, 10), 10, false);
+        InitialCheck.compare(LEADER, empty, peers(peer(2, held(8, 10, 10))));
+        assertEquals(OptionalLong.empty(),
+                periodic(empty, held(6, 10, 10), peer(2, held(8, 10, 10))));
+    }
+
     private static CompactionCheck.Finding compactions(PeerHash... peers) {
         return CompactionCheck.compare(LEADER, new KvHash(7, 10, 3), peers(peers));
     }

@@ -12,9 +12,14 @@ public final class CompactionHashes {
 
     private final ArrayDeque<KvHash> hashes = new ArrayDeque<>();
     private final ArrayDeque<Digest> digests = new ArrayDeque<>();
+    private final ArrayDeque<Long> withoutKeys = new ArrayDeque<>();
 
-    synchronized void add(KvHash hash) {
+    /// @param hasKeys whether any key exists at the hash's revision
+    synchronized void add(KvHash hash, boolean hasKeys) {
         add(hashes, hash);
+        if (!hasKeys) {
+            add(withoutKeys, hash.revision());
+        }
     }
 
     synchronized void add(Digest digest) {
@@ -26,6 +31,18 @@ public final class CompactionHashes {
             list.removeFirst();
         }
         list.addLast(newest);
+    }
+
+    /// Whether there is neither a hash nor a digest.
+    public synchronized boolean isEmpty() {
+        return hashes.isEmpty() && digests.isEmpty();
+    }
+
+    /// The hashes that prove a difference, the newest first. Where no key exists, etcd's hash
+    /// includes the rows that an earlier compaction has not deleted yet.
+    public synchronized List<KvHash> comparable() {
+        return hashes.reversed().stream().filter(hash ->
+                hash.compactRevision() < 0 || !withoutKeys.contains(hash.revision())).toList();
     }
 
     /// All digests, the newest first.

@@ -156,7 +156,7 @@ public final class CompactionPass {
 
     private void finish(CompactionHashes hashes) {
         if (hash != null) {
-            hashes.add(hash.result());
+            hashes.add(hash.result(), walk.foundKeys());
         }
         if (order.acceptedAt().isPresent()) {
             hashes.add(walk.digest());

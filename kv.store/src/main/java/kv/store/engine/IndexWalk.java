@@ -24,6 +24,7 @@ final class IndexWalk {
     private long replacedAt;
     /// Whether the key exists at the compact revision.
     private boolean exists;
+    private boolean foundKeys;
 
     /// @param floor the compaction up to which the index may have versions without rows
     /// @param revision the newest revision in the digest
@@ -52,6 +53,7 @@ final class IndexWalk {
             }
             replacedAt = Long.MAX_VALUE;
             exists = cursor.existsAt(compactRevision);
+            foundKeys |= exists;
             cursor.forEachVersion(visitor);
         }
         nextKey = null;
@@ -71,6 +73,11 @@ final class IndexWalk {
         }
         replacedAt = main;
         visited++;
+    }
+
+    /// Whether any key exists at the compact revision, after the last step.
+    boolean foundKeys() {
+        return foundKeys;
     }
 
     /// The digest, after the last step.

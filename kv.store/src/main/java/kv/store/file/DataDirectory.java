@@ -23,6 +23,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/keys.index.tmp    the next such file, until it replaces that one
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/verification      how far the background verification has come
+///   <data-dir>/member/verdict           that a majority contradicts the data, or it is trusted
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
 ///   <data-dir>/member/join.intent       the next step of an unfinished join
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
@@ -188,6 +189,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file with the position of an unfinished verification.
     public static Path verification(Path directory) {
         return directory.resolve("member").resolve("verification");
+    }
+
+    /// The file which says that a majority contradicts the data, or that an operator trusts it.
+    public static Path verdict(Path directory) {
+        return directory.resolve("member").resolve("verdict");
     }
 
     /// The file with the limits that an operator has set for clients.

@@ -14,6 +14,7 @@ import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
 import kv.store.engine.RowCheck;
+import kv.store.index.IndexCursor;
 import kv.store.lease.Lessor;
 import kv.store.range.ExpectedRows;
 import kv.store.range.Interval;
@@ -103,6 +104,18 @@ public final class ReadView {
     /// Number of keys.
     public long keyCount() {
         return reads.index().liveKeys();
+    }
+
+    /// Whether a key is known to exist at a revision; false if the revision is compacted. May walk
+    /// the whole index.
+    public boolean hasKeysAt(long revision) {
+        IndexCursor cursor = reads.index().cursor(new byte[0], null);
+        while (revision >= compactRevision() && cursor.next()) {
+            if (cursor.existsAt(revision)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Executes a range request. May read from disk and take long, so it runs on kvd-read.

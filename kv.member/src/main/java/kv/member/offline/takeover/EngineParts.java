@@ -29,6 +29,7 @@ final class EngineParts {
         parts.add(DataDirectory.unfinishedIndex(directory.root()));
         parts.addAll(DataDirectory.revisionTimes(directory.root()));
         parts.add(DataDirectory.verification(directory.root()));
+        parts.add(DataDirectory.verdict(directory.root()));
         return parts.stream().filter(files::exists).toList();
     }
 

@@ -39,12 +39,14 @@ public final class SnapshotSender {
     private final Supplier<Membership> membership;
     private final PeerLinks links;
     private final Consumer<RaftEvent> raft;
+    private final SnapshotGate gate;
 
     /// @param membership returns the membership after the newest applied entry
     /// @param links sends the snapshots
     /// @param raft receives an event with the result
     public SnapshotSender(ApplyLoop apply, MvccStore store, Supplier<Membership> membership,
-            PeerLinks links, Consumer<RaftEvent> raft) {
+            PeerLinks links, Consumer<RaftEvent> raft, SnapshotGate gate) {
+        this.gate = gate;
         this.apply = apply;
         this.store = store;
         this.membership = membership;
@@ -52,15 +54,20 @@ public final class SnapshotSender {
         this.raft = raft;
     }
 
-    /// Sends a snapshot, and reports to the Raft core whether it arrived.
+    /// Sends a snapshot if the gate admits it, and reports to the Raft core whether it arrived.
     public void send(Message.InstallSnapshot request) {
-        apply.run(() -> {
+        gate.admits(request.to()).thenAccept(admitted -> apply.run(() -> {
+            // While the gate has compared, another leader's entries may have been applied.
+            if (!admitted || store.view().term() > request.term()) {
+                raft.accept(new RaftEvent.SnapshotSent(request.to(), false));
+                return;
+            }
             Membership members = membership.get();
             store.orderSnapshot(snapshot -> {
                 snapshot.releaseHistory();
                 links.sendSnapshot(new Source(request, snapshot, members));
             });
-        });
+        }));
     }
 
     private static SnapshotMeta place(StateSnapshot snapshot) {
@@ -139,8 +146,11 @@ public final class SnapshotSender {
         }
 
         /// Runs a read of the engine. Damage is thrown again on kvd-apply, where it stops the
-        /// member; on this thread it would only end the transfer.
+        /// member; on this thread it would only end the transfer, as a refusal of the gate does.
         private <T> T reading(Supplier<T> read) {
+            gate.refusal().ifPresent(reason -> {
+                throw new IllegalStateException(reason);
+            });
             try {
                 return read.get();
             } catch (StorageException damaged) {

@@ -32,6 +32,7 @@ final class SnapshotSending {
     private final ReplyStream<SnapshotResponse> reply;
     private final StorageSnapshot rows;
     private final Readers readers;
+    private final SnapshotGate gate;
     private final Runnable onEnd;
     private final MessageDigest digest = SnapshotTrailer.digest();
     private final String version;
@@ -43,7 +44,8 @@ final class SnapshotSending {
     /// @param rows the state to send, which is closed at the end
     /// @param onEnd called once, on any thread, when the call has ended, also after a failure
     SnapshotSending(CallContext call, ReplyStream<SnapshotResponse> reply, StorageSnapshot rows,
-            Readers readers, Runnable onEnd) {
+            Readers readers, SnapshotGate gate, Runnable onEnd) {
+        this.gate = gate;
         this.call = call;
         this.reply = reply;
         this.rows = rows;
@@ -76,7 +78,17 @@ final class SnapshotSending {
         }
     }
 
+    /// Ends the call if the gate refuses it.
+    private boolean admitted() {
+        gate.refusal().ifPresent(
+                reason -> refuse(new KvException(StatusCode.FAILED_PRECONDITION, reason)));
+        return !ended;
+    }
+
     private void begin() {
+        if (!admitted()) {
+            return;
+        }
         read(() -> file =
                 BoltStream.of(new RowsWithoutCheckpoints(rows), call::cancelled).orElse(null));
         if (file == null) {
@@ -113,7 +125,7 @@ final class SnapshotSending {
     }
 
     private void sendWhileReady() {
-        while (!ended && !call.cancelled() && reply.ready()) {
+        while (!ended && !call.cancelled() && reply.ready() && admitted()) {
             if (file.remainingBytes() > 0) {
                 sendChunk();
             } else {

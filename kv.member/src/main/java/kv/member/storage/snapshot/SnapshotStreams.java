@@ -36,6 +36,7 @@ public final class SnapshotStreams implements Loop {
     private final MvccStore store;
     private final Readers readers;
     private final Stopwatch times;
+    private final SnapshotGate gate;
     private final AtomicInteger running = new AtomicInteger();
     private final List<Watched> watched = new ArrayList<>();
     private long nextLookNs = Long.MAX_VALUE;
@@ -43,8 +44,9 @@ public final class SnapshotStreams implements Loop {
     /// @param apply creates snapshots of a single state
     /// @param readers threads that read the data
     /// @param times measures each snapshot, from its first byte to its end
-    public SnapshotStreams(
-            ApplyLoop apply, MvccStore store, Readers readers, Stopwatch times) {
+    public SnapshotStreams(ApplyLoop apply, MvccStore store, Readers readers, Stopwatch times,
+            SnapshotGate gate) {
+        this.gate = gate;
         this.apply = apply;
         this.store = store;
         this.readers = readers;
@@ -71,7 +73,8 @@ public final class SnapshotStreams implements Loop {
         }
     }
 
-    /// Sends the newest state to a client, unless too many are being sent. Any thread.
+    /// Sends the newest state to a client, unless too many are being sent or the gate refuses. Any
+    /// thread.
     public void send(CallContext call, ReplyStream<SnapshotResponse> reply) {
         if (running.incrementAndGet() > MAX_STREAMS) {
             running.decrementAndGet();
@@ -86,7 +89,7 @@ public final class SnapshotStreams implements Loop {
         snapshot.releaseHistory();
         long startNs = times.start();
         SnapshotSending sending = new SnapshotSending(
-                call, reply, snapshot.rows(), readers, () -> {
+                call, reply, snapshot.rows(), readers, gate, () -> {
                     running.decrementAndGet();
                     times.stop(startNs);
                 });

@@ -1,7 +1,7 @@
 /// Snapshots for clients, and for members that are new or far behind.
 ///
 /// [SnapshotStreams] manages those for `Maintenance.Snapshot` and cancels stalled ones;
-/// [SnapshotSending] sends a single one.
+/// [SnapshotSending] sends a single one. No snapshot leaves a member against its [SnapshotGate].
 ///
 /// [SnapshotSender] sends the current state to a member when the Raft core requests it: as
 /// compressed rows ([RowEncoder]), or else as a database file. [SnapshotInstall] installs one in

@@ -33,6 +33,7 @@ public final class CommittedLog {
     private final World world;
     private final Model model;
     private final List<Row> rows = new ArrayList<>();
+    private ByteString ignored = ByteString.EMPTY;
 
     /// A committed entry.
     ///
@@ -174,6 +175,11 @@ public final class CommittedLog {
         }
     }
 
+    /// Leaves a key to the [SpreadChecker].
+    public void ignoreValueOf(ByteString key) {
+        ignored = key;
+    }
+
     /// Checks the complete content of a published view.
     public void inspect(String member, ReadView view) {
         published(member, view);
@@ -185,7 +191,8 @@ public final class CommittedLog {
                 + found.kvs().size() + " keys, not " + expected.size());
         found.kvs().forEach(kv -> {
             var message = RangeResult.message(kv);
-            require(Keys.same(expected.get(message.getKey()), message),
+            require(message.getKey().equals(ignored)
+                            || Keys.same(expected.get(message.getKey()), message),
                     () -> member + " holds " + Keys.text(message) + ", not "
                             + Keys.text(expected.get(message.getKey())));
         });

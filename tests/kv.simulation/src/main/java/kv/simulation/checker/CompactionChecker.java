@@ -24,9 +24,15 @@ public final class CompactionChecker {
     private final Map<Long, Digest> digests = new HashMap<>();
     private final Map<Long, Integer> rowsLeft = new HashMap<>();
     private final Map<Integer, Long> finishedByMachine = new HashMap<>();
+    private boolean digestsIgnored;
 
     public CompactionChecker(World world) {
         this.world = world;
+    }
+
+    /// For a run in which the data of a member differs on purpose.
+    public void ignoreDigests() {
+        digestsIgnored = true;
     }
 
     /// Called after each turn of a member.
@@ -47,7 +53,8 @@ public final class CompactionChecker {
 
     private void compare(int machine, Digest own) {
         Digest first = digests.computeIfAbsent(own.compactRevision(), _ -> own);
-        world.invariants().require(first.equals(own), "same compaction, same digest",
+        world.invariants().require(digestsIgnored || first.equals(own),
+                "same compaction, same digest",
                 () -> "m" + machine + " has " + own + ", but another had " + first);
     }
 

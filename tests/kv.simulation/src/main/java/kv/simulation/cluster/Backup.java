@@ -1,5 +1,6 @@
 package kv.simulation.cluster;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.simulation.checker.Model;
@@ -29,11 +31,16 @@ final class Backup implements StorageReads {
     private final TreeMap<byte[], byte[]> history = new TreeMap<>(Arrays::compareUnsigned);
 
     Backup(List<Model.Version> changes) {
+        this(changes, Model.Version::value);
+    }
+
+    /// @param values gives the value that the file has for a change
+    Backup(List<Model.Version> changes, Function<Model.Version, ByteString> values) {
         for (Model.Version change : changes) {
             byte[] key = change.key().toByteArray();
             history.put(RevisionKey.of(change.modified(), 0), KeyValueCodec.encode(key,
                     new Stamp(change.created(), change.modified(), change.version(), 0),
-                    change.value()));
+                    values.apply(change)));
         }
     }
 

@@ -116,6 +116,13 @@ final class Cluster {
         machines.subList(0, settings.members()).forEach(machine -> machine.restore(backup));
     }
 
+    /// Gives a founder that has not started an empty disk, and restores this backup there.
+    void restoreAgain(Machine machine, Backup backup) {
+        ServerConfig config = configuration(machine.number(), founders(), "new");
+        machine.provision(config, ClusterBootstrap.of(config.member().name(), config.cluster()));
+        machine.restore(backup);
+    }
+
     /// Returns small random limits, so that new log segments, split messages, reads of old log
     /// entries, revisions in parts and saved key indexes occur often.
     private static InternalLimits limits(SplittableRandom random) {

@@ -12,6 +12,7 @@ import kv.member.Member;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.version.Program;
 import kv.member.config.Version;
+import kv.member.upkeep.HeldHashes;
 import kv.server.http.LeaseHandler;
 import kv.server.http.MembersText;
 import kv.server.http.PromoteHandler;
@@ -45,6 +46,9 @@ final class PeerRequestHandler {
                     + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}"));
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));
+            case HeldHashes.DIGESTS_PATH -> asked.respond(200, Map.of(), text(member.digests()));
+            case HeldHashes.PATH -> asked.respond(200, Map.of(), text(
+                    HeldHashes.text(member.state().store().committer().hashes().newestFirst())));
             default -> handlers.stream()
                     .filter(handler -> handler.prefixes().stream()
                             .anyMatch(request.path()::startsWith))

@@ -1,0 +1,74 @@
+package kv.member.upkeep;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Supplier;
+import kv.member.log.Log;
+import kv.store.file.BrokenStore;
+import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.StoreFile;
+
+/// The [Verdict] on disk: one line with its kind and revision, and no file while it is clear. Any
+/// thread that may block.
+final class VerdictFile {
+
+    private static final Log LOG = Log.of(VerdictFile.class);
+    private static final int MAX_BYTES = 64;
+
+    private final FileAccess files;
+    private final Path path;
+
+    VerdictFile(FileAccess files, Path dataDirectory) {
+        this.files = files;
+        path = DataDirectory.verdict(dataDirectory);
+    }
+
+    /// A file that cannot be read counts as a contradiction, which the next agreement ends.
+    Verdict read() {
+        if (!files.exists(path)) {
+            return Verdict.NONE;
+        }
+        try (StoreFile file = files.open(path, OpenMode.READ)) {
+            ByteBuffer content = ByteBuffer.allocate(MAX_BYTES);
+            file.read(content, 0);
+            String text = StandardCharsets.US_ASCII.decode(content.flip()).toString();
+            if (!text.matches("(contradicted|trusted) \\d{1,18}\n")) {
+                throw new IOException("it has an unknown format");
+            }
+            String[] words = text.strip().toUpperCase(Locale.ROOT).split(" ");
+            return new Verdict(Verdict.Kind.valueOf(words[0]), Long.parseLong(words[1]));
+        } catch (BrokenStore | IOException | UncheckedIOException failed) {
+            LOG.warn("could not read the verdict on this member's data",
+                    "path", path, "error", failed.getMessage());
+            return new Verdict(Verdict.Kind.CONTRADICTED, 0);
+        }
+    }
+
+    /// Stores the verdict durably, or logs why it cannot.
+    ///
+    /// @param current is asked under the lock, so that an older verdict never replaces a newer one
+    /// @return whether it is stored
+    synchronized boolean write(Supplier<Verdict> current) {
+        Verdict verdict = current.get();
+        try {
+            if (verdict.kind() != Verdict.Kind.CLEAR) {
+                files.replaceText(path, verdict.kind().name().toLowerCase(Locale.ROOT) + " "
+                        + verdict.revision() + "\n");
+            } else if (files.exists(path)) {
+                files.delete(path);
+                files.syncDirectory(path.getParent());
+            }
+            return true;
+        } catch (BrokenStore | IOException | UncheckedIOException failed) {
+            LOG.warn("could not store the verdict on this member's data, so a restart may lose it",
+                    "path", path, "error", failed.getMessage());
+            return false;
+        }
+    }
+}

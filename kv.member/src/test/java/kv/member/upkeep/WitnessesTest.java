@@ -1,0 +1,63 @@
+package kv.member.upkeep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kv.member.upkeep.HashWatch.Held;
+import kv.member.upkeep.Verdict.Kind;
+import kv.member.upkeep.Witnesses.Majority;
+import kv.store.engine.Digest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A cluster is written as one word for each member, of which the first is judged. The letter is
+/// its data, or `-` if it holds nothing. `L` marks a learner, `!` a contradicted member, and `<`
+/// one that has only an older compaction.
+class WitnessesTest {
+
+    private static List<Held> cluster(String words) {
+        List<Held> all = new ArrayList<>();
+        for (String word : words.split(" ")) {
+            var digest = new Digest(word.charAt(0), word.contains("<") ? 10 : 20, 25);
+            all.add(new Held("m" + all.size(), List.of(),
+                    word.startsWith("-") ? List.of() : List.of(digest),
+                    !word.contains("L"), word.contains("!")));
+        }
+        return all;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b b, false", "a a b, true", "a a, true", "aL b b, false", "a b b b -, false",
+        "a b,", "a b -,", "a b c,", "a b< b<,", "a b b - -,", "a bL bL,", "aL b,", "- b b,"})
+    void onlyAMajorityOfAllVotersDecides(String members, Boolean agrees) {
+        assertEquals(Optional.ofNullable(agrees),
+                new Witnesses("m0", cluster(members)).majority().map(Majority::agrees));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a - b, true", "a -L b, true", "a - b b -, true", "a - a, false", "a b, false",
+        "a b -, false", "a - -, false", "a - b!, false", "a - b<, false", "a - b - -, false",
+        "a - a b -, false", "a - bL bL, false"})
+    void aSnapshotForTheSecondMemberWaitsOnlyIfAQuorumIsDivided(String members, boolean waits) {
+        assertEquals(waits, new Witnesses("m0", cluster(members)).dispute("m1").isPresent());
+    }
+
+    @Test
+    void learnersDoNotOutvoteTheVotersInTheLeadersReport() {
+        assertEquals(List.of("m0", "m3", "m4"),
+                HashWatch.compare(cluster("a b b aL aL")).different());
+    }
+
+    @Test
+    void onlyAnAgreementAtALaterCompactionEndsAVerdict() {
+        for (Kind kind : List.of(Kind.CONTRADICTED, Kind.TRUSTED)) {
+            var verdict = new Verdict(kind, 20);
+            assertEquals(kind, verdict.after(new Majority(20, true)).kind());
+            assertEquals(kind, verdict.after(new Majority(30, false)).kind());
+            assertEquals(Kind.CLEAR, verdict.after(new Majority(30, true)).kind());
+        }
+    }
+}

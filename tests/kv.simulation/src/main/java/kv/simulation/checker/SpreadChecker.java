@@ -1,0 +1,40 @@
+package kv.simulation.checker;
+
+import com.google.protobuf.ByteString;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.simulation.world.World;
+import kv.store.mvcc.ReadView;
+import kv.store.range.RangeResult;
+
+/// Checks that the wrong value which one machine has for a key reaches no other machine and no
+/// client's snapshot. Confined to the simulation's thread.
+///
+/// @param source the number of the machine with the wrong value
+public record SpreadChecker(World world, int source) {
+
+    /// A key of a restored cluster.
+    public static final ByteString KEY = ByteString.copyFromUtf8("k0");
+
+    /// Its wrong value.
+    public static final ByteString WRONG = ByteString.copyFromUtf8("never written");
+
+    private static final String RULE = "a different state does not spread";
+
+    /// Whether a state has the wrong value.
+    public static boolean isWrong(ReadView view) {
+        return view.range(RangeRequest.newBuilder().setKey(KEY).build()).kvs().stream()
+                .anyMatch(kv -> RangeResult.message(kv).getValue().equals(WRONG));
+    }
+
+    /// Called with each state that a member publishes.
+    public void published(int machine, ReadView view) {
+        world.invariants().require(machine == source || !isWrong(view), RULE,
+                () -> "m" + machine + " has the data of m" + source);
+    }
+
+    /// Called when a client has received a part of a snapshot.
+    public void saved(int machine) {
+        world.invariants().require(
+                machine != source, RULE, () -> "m" + source + " sends a snapshot to a client");
+    }
+}

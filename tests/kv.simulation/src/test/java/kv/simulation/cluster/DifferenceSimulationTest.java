@@ -1,0 +1,158 @@
+package kv.simulation.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.stream.LongStream;
+import kv.simulation.checker.SpreadChecker;
+import kv.simulation.plant.PlantedBug;
+import kv.simulation.plant.TrustsOwnData;
+import kv.simulation.world.World;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The state of m0 differs from that of the other members.
+@Tag("long")
+class DifferenceSimulationTest {
+
+    private static final String OFTEN = "1s";
+    private static final String NEVER = "1h";
+
+    static LongStream seeds() {
+        Long seed = Long.getLong("kvd.seed");
+        return seed != null ? LongStream.of(seed) : LongStream.rangeClosed(1, 10);
+    }
+
+    private static DifferingCluster start(int members, String interval) {
+        return new DifferingCluster(World.of(1), members, () -> PlantedBug.NONE, interval);
+    }
+
+    private static DifferingCluster contradicted() {
+        DifferingCluster cluster = start(3, OFTEN);
+        cluster.compact();
+        cluster.await("verdict", () -> isContradicted(cluster, 0));
+        cluster.runFor(1);
+        return cluster;
+    }
+
+    private static boolean isContradicted(DifferingCluster cluster, int member) {
+        return cluster.member(member).quarantine().contradicted();
+    }
+
+    private static void restart(Machine machine) {
+        machine.crash("loses power");
+        machine.start();
+    }
+
+    /// Lets a member miss a compaction and so many entries that it needs a snapshot of the leader.
+    private static void fallBehind(DifferingCluster cluster, int member, int leader) {
+        cluster.moveLeaderTo(leader);
+        cluster.machine(member).crash("loses power");
+        cluster.truncateLogs();
+        cluster.compact();
+        assertTrue(cluster.leads(leader));
+        cluster.machine(member).start();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void theStateDoesNotSpread(long seed) {
+        DifferenceSimulation.run(seed, () -> PlantedBug.NONE);
+    }
+
+    @Test
+    void theCheckerDetectsASnapshotThatReachesAMember() {
+        String verdict = assertThrows(AssertionError.class,
+                () -> DifferenceSimulation.run(1, TrustsOwnData::new)).getCause().getMessage();
+        assertTrue(verdict.endsWith("has the data of m0"), verdict);
+    }
+
+    @Test
+    void aFollowerThatIsElectedLaterGivesUpTheLeadership() {
+        DifferingCluster cluster = contradicted();
+        restart(cluster.machine(0));
+        cluster.settle();
+        cluster.moveLeaderTo(0);
+        cluster.await("another leader", () -> cluster.leads(1) || cluster.leads(2));
+    }
+
+    @Test
+    void aLeaderComparesBeforeItsFirstSnapshot() {
+        DifferingCluster cluster = start(5, NEVER);
+        fallBehind(cluster, 1, 0);
+        assertFalse(isContradicted(cluster, 0));
+        cluster.settle();
+        assertTrue(isContradicted(cluster, 0));
+    }
+
+    @Test
+    void withoutAMajorityNobodySendsASnapshotUntilAnOperatorDecides() {
+        DifferingCluster cluster = start(3, OFTEN);
+        fallBehind(cluster, 1, 0);
+        cluster.runFor(10);
+        cluster.moveLeaderTo(2);
+        cluster.runFor(10);
+        assertTrue(cluster.view(1).revision() < cluster.view(2).revision());
+        cluster.member(2).quarantine().trust();
+        cluster.settle();
+        cluster.compact();
+        cluster.await("verdict", () -> isContradicted(cluster, 0));
+    }
+
+    @Test
+    void aContradictedMemberDoesNotKeepTheOthersFromHealing() {
+        DifferingCluster cluster = contradicted();
+        fallBehind(cluster, 1, 2);
+        cluster.settle();
+    }
+
+    @Test
+    void aLeaderSendsItsSnapshotIfTheOnlyOtherVoterIsDown() {
+        DifferingCluster cluster = start(3, NEVER);
+        fallBehind(cluster, 1, 2);
+        cluster.machine(0).crash("loses power");
+        cluster.settle();
+        cluster.put();
+    }
+
+    @Test
+    void aSnapshotEndsTheVerdict() {
+        DifferingCluster cluster = contradicted();
+        fallBehind(cluster, 0, 1);
+        assertTrue(isContradicted(cluster, 0));
+        cluster.settle();
+        cluster.runFor(1);
+        assertFalse(SpreadChecker.isWrong(cluster.view(0)));
+        restart(cluster.machine(0));
+        assertFalse(isContradicted(cluster, 0));
+    }
+
+    @Test
+    void aForcedClusterEndsTheVerdict() {
+        DifferingCluster cluster = contradicted();
+        cluster.cluster().machines().forEach(machine -> machine.crash("loses power"));
+        cluster.cluster().force(cluster.machine(0));
+        cluster.machine(0).start();
+        assertTrue(isContradicted(cluster, 0));
+        cluster.await("end of the verdict", () -> !isContradicted(cluster, 0));
+    }
+
+    @Test
+    void trustOutlastsRestartsAndContradictions() {
+        DifferingCluster cluster = contradicted();
+        cluster.member(0).quarantine().trust();
+        restart(cluster.machine(0));
+        cluster.settle();
+        cluster.compact();
+        cluster.runFor(5);
+        cluster.allowSpread();
+        fallBehind(cluster, 1, 0);
+        cluster.settle();
+        assertTrue(SpreadChecker.isWrong(cluster.view(1)));
+        cluster.compact();
+        cluster.await("verdict on the last other member", () -> isContradicted(cluster, 2));
+    }
+}

@@ -1,0 +1,179 @@
+package kv.simulation.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.MoveLeaderRequest;
+import kv.api.pb.etcdserverpb.MoveLeaderResponse;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.service.KvService;
+import kv.api.service.MaintenanceService;
+import kv.member.Member;
+import kv.simulation.checker.SpreadChecker;
+import kv.simulation.plant.PlantedBug;
+import kv.simulation.world.World;
+import kv.store.mvcc.ReadView;
+
+/// A restored cluster whose first member has got another snapshot than the others, and the steps
+/// that scenarios take with it. Each step returns when it is done. Confined to the simulation's
+/// thread.
+final class DifferingCluster {
+
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    /// More entries than any [Cluster] keeps between two truncations of its log.
+    private static final int TRUNCATING_WRITES = 330;
+    private static final int MAX_ATTEMPTS = 10;
+
+    private final World world;
+    private final Cluster cluster;
+    private final Caller caller;
+    private final Map<Integer, Long> checkedIndexes = new HashMap<>();
+    private Optional<SpreadChecker> checker;
+    private int writes;
+
+    /// Starts the members.
+    ///
+    /// @param interval the time between the comparisons that they make by themselves
+    DifferingCluster(World world, int members, Supplier<PlantedBug> plant, String interval) {
+        this.world = world;
+        var settings = new Settings(members, 0, 0, true, plant, List.of(), false, false, false, 0);
+        cluster = new Cluster(world, settings, List.of("--compact-hash-check-time=" + interval,
+                "--feature-gates=CompactHashCheck=false"), _ -> null);
+        caller = new Caller(cluster);
+        checker = Optional.of(new SpreadChecker(world, 0));
+        cluster.checkers().committedLog().ignoreValueOf(SpreadChecker.KEY);
+        cluster.checkers().compactions().ignoreDigests();
+        cluster.restoreAgain(machine(0), new Backup(
+                cluster.checkers().committedLog().model().changes(), change ->
+                        change.key().equals(SpreadChecker.KEY)
+                                ? SpreadChecker.WRONG : change.value()));
+        cluster.machines().forEach(Machine::start);
+        settle();
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    Machine machine(int number) {
+        return cluster.machines().get(number);
+    }
+
+    Member member(int number) {
+        return machine(number).running().member();
+    }
+
+    ReadView view(int number) {
+        return member(number).state().store().view();
+    }
+
+    boolean leads(int number) {
+        return machine(number).up() && member(number).loops().raft().view().leads();
+    }
+
+    /// Ends the checks of the [SpreadChecker].
+    void allowSpread() {
+        checker = Optional.empty();
+    }
+
+    /// Waits until the running members have a leader, and have applied all entries.
+    void settle() {
+        await("equal logs", () -> leader().isPresent() && cluster.up().stream().allMatch(one ->
+                one.ready() && view(one.number()).appliedIndex()
+                        == cluster.checkers().committedLog().lastIndex()));
+    }
+
+    /// Compacts, and waits until all running members have the digest.
+    void compact() {
+        put();
+        long revision = cluster.checkers().committedLog().model().revision();
+        this.<CompactionResponse>repeat((services, call, reply) ->
+                services.find(KvService.class).orElseThrow().compact(
+                        call, CompactionRequest.newBuilder().setRevision(revision).build(), reply));
+        await("digests", () -> cluster.up().stream().allMatch(one -> member(one.number()).state()
+                .store().committer().hashes().digest(revision).isPresent()));
+    }
+
+    /// Writes so much that the members which are down will need a snapshot.
+    void truncateLogs() {
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < TRUNCATING_WRITES; i++) {
+                put();
+            }
+            runFor(5);
+        }
+    }
+
+    void put() {
+        this.<PutResponse>repeat((services, call, reply) ->
+                services.find(KvService.class).orElseThrow().put(call, PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("other"))
+                        .setValue(ByteString.copyFromUtf8("value " + writes++)).build(), reply));
+    }
+
+    void moveLeaderTo(int number) {
+        var request = MoveLeaderRequest.newBuilder().setTargetID(machine(number).id()).build();
+        this.<MoveLeaderResponse>repeat((services, call, reply) ->
+                services.find(MaintenanceService.class).orElseThrow()
+                        .moveLeader(call, request, reply));
+    }
+
+    /// Repeats a call until it succeeds.
+    private <M extends MessageLite> void repeat(Caller.Asking<M> asking) {
+        for (int attempt = 1; !call(asking); attempt++) {
+            world.invariants().require(attempt < MAX_ATTEMPTS, "progress", () -> "calls fail");
+            runFor(1);
+        }
+    }
+
+    /// Calls the leader.
+    ///
+    /// @return whether the call has succeeded
+    private <M extends MessageLite> boolean call(Caller.Asking<M> asking) {
+        await("leader", () -> leader().isPresent());
+        Boolean[] succeeded = {null};
+        caller.call(leader().orElseThrow(), asking,
+                new Caller.Outcome<>(_ -> succeeded[0] = true, _ -> succeeded[0] = false));
+        await("response", () -> succeeded[0] != null);
+        return succeeded[0];
+    }
+
+    private Optional<Machine> leader() {
+        return cluster.up().stream().filter(one -> leads(one.number())).findFirst();
+    }
+
+    void runFor(int seconds) {
+        long endNs = world.timeline().elapsedNs() + TimeUnit.SECONDS.toNanos(seconds);
+        await("time", () -> world.timeline().elapsedNs() >= endNs);
+    }
+
+    void await(String what, BooleanSupplier state) {
+        long endNs = world.timeline().elapsedNs() + TIMEOUT_NS;
+        while (!state.getAsBoolean()) {
+            world.invariants().require(
+                    world.timeline().elapsedNs() < endNs, "progress", () -> "no " + what);
+            world.timeline().step();
+            world.invariants().rethrow();
+            checker.ifPresent(this::check);
+        }
+    }
+
+    private void check(SpreadChecker spread) {
+        for (Machine machine : cluster.up()) {
+            ReadView view = view(machine.number());
+            Long index = view.appliedIndex();
+            if (!index.equals(checkedIndexes.put(machine.number(), index))) {
+                spread.published(machine.number(), view);
+            }
+        }
+    }
+}
