@@ -226,6 +226,10 @@ public final class Member implements AutoCloseable {
         return name;
     }
 
+    public Program program() {
+        return program;
+    }
+
     /// The data directory.
     public Path directory() {
         return directory;

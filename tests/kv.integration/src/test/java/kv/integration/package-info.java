@@ -10,6 +10,8 @@
 ///
 /// - `FaultsIT`: three members stay linearizable, and watchers get every event once and in order,
 ///   through `kill -9`, SIGSTOP, partitions, slow syncs and a full disk.
+/// - `SickPartsIT`: slow, hanging and full disks, broken links and careless clients cost the
+///   clients of healthy members little, and no more than on etcd 3.7.
 /// - `DrillIT`: a cluster with a past under etcd moves to kvd and back under load, and all members
 ///   agree after each step.
 /// - `JoinDrillIT`: members join and replace themselves with the same checks, with users and TLS,

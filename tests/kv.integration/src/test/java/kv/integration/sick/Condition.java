@@ -1,0 +1,33 @@
+package kv.integration.sick;
+
+import java.util.List;
+import java.util.function.Supplier;
+import kv.harness.Member;
+
+/// A sickness at some members, with what it may cost on kvd.
+record Condition(String name, Place place, Aim aim, Supplier<Sickness> sickness) {
+
+    /// Which of the three voters are sick.
+    enum Place {
+        FOLLOWER, LEADER, ALL,
+        /// All get the sickness, and then the leader is lost.
+        ALL_WITHOUT_LEADER;
+
+        List<Member> sick(List<Member> voters) {
+            return switch (this) {
+                case FOLLOWER -> voters.subList(2, 3);
+                case LEADER -> voters.subList(0, 1);
+                case ALL, ALL_WITHOUT_LEADER -> voters;
+            };
+        }
+
+        /// The members whose clients and exits count.
+        List<Member> counted(List<Member> voters) {
+            return switch (this) {
+                case FOLLOWER -> voters.subList(0, 2);
+                case LEADER, ALL_WITHOUT_LEADER -> voters.subList(1, 3);
+                case ALL -> voters;
+            };
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package kv.integration.sick;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kv.harness.Cluster;
+import kv.harness.ExternalProgram;
+import kv.harness.Member;
+
+/// The sick members may open few files, and a client leaks more connections than that to each.
+final class FewDescriptors implements Sickness {
+
+    private static final int LIMIT = 512;
+    private static final int LEAKS = 600;
+
+    private final List<SocketChannel> leaked = new ArrayList<>();
+
+    @Override
+    public void prepare(Cluster cluster, List<Member> sick) {
+        Path prlimit = ExternalProgram.require("prlimit", "util-linux");
+        sick.forEach(member ->
+                member.launchedBy(command -> command.through(prlimit, "--nofile=" + LIMIT)));
+    }
+
+    @Override
+    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
+        for (Member member : sick) {
+            Path limits = Path.of("/proc/" + member.process().pid(), "limits");
+            assertTrue(Files.readString(limits).matches(
+                    "(?s).*Max open files +\\d+ +" + LIMIT + " .*"), "no effect: no limit");
+            leak(member.clientUrl());
+        }
+        Ballast.write(cluster.member(2), true);
+        int answered = 0;
+        for (SocketChannel connection : leaked) {
+            answered += isAnswered(connection) ? 1 : 0;
+        }
+        assertTrue(answered > sick.size() * LIMIT, "no effect: " + answered + " connections");
+        close();
+    }
+
+    private void leak(URI url) throws IOException {
+        for (int i = 0; i < LEAKS; i++) {
+            SocketChannel connection = SocketChannel.open();
+            leaked.add(connection);
+            connection.configureBlocking(false);
+            connection.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+        }
+    }
+
+    /// Whether a connection has reached the member's port. Refusing it is the member's right.
+    private static boolean isAnswered(SocketChannel connection) {
+        try {
+            return connection.finishConnect();
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (SocketChannel connection : leaked) {
+            connection.close();
+        }
+    }
+}

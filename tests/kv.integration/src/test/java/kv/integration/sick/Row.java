@@ -1,0 +1,59 @@
+package kv.integration.sick;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The results of one condition, as a row of a Markdown table.
+///
+/// @param kvd empty if the program was not run, or its trial has failed
+/// @param errors why trials have failed
+/// @param reason why etcd may win this row; empty if it may not
+record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<String> errors,
+        String reason) {
+
+    static final String HEAD = """
+            Each cell has kvd / etcd.
+
+            | Condition | Acknowledged writes | Failed writes | Longest pause, s | Elections \
+            | Lost leases | Ended watches | Exits | Remark |
+            |---|---|---|---|---|---|---|---|---|
+            """;
+
+    /// Why this row fails the drill; empty if it passes.
+    List<String> faults() {
+        List<String> faults = new ArrayList<>(errors);
+        List<String> missed = kvd.map(condition.aim()::missedBy).orElse(List.of());
+        if (!missed.isEmpty()) {
+            faults.add("kvd misses the aim: " + String.join(", ", missed));
+        }
+        if (!worse().isEmpty() && reason.isEmpty()) {
+            faults.add("etcd wins: " + String.join(", ", worse()));
+        }
+        return faults;
+    }
+
+    private List<String> worse() {
+        return kvd.isPresent() && etcd.isPresent()
+                ? condition.aim().worse(kvd.get(), etcd.get()) : List.of();
+    }
+
+    String markdown() {
+        List<String> remarks = faults();
+        if (!reason.isEmpty()) {
+            remarks.add(reason);
+        }
+        return Stream.of(condition.name(), both(cost -> cost.writes().acknowledged()),
+                both(cost -> cost.writes().failed()), both(cost -> cost.writes().pauseInSeconds()),
+                both(cost -> cost.elections().terms()), both(Cost::lostLeases),
+                both(Cost::endedWatches), both(Cost::exits), String.join("; ", remarks))
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+
+    private String both(Function<Cost, Object> figure) {
+        return kvd.map(figure).orElse("–") + " / " + etcd.map(figure).orElse("–");
+    }
+}

@@ -1,0 +1,70 @@
+package kv.integration.sick;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Member;
+
+/// Each sync of the sick members waits for some time.
+final class SlowDisks implements Sickness {
+
+    private static final Duration AFTERMATH = Duration.ofSeconds(3);
+    private static final Duration BEFORE_KILL = Duration.ofSeconds(5);
+    private static final Duration AFTER_KILL = Duration.ofSeconds(30);
+
+    private final List<SlowDisk> disks = new ArrayList<>();
+    private final Duration delay;
+    private final Duration length;
+    private final boolean killsLeader;
+
+    private SlowDisks(Duration delay, Duration length, boolean killsLeader) {
+        this.delay = delay;
+        this.length = length;
+        this.killsLeader = killsLeader;
+    }
+
+    static SlowDisks by(long millis) {
+        return new SlowDisks(Duration.ofMillis(millis), LENGTH, false);
+    }
+
+    /// No sync returns for this long.
+    static SlowDisks hanging(Duration length) {
+        return new SlowDisks(Duration.ofDays(1), length, false);
+    }
+
+    /// The disks are slow, and after some seconds m1 is killed.
+    static SlowDisks withKill(long millis) {
+        return new SlowDisks(Duration.ofMillis(millis), BEFORE_KILL, true);
+    }
+
+    @Override
+    public void prepare(Cluster cluster, List<Member> sick) throws IOException {
+        for (Member member : sick) {
+            disks.add(new SlowDisk(member));
+        }
+    }
+
+    @Override
+    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
+        for (SlowDisk disk : disks) {
+            disk.forget();
+            disk.delay(delay);
+        }
+        Await.pause(length.toMillis());
+        if (killsLeader) {
+            cluster.member(1).kill();
+            Await.pause(AFTER_KILL.toMillis());
+        }
+        for (SlowDisk disk : disks) {
+            disk.delay(Duration.ZERO);
+        }
+        // Timers that have expired meanwhile act only now.
+        Await.pause(AFTERMATH.toMillis());
+        for (SlowDisk disk : disks) {
+            disk.requireWaitOf(delay.compareTo(length) < 0 ? delay : length.dividedBy(2));
+        }
+    }
+}

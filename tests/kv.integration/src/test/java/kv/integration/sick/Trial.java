@@ -1,0 +1,157 @@
+package kv.integration.sick;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Rpc;
+
+/// One condition on one program, in a new cluster. Used by one thread.
+final class Trial implements AutoCloseable {
+
+    /// Many members that start at once would take the processors from the clusters that count.
+    private static final Semaphore STARTS = new Semaphore(2, true);
+
+    private final Condition condition;
+    private final Sickness sickness;
+    private final Cluster cluster;
+    private final List<Member> voters;
+    private final List<Client> clients = new ArrayList<>();
+
+    /// @param folder gets the members' logs, which stay
+    Trial(Condition condition, Program program, Path folder) throws IOException {
+        this.condition = condition;
+        sickness = condition.sickness().get();
+        cluster = new Cluster(folder).add(3, program);
+        voters = cluster.members();
+    }
+
+    /// Fails if the sickness has no effect, the cluster does not get well, or a write is lost.
+    Cost run() throws IOException {
+        start();
+        for (Member member : voters) {
+            clients.add(new Client(member));
+        }
+        long term = term();
+        assertTrue(voters.getFirst().leads(), "m1 has lost the leadership before the condition");
+        long began = System.nanoTime();
+        clients.forEach(Client::beginWriting);
+        sickness.afflict(cluster, condition.place().sick(voters));
+        long ended = System.nanoTime();
+        clients.forEach(Client::stopWriting);
+        for (Client client : clients) {
+            client.awaitWrites();
+        }
+        List<Member> members = condition.place().counted(voters);
+        int exits = (int) members.stream().filter(member -> !member.runs()).count();
+        Set<String> keys = recover();
+        List<Client> counted = members.stream().map(voters::indexOf).map(clients::get).toList();
+        return new Cost(writes(counted, began, ended), elections(counted, term),
+                (int) counted.stream().filter(each -> !keys.contains(each.leasedKey())).count(),
+                (int) counted.stream().filter(each -> each.watch().ended()).count(), exits);
+    }
+
+    private void start() throws IOException {
+        sickness.prepare(cluster, condition.place().sick(voters));
+        STARTS.acquireUninterruptibly();
+        try {
+            cluster.start();
+        } finally {
+            STARTS.release();
+        }
+        sickness.started(cluster);
+        Member first = voters.getFirst();
+        retry("m1 leads", () -> {
+            if (!first.leads()) {
+                cluster.leader().transferLeadershipTo(first);
+            }
+            return first.leads();
+        });
+        awaitWriteAtEachMember();
+    }
+
+    private void awaitWriteAtEachMember() throws IOException {
+        for (Member member : voters) {
+            retry(member.name() + " takes a write", () -> member.rpc().put("well", "") > 0);
+        }
+    }
+
+    /// Waits until the cluster is well, and returns its keys.
+    private Set<String> recover() throws IOException {
+        cluster.start();
+        awaitWriteAtEachMember();
+        Set<String> acknowledged = new HashSet<>();
+        clients.forEach(client -> acknowledged.addAll(client.acknowledged()));
+        long revision = voters.getLast().revision();
+        Set<String> keys = Set.of();
+        for (Member member : cluster.members()) {
+            retry(member.name() + " has caught up", () -> member.revision() >= revision);
+            keys = member.rpc().range(Rpc.allKeys().setKeysOnly(true).setSerializable(true))
+                    .getKvsList().stream().map(row -> row.getKey().toStringUtf8())
+                    .collect(Collectors.toSet());
+            Set<String> lost = new HashSet<>(acknowledged);
+            lost.removeAll(keys);
+            assertEquals(Set.of(), lost, "acknowledged writes that " + member.name() + " lacks");
+        }
+        for (Client client : clients) {
+            Await.until("each open watch has all acknowledged writes", () ->
+                    client.watch().ended() || client.watch().keys().containsAll(acknowledged));
+        }
+        return keys;
+    }
+
+    private static Cost.Writes writes(List<Client> counted, long began, long ended) {
+        return new Cost.Writes(counted.stream().mapToInt(each -> each.acknowledged().size()).sum(),
+                counted.stream().mapToInt(Client::failed).sum(),
+                counted.stream().map(each -> each.longestPause(began, ended))
+                        .max(Comparator.naturalOrder()).orElse(Duration.ZERO));
+    }
+
+    private Cost.Elections elections(List<Client> counted, long before) {
+        long after = term();
+        Set<Long> won = new HashSet<>(Set.of(after));
+        counted.forEach(client -> won.addAll(client.termsWithLeader()));
+        return new Cost.Elections(after - before, won.stream().filter(t -> t > before).count());
+    }
+
+    private long term() {
+        return voters.stream().mapToLong(each -> each.status().getRaftTerm()).max().orElseThrow();
+    }
+
+    /// Waits for a condition whose calls may be refused meanwhile.
+    static void retry(String what, Await.Question question) throws IOException {
+        Await.until(what, () -> {
+            try {
+                return question.ask();
+            } catch (StatusRuntimeException _) {
+                Await.pause(200);
+                return false;
+            }
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        clients.forEach(Client::close);
+        cluster.close();
+        sickness.close();
+        for (Member member : cluster.members()) {
+            Command.of("rm", "-rf", member.directory()).succeed();
+        }
+    }
+}
