@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.integration.program.PeerNetwork.Damage;
 
-/// One connection between two members through a [PeerNetwork]. Its first request contains the id of
-/// the sender.
+/// One connection between two members through a [PeerNetwork]. Its requests of Raft contain the id
+/// of the sender, but others, such as that for the version, may come before them.
 final class PeerConnection {
 
     private static final Pattern SENDER =
@@ -24,9 +24,9 @@ final class PeerConnection {
     private final PeerNetwork network;
     private final Socket caller;
     private final Socket member;
-    private final String from;
     private final String to;
     private final Optional<Damage> damage;
+    private volatile String from = "";
 
     private PeerConnection(PeerNetwork network, Socket caller, Socket member, String to,
             String head) {
@@ -34,10 +34,16 @@ final class PeerConnection {
         this.caller = caller;
         this.member = member;
         this.to = to;
-        Matcher sender = SENDER.matcher(head);
-        this.from = sender.find() ? network.name(sender.group(1)) : "";
+        noteSender(head);
         this.damage = head.startsWith("POST /raft/snapshot")
                 ? network.nextDamage() : Optional.empty();
+    }
+
+    private void noteSender(String request) {
+        Matcher sender = SENDER.matcher(request);
+        if (sender.find()) {
+            from = network.name(sender.group(1));
+        }
     }
 
     /// Forwards bytes in both directions until the connection ends.
@@ -82,6 +88,9 @@ final class PeerConnection {
             for (int read = input.read(piece); read >= 0; read = input.read(piece)) {
                 byte[] spoilt = spoil(Arrays.copyOf(piece, read), carried);
                 carried += read;
+                if (from.isEmpty()) {
+                    noteSender(new String(piece, 0, read, StandardCharsets.ISO_8859_1));
+                }
                 network.travel(this, from, to);
                 member.getOutputStream().write(spoilt);
             }
