@@ -1,5 +1,7 @@
 package kv.daemon;
 
+import java.util.Optional;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.RemovedMember;
 import kv.store.file.BrokenStore;
@@ -26,14 +28,14 @@ enum ExitCode {
     SYNC_FAILED(67),
     /// A read failed.
     READ_FAILED(68),
-    /// A file could not be created, renamed or deleted.
+    /// A file could not be opened, created, renamed or deleted.
     FILE_NAME_FAILED(69),
     /// Stored data is corrupt.
     CORRUPT(70),
-    /// The storage engine failed.
+    /// The storage engine failed, and not for a [Shortage].
     ENGINE_FAILED(71),
-    /// The Java heap is exhausted. With the JVM options of the image, the JVM itself exits with
-    /// this code, and none of our code runs.
+    /// Memory is exhausted. If it is the Java heap, the JVM of the image itself exits with this
+    /// code, and none of our code runs.
     OUT_OF_MEMORY(3);
 
     private final int number;
@@ -51,17 +53,19 @@ enum ExitCode {
         return switch (broken) {
             case BrokenStore store -> of(store.reason());
             case InconsistentStore rows when rows.damage() -> CORRUPT;
-            case StorageException engine -> diskFull(engine) ? DISK_FULL : ENGINE_FAILED;
+            case StorageException engine -> ofShortage(engine).orElse(ENGINE_FAILED);
             case OutOfMemoryError memory -> OUT_OF_MEMORY;
             case RemovedMember removed -> STOPPED;
-            default -> BROKEN_INVARIANT;
+            default -> ofShortage(broken).orElse(BROKEN_INVARIANT);
         };
     }
 
-    /// Whether the storage engine failed because the disk is full. Engines report this only in the
-    /// text of the error.
-    private static boolean diskFull(StorageException engine) {
-        return String.valueOf(engine.getMessage()).contains("No space left");
+    private static Optional<ExitCode> ofShortage(Throwable broken) {
+        return Shortage.in(broken).map(shortage -> switch (shortage) {
+            case SPACE -> DISK_FULL;
+            case FILES, RIGHTS -> FILE_NAME_FAILED;
+            case MEMORY -> OUT_OF_MEMORY;
+        });
     }
 
     private static ExitCode of(BrokenStore.Cause cause) {

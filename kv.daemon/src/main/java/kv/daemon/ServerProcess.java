@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import kv.api.spi.storage.StorageException;
 import kv.api.text.Secrets;
 import kv.api.text.Terminal;
 import kv.daemon.process.HeapShrinker;
@@ -126,9 +127,8 @@ final class ServerProcess implements Host {
         if (code == ExitCode.BROKEN_INVARIANT) {
             LOG.failure("stopping after an internal error", failure);
         }
-        if (code == ExitCode.ENGINE_FAILED) {
-            LOG.error("the storage engine has failed", "next-step",
-                    "if it is damaged, " + WaysOut.DAMAGED_ENGINE);
+        if (failure instanceof StorageException) {
+            LOG.error("the storage engine has failed", "next-step", WaysOut.after(failure));
         }
         LOG.fatal("stopping after a fatal error", "error", failure, "reason", code,
                 "exit-code", code.number());

@@ -33,6 +33,10 @@ class ExitCodeTest {
         assertCode(67, BrokenStore.syncing(FILE, FAILED));
         assertCode(68, BrokenStore.reading(FILE, 0, FAILED));
         assertCode(69, BrokenStore.naming(FILE, FAILED));
+        assertCode(69, new StorageException("000009.sst: Too many open files", null));
+        assertCode(69, new StorageException("000009.sst: Permission denied", null));
+        assertCode(3, new StorageException("While mmap: Cannot allocate memory", null));
+        assertCode(65, new StorageException("Disk quota exceeded", null));
         assertCode(70, BrokenStore.corrupt(FILE, 0, "a checksum differs"));
         assertCode(70, InconsistentStore.missingRow(2, 0));
         assertCode(71, new StorageException("the engine has failed", FAILED));

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import kv.api.KvException;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.StorageException;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.config.RefusedStart;
@@ -44,7 +45,8 @@ public final class CommandErrors {
             case IOException io -> text(io);
             case BoltDamage damage -> damage.getMessage();
             case StoreRefusal refused -> refused.getMessage();
-            case StorageException engine -> engine.getMessage();
+            case StorageException engine -> engine.getMessage()
+                    + Shortage.in(engine).map(lack -> ". Next: " + lack.nextStep()).orElse("");
             case KvException refusal -> refusal.getMessage();
             default -> throw failure;
         });

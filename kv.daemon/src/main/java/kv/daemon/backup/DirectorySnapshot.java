@@ -3,11 +3,13 @@ package kv.daemon.backup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
 import kv.member.offline.StoppedState;
 import kv.member.storage.ReadOnlyEngine;
+import kv.store.file.WaysOut;
 import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;
 import kv.store.wal.ReadableLog;
@@ -35,8 +37,13 @@ record DirectorySnapshot(
             }
             try (ReadOnlyEngine stored = member.engine(engine, providers)) {
                 return write(state.read(stored.engine(), member.log(), err), target);
-            } catch (StorageException damaged) {
-                return fromLog(member, damaged.getMessage(), target);
+            } catch (StorageException failed) {
+                // The flag also serves for an engine that does not say which failures are damage.
+                if (Shortage.in(failed).isPresent()
+                        || !WaysOut.isDamagedEngine(failed) && !state.allowsDamage()) {
+                    throw failed;
+                }
+                return fromLog(member, failed.getMessage(), target);
             }
         }
     }

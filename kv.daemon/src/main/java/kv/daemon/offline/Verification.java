@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
@@ -25,6 +26,7 @@ import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
+import kv.store.file.WaysOut;
 import kv.store.schema.MetaRows;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalPosition;
@@ -39,6 +41,7 @@ final class Verification {
     private final PrintStream out;
     private final PrintStream err;
     private boolean damaged;
+    private Optional<Exception> obstacle = Optional.empty();
 
     /// @param err receives progress
     Verification(PrintStream out, PrintStream err) {
@@ -48,6 +51,11 @@ final class Verification {
 
     boolean foundDamage() {
         return damaged;
+    }
+
+    /// What has kept a part from being checked.
+    Optional<Exception> obstacle() {
+        return obstacle;
     }
 
     /// Checks the SHA-256 and the pages of a snapshot file.
@@ -99,9 +107,14 @@ final class Verification {
             rows(opened.engine());
             whole("storage engine", ", entries up to " + stored.get().index());
         } catch (StorageException | IOException unreadable) {
-            damage("storage engine", unreadable.getMessage());
+            // An engine that has opened and then fails its check need not know DamagedStorage.
+            if (stored.isPresent() || WaysOut.isDamagedEngine(unreadable)) {
+                unreadable("storage engine", unreadable.getMessage(), unreadable);
+            } else {
+                unchecked("storage engine", unreadable.getMessage(), unreadable);
+            }
         } catch (StoreRefusal unreadable) {
-            damage("storage engine", unreadable.finding());
+            unreadable("storage engine", unreadable.finding(), unreadable);
         }
         savedIndex(DataDirectory.savedIndex(member.directory().root()));
         log(stored.map(from -> ReadableLog.read(member.log(), from))
@@ -124,7 +137,8 @@ final class Verification {
                 whole("saved index", "");
             }
         } catch (IOException unreadable) {
-            damage("saved index", file + ": " + unreadable.getMessage() + "; it may be deleted");
+            unreadable("saved index", file + ": " + unreadable.getMessage() + "; it may be deleted",
+                    unreadable);
         }
     }
 
@@ -153,6 +167,19 @@ final class Verification {
 
     private void whole(String part, String details) {
         out.println(part + ": ok" + details);
+    }
+
+    private void unreadable(String part, String finding, Exception failure) {
+        if (Shortage.in(failure).isPresent()) {
+            unchecked(part, finding, failure);
+        } else {
+            damage(part, finding);
+        }
+    }
+
+    private void unchecked(String part, String finding, Exception failure) {
+        obstacle = Optional.of(failure);
+        out.println(part + ": not checked: " + finding);
     }
 
     private void damage(String part, String finding) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.process.Shortage;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
@@ -52,7 +53,10 @@ final class VerifyCommand implements Callable<Integer> {
             err.println("Error: " + path + " is damaged. Next: " + (Files.isDirectory(path)
                     ? "see docs/recovery.md for the damaged part." : "use another backup."));
         }
-        return verification.foundDamage() ? 1 : 0;
+        verification.obstacle().ifPresent(failure -> err.println("Error: " + path
+                + " was not checked completely. Next: " + Shortage.in(failure)
+                        .map(Shortage::nextStep).orElse("correct what the error names.")));
+        return verification.foundDamage() || verification.obstacle().isPresent() ? 1 : 0;
     }
 
     private void verifyMember(Verification verification) throws IOException {

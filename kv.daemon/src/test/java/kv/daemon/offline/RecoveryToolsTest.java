@@ -97,6 +97,15 @@ class RecoveryToolsTest {
                 .toArray());
     }
 
+    @Test
+    void aWrongOptionIsNoDamage() throws IOException {
+        takeOver();
+        String verified = run(1, "verify", kvd, "--storage-option", "colour=red");
+        says("storage engine: not checked: storage engine rocksdb has no setting", verified);
+        assertFalse(verified.contains(" damaged"), verified);
+        assertFalse(save(1, "--storage-option", "colour=red").contains("--allow-damage"));
+    }
+
     private static void flip(Path file, long offset) throws IOException {
         try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
             opened.seek(offset);

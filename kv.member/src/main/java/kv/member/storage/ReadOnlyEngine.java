@@ -39,7 +39,7 @@ public final class ReadOnlyEngine implements AutoCloseable {
         EngineFiles found = new EngineFiles(DiskFiles.INSTANCE, directory, provider);
         Path place = found.current(log);
         if (found.durable()) {
-            Optional<StorageEngine> direct = Files.exists(place)
+            Optional<StorageEngine> direct = !Files.notExists(place)
                     ? provider.openReadOnly(place, options) : Optional.of(new EmptyEngine());
             if (direct.isPresent()) {
                 return new ReadOnlyEngine(direct.get(), Optional.empty());

@@ -74,6 +74,11 @@ public record UnsyncedFiles(FileAccess disk) implements FileAccess {
         }
 
         @Override
+        public void renamed(Path to) {
+            file.renamed(to);
+        }
+
+        @Override
         public int read(ByteBuffer target, long offset) {
             return file.read(target, offset);
         }

@@ -3,6 +3,7 @@ package kv.server.assembly;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.URI;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.UnlistedMember;
 import kv.member.config.RefusedStart;
@@ -50,22 +51,27 @@ final class StartFailure {
             case RefusedStart refused -> refused;
             case StoreRefusal refused -> RefusedStart
                     .because("cannot start on this data directory", withoutAdvice(refused))
-                    .advise(refused.nextStep());
+                    .advise(unlessShortage(refused, refused.nextStep()));
             case BrokenStore broken -> RefusedStart
                     .because("the disk failed while starting", broken).advise(broken.nextStep());
             case StorageException engine -> RefusedStart
                     .because("the storage engine cannot be opened", engine)
-                    .advise("if it is damaged, " + WaysOut.DAMAGED_ENGINE);
+                    .advise(WaysOut.after(engine));
             case UnlistedMember unlisted -> RefusedStart
                     .because("cannot start on this data directory", unlisted)
                     .advise(WaysOut.DAMAGE);
             case UncheckedIOException files -> RefusedStart
                     .because(files.getMessage(), String.valueOf(files.getCause()))
-                    .advise("check that user " + System.getProperty("user.name")
-                            + " can read and write there");
-            default -> RefusedStart.because(UNEXPECTED, failure)
-                    .advise("if the error concerns stored data, " + WaysOut.DAMAGE);
+                    .advise(unlessShortage(files, "check that user "
+                            + System.getProperty("user.name") + " can read and write there"));
+            default -> RefusedStart.because(UNEXPECTED, failure).advise(WaysOut.after(failure));
         };
+    }
+
+    /// Advice about a file assumes that rights are what the process lacks.
+    private static String unlessShortage(Throwable failure, String advice) {
+        return Shortage.in(failure).filter(lack -> lack != Shortage.RIGHTS)
+                .map(Shortage::nextStep).orElse(advice);
     }
 
     private static String withoutAdvice(StoreRefusal refused) {

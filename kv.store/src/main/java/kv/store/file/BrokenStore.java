@@ -3,6 +3,8 @@ package kv.store.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
+import kv.api.process.Shortage;
 
 /// A disk failure in a running server. The process must stop before it acknowledges anything else.
 /// The operation must not be retried: after a failed fsync the kernel may have dropped the dirty
@@ -46,12 +48,15 @@ public final class BrokenStore extends Error {
 
     /// Creates the error for a failed write of `sizeBytes` at `offset`. Distinguishes a full disk
     /// from other causes.
+    ///
+    /// @param freeBytes [Long#MAX_VALUE] if it is not known
     public static BrokenStore writing(
             Path file, long offset, long sizeBytes, long freeBytes, IOException cause) {
         if (isFull(cause) || freeBytes < sizeBytes) {
             String what = String.format(Locale.ROOT,
-                    "No space to write %,d bytes at offset %,d of %s (%,d bytes free).",
-                    sizeBytes, offset, file, freeBytes);
+                    "No space to write %,d bytes at offset %,d of %s", sizeBytes, offset, file)
+                    + (freeBytes == Long.MAX_VALUE ? "."
+                            : String.format(Locale.ROOT, " (%,d bytes free).", freeBytes));
             return new BrokenStore(Cause.DISK_FULL, file, offset, what,
                     "free space on that file system, then start the server again;"
                             + " no acknowledged data is lost.", cause);
@@ -79,7 +84,9 @@ public final class BrokenStore extends Error {
     public static BrokenStore naming(Path file, IOException cause) {
         return new BrokenStore(isFull(cause) ? Cause.DISK_FULL : Cause.NAME_FAILED, file, NO_OFFSET,
                 "Creating, opening or renaming " + file + " failed: " + cause.getMessage() + ".",
-                "check space, permissions and the kernel log, then start the server again.", cause);
+                Shortage.in(cause).map(Shortage::nextStep).orElse(
+                        "check space, permissions and the kernel log, then start again."),
+                cause);
     }
 
     /// Creates the error for data that has changed since it was written, or since it was verified
@@ -113,10 +120,8 @@ public final class BrokenStore extends Error {
         return nextStep;
     }
 
-    /// Whether a write failed because the disk is full. The JDK does not provide the error number,
-    /// so this compares the system's error text.
+    /// Whether a write failed because the disk is full.
     private static boolean isFull(IOException cause) {
-        String text = String.valueOf(cause.getMessage());
-        return text.contains("No space left") || text.contains("quota exceeded");
+        return Shortage.in(cause).equals(Optional.of(Shortage.SPACE));
     }
 }

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 /// A file on the real disk, accessed through a FileChannel. Confined to the thread that opened it.
 final class ChannelFile implements StoreFile {
 
-    private final Path path;
     private final FileChannel channel;
+    private Path path;
 
     ChannelFile(Path path, FileChannel channel) {
         this.path = path;
@@ -21,6 +21,11 @@ final class ChannelFile implements StoreFile {
     @Override
     public Path path() {
         return path;
+    }
+
+    @Override
+    public void renamed(Path to) {
+        path = to;
     }
 
     @Override

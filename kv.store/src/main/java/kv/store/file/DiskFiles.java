@@ -5,6 +5,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -55,10 +57,10 @@ public final class DiskFiles implements FileAccess {
     @Override
     public List<String> list(Path directory) throws IOException {
         List<String> names = new ArrayList<>();
-        if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-                entries.forEach(entry -> names.add(entry.getFileName().toString()));
-            }
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            entries.forEach(entry -> names.add(entry.getFileName().toString()));
+        } catch (NoSuchFileException | NotDirectoryException none) {
+            return names;
         }
         Collections.sort(names);
         return names;
@@ -114,11 +116,20 @@ public final class DiskFiles implements FileAccess {
     @Override
     public void syncDirectory(Path directory) {
         if (isPosix(directory)) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            try (FileChannel channel = openDirectory(directory)) {
                 channel.force(true);
             } catch (IOException failed) {
                 throw BrokenStore.syncing(directory, failed);
             }
+        }
+    }
+
+    /// A directory that cannot be opened has not failed to sync.
+    private static FileChannel openDirectory(Path directory) {
+        try {
+            return FileChannel.open(directory, StandardOpenOption.READ);
+        } catch (IOException failed) {
+            throw BrokenStore.naming(directory, failed);
         }
     }
 

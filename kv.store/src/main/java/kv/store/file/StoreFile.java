@@ -10,9 +10,12 @@ import java.nio.file.Path;
 /// unknown, and a retry may report success for pages that the kernel has already dropped.
 public interface StoreFile extends AutoCloseable {
 
-    /// The path with which the file was opened, for messages. It does not change when the file is
-    /// renamed.
+    /// The path of the file, for messages.
     Path path();
+
+    /// Tells the file that it was renamed, so that messages have its new path.
+    default void renamed(Path to) {
+    }
 
     /// Reads from this offset until the buffer is full or the file ends.
     ///

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kv.api.process.Shortage;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -87,11 +88,22 @@ final class LogSalvage {
             }
             return Optional.empty();
         } catch (StoreRefusal refused) {
+            if (isShortage(refused)) {
+                throw refused;
+            }
             return Optional.of(new Break(refused.file(), refused.offset(), refused.finding()));
         } catch (BrokenStore failed) {
+            if (isShortage(failed)) {
+                throw failed;
+            }
             return Optional.of(new Break(failed.file(), BrokenStore.NO_OFFSET, failed.file()
                     + " at offset " + failed.offset() + " cannot be read"));
         }
+    }
+
+    /// A file that the process cannot open now may be intact, so its entries must not be given up.
+    private static boolean isShortage(Throwable failure) {
+        return Shortage.in(failure).isPresent();
     }
 
     private void explainGap(LogScan scan) {
@@ -126,6 +138,9 @@ final class LogSalvage {
             return broken == null || reader.skipDamage()
                     ? entry(reader, checksum) : Optional.empty();
         } catch (StoreRefusal | BrokenStore unreadable) {
+            if (isShortage(unreadable)) {
+                throw unreadable;
+            }
             return Optional.empty();
         }
     }

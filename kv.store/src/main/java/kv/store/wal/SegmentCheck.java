@@ -3,6 +3,7 @@ package kv.store.wal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import kv.api.process.Shortage;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -11,6 +12,8 @@ import kv.store.file.StoreFile;
 /// segment, whose end cannot be told from damage while it is written, and those that follow after
 /// the first step, because the log may grow faster than it is checked. One thread at a time.
 public final class SegmentCheck {
+
+    private static final System.Logger LOG = System.getLogger(SegmentCheck.class.getName());
 
     private final WalDirectory directory;
     private long sequence;
@@ -59,7 +62,13 @@ public final class SegmentCheck {
                 begin(sequence + 1);
             }
         } catch (IOException | BrokenStore unreadable) {
-            found(segment, "cannot be read: " + unreadable.getMessage());
+            if (Shortage.in(unreadable).isEmpty()) {
+                found(segment, "cannot be read: " + unreadable.getMessage());
+                return;
+            }
+            LOG.log(System.Logger.Level.WARNING, "could not verify a file of the log: "
+                    + unreadable);
+            begin(sequence + 1);
         }
     }
 

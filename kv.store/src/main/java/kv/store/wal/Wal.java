@@ -251,6 +251,7 @@ public final class Wal implements AutoCloseable {
         writer.flush();
         file.syncAll();
         directory.finish(next);
+        file.renamed(directory.file(next));
         tail.close();
         tail = file;
         tail.tryLock();

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import kv.api.process.Shortage;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
@@ -190,6 +191,8 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
 
     private StoreRefusal unusable(IOException failed) {
         return new StoreRefusal(path, "cannot be used (" + failed + ")",
-                "make it readable and writable for user " + System.getProperty("user.name") + ".");
+                Shortage.in(failed).filter(lack -> lack != Shortage.RIGHTS).map(Shortage::nextStep)
+                        .orElse("make it readable and writable for user "
+                                + System.getProperty("user.name") + "."));
     }
 }

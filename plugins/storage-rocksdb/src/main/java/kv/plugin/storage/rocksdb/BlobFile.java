@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.rocksdb.CompressionType;
@@ -111,6 +112,6 @@ final class BlobFile {
 
     private static RocksDBException damaged(Path file, IOException e) {
         return new RocksDBException(
-                file + (file.toFile().exists() ? ": " + e.getMessage() : " is missing"));
+                file + (Files.notExists(file) ? " is missing" : ": " + e.getMessage()));
     }
 }

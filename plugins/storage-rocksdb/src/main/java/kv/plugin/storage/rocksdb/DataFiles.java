@@ -75,7 +75,8 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
             }
             return e.getMessage();
         } catch (RocksDBException found) {
-            return e.getMessage() + " (" + found.getMessage() + ")";
+            return e.getMessage()
+                    + (OpenFailure.isDamage(found) ? " (" + found.getMessage() + ")" : "");
         }
     }
 

@@ -6,6 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import kv.api.process.Shortage;
+import kv.api.spi.storage.DamagedStorage;
+import kv.api.spi.storage.StorageException;
 import org.rocksdb.RocksDBException;
 
 /// Creates error messages for a directory that cannot be opened.
@@ -14,12 +17,37 @@ final class OpenFailure {
     private OpenFailure() {
     }
 
+    static StorageException of(Path directory, RocksDBException e) {
+        String message = explain(directory, e);
+        return isDamage(e) ? new DamagedStorage(message, e) : new StorageException(message, e);
+    }
+
+    /// Whether an error says that a file is missing or not what was written. RocksDB also reports
+    /// corruption if it cannot open a file that the manifest names.
+    static boolean isDamage(RocksDBException e) {
+        String lower = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        if (Shortage.in(e).isPresent() || isLocked(lower)
+                || lower.contains("input/output error")) {
+            return false;
+        }
+        return e.getStatus() == null || switch (e.getStatus().getCode()) {
+            case IOError -> lower.contains("no such file");
+            case InvalidArgument -> !lower.contains("column famil");
+            case Corruption, NotFound, NotSupported -> true;
+            default -> false;
+        };
+    }
+
+    /// Testing for "lock" alone would not be enough: messages about damage contain "block", and
+    /// those about missing permissions contain the file name "LOCK".
+    private static boolean isLocked(String lower) {
+        return lower.contains("lock file") || lower.contains("lock hold");
+    }
+
     static String explain(Path directory, RocksDBException e) {
         String reason = e.getMessage();
         String lower = reason.toLowerCase(Locale.ROOT);
-        // Testing for "lock" alone would not be enough: messages about damage contain "block", and
-        // those about missing permissions contain the file name "LOCK".
-        if (lower.contains("lock file") || lower.contains("lock hold")) {
+        if (isLocked(lower)) {
             return "the RocksDB database in " + directory + " is in use: another process holds "
                     + directory.resolve("LOCK") + "; stop that process, then start again ("
                     + reason + ")";
@@ -28,9 +56,8 @@ final class OpenFailure {
             return "the RocksDB database in " + directory + " has tables that this version"
                     + " does not support; start the version that wrote it (" + reason + ")";
         }
-        if (lower.contains("no space") || lower.contains("permission")
-                || lower.contains("read-only")) {
-            return "the RocksDB database in " + directory + " cannot be written: " + reason;
+        if (!isDamage(e)) {
+            return "the RocksDB database in " + directory + " cannot be opened: " + reason;
         }
         return "the RocksDB database in " + directory + " is damaged: " + reason
                 + damagedTables(directory) + "; nothing was changed";
@@ -52,8 +79,8 @@ final class OpenFailure {
         try {
             DataFiles.verifyTable(file);
             return true;
-        } catch (RocksDBException damaged) {
-            return false;
+        } catch (RocksDBException e) {
+            return !isDamage(e);
         }
     }
 

@@ -251,7 +251,7 @@ final class RocksEngine implements StorageEngine {
         }
         if (failure != null) {
             // A try with resources may be ending with `failure`, which cannot suppress itself.
-            throw new StorageException(failure.getMessage(), failure.getCause());
+            throw new StorageException(failure.getMessage(), failure);
         }
     }
 

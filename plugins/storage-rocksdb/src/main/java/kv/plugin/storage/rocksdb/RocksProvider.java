@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kv.api.process.OpenFiles;
 import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.EngineSizes;
 import kv.api.spi.storage.StorageEngine;
@@ -61,7 +63,8 @@ public final class RocksProvider implements StorageProvider {
     }
 
     private static StorageEngine open(Path directory, StorageOptions options, boolean readOnly) {
-        RocksSettings settings = new RocksSettings(options, readOnly);
+        RocksSettings settings =
+                new RocksSettings(options, readOnly, openFiles(directory, readOnly));
         List<ColumnFamilyHandle> families = new ArrayList<>();
         String path = directory.toString();
         RocksDB db = null;
@@ -72,7 +75,7 @@ public final class RocksProvider implements StorageProvider {
             return new RocksEngine(directory, settings, db, families);
         } catch (RocksDBException e) {
             settings.close();
-            throw new StorageException(OpenFailure.explain(directory, e), e);
+            throw OpenFailure.of(directory, e);
         } catch (StorageException unreadable) {
             families.forEach(ColumnFamilyHandle::close);
             db.close();
@@ -81,34 +84,41 @@ public final class RocksProvider implements StorageProvider {
         }
     }
 
+    /// With a limit, RocksDB opens most tables only at their first read. A read-only database does
+    /// not grow, so it has none if its files fit, and a start finds a damaged table at once.
+    private static int openFiles(Path directory, boolean readOnly) {
+        int limit = OpenFiles.ofProcess().forEngine();
+        return readOnly && dataFiles(directory) <= limit ? RocksSettings.ALL_FILES : limit;
+    }
+
     /// Whether the database was never created, or a crash has interrupted its creation. RocksDB
     /// cannot open it read-only then.
     private static boolean isUnfinished(Path directory) {
-        if (hasDataFiles(directory)) {
+        if (dataFiles(directory) > 0) {
             return false;
         }
-        if (!Files.exists(directory.resolve(CURRENT))) {
+        if (Files.notExists(directory.resolve(CURRENT))) {
             return true;
         }
         try (Options options = new Options()) {
             return RocksDB.listColumnFamilies(options, directory.toString()).size()
                     <= Table.values().length;
         } catch (RocksDBException e) {
-            throw new StorageException(OpenFailure.explain(directory, e), e);
+            throw OpenFailure.of(directory, e);
         }
     }
 
     /// Rejects a directory that has files but not the file `CURRENT`. RocksDB would treat it as new
     /// and create an empty database next to the old files.
     private static void requireWhole(Path directory) {
-        if (!Files.exists(directory.resolve(CURRENT)) && hasDataFiles(directory)) {
-            throw new StorageException(OpenFailure.headless(directory), null);
+        if (Files.notExists(directory.resolve(CURRENT)) && dataFiles(directory) > 0) {
+            throw new DamagedStorage(OpenFailure.headless(directory), null);
         }
     }
 
-    private static boolean hasDataFiles(Path directory) {
+    private static long dataFiles(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.anyMatch(DataFiles::hasRows);
+            return files.filter(DataFiles::hasRows).count();
         } catch (IOException e) {
             throw new StorageException("cannot list " + directory + ": " + e.getMessage(), e);
         }

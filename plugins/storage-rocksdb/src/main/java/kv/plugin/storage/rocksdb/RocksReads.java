@@ -1,6 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
 import java.util.List;
+import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EngineGate;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageReads.BriefVisitor;
@@ -116,8 +117,9 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds)
     }
 
     StorageException broken(RocksDBException e) {
-        return new StorageException(
-                "RocksDB in " + db.getName() + " failed: " + files().explain(e), e);
+        String failed = "RocksDB in " + db.getName() + " failed: ";
+        return OpenFailure.isDamage(e) ? new DamagedStorage(failed + files().explain(e), e)
+                : new StorageException(failed + e.getMessage(), e);
     }
 
     private void visit(Table table, byte[] from, ReadOptions options, RowVisitor visitor) {

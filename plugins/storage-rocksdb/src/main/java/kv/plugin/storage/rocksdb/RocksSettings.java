@@ -26,6 +26,11 @@ import org.rocksdb.TablePropertiesCollectorFactory;
 /// block indexes (not in the cache, so that they are never evicted), and 4 MB for the library.
 final class RocksSettings implements AutoCloseable {
 
+    static final int ALL_FILES = -1;
+
+    /// Each shard of the cache of open files has an equal part of the limit, so few files need
+    /// few shards.
+    private static final int FILES_FOR_ALL_SHARDS = 1024;
     private static final long LOG_FILE_BYTES = 1L << 20;
     private static final int LOG_FILES = 4;
     private static final int CACHE_SHARD_BITS = 4;
@@ -60,10 +65,14 @@ final class RocksSettings implements AutoCloseable {
     private final ColumnFamilyOptions keyFamily;
     private final boolean readOnly;
 
-    RocksSettings(StorageOptions options, boolean readOnly) {
+    /// @param openFiles the most files to keep open; [#ALL_FILES] opens and checks every table
+    RocksSettings(StorageOptions options, boolean readOnly, int openFiles) {
         this.readOnly = readOnly;
         cache = new LRUCache(options.cacheBytes(), CACHE_SHARD_BITS);
         database = database(options)
+                .setMaxOpenFiles(openFiles)
+                .setTableCacheNumshardbits(
+                        openFiles == ALL_FILES || openFiles >= FILES_FOR_ALL_SHARDS ? 6 : 2)
                 .setCreateIfMissing(!readOnly)
                 .setCreateMissingColumnFamilies(!readOnly);
         family = family(options, cache, deletions);

@@ -1,0 +1,52 @@
+package kv.api.process;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Something that the system has denied to the process. It says nothing about the stored data.
+///
+/// Java and the libraries of storage engines do not provide the error number, so a shortage is
+/// recognised by the system's text for it.
+public enum Shortage {
+    /// Descriptors, of the process or of the system.
+    FILES("too many open files",
+            "raise the limit for open files with ulimit -n, or LimitNOFILE of the service"),
+    /// Memory, or threads.
+    MEMORY("cannot allocate memory|outofmemoryerror|bad_alloc",
+            "give the process more memory, or raise its limit of threads"),
+    /// Space on a disk, or in a disk quota.
+    SPACE("no space left|quota exceeded", "free space on that file system"),
+    /// The right to read or write a file.
+    RIGHTS("permission denied|accessdeniedexception|operation not permitted|read-only file system",
+            "make the files readable and writable for user " + System.getProperty("user.name"));
+
+    /// Causes may form a circle.
+    private static final int MAX_CAUSES = 16;
+
+    private final Pattern texts;
+    private final String remedy;
+
+    Shortage(String texts, String remedy) {
+        this.texts = Pattern.compile(texts);
+        this.remedy = remedy;
+    }
+
+    /// The shortage that a failure or one of its causes reports.
+    public static Optional<Shortage> in(Throwable failure) {
+        var all = new StringBuilder();
+        Throwable cause = failure;
+        for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
+            all.append(cause).append('\n');
+            cause = cause.getCause();
+        }
+        String text = all.toString().toLowerCase(Locale.ROOT);
+        return Arrays.stream(values()).filter(one -> one.texts.matcher(text).find()).findFirst();
+    }
+
+    /// The next step for the operator.
+    public String nextStep() {
+        return remedy + ", then start again.";
+    }
+}
