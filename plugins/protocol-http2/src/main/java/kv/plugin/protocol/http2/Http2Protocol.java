@@ -143,7 +143,8 @@ final class Http2Protocol implements NettyProtocol, Upgrade {
     private Connection connection(Channel channel) {
         boolean anyPings = site != null && TlsConnections.secure(channel);
         return new Connection(anyPings
-                ? new Connection.Port(port.limits().withAnyPings(), port.streams(), port.counts())
+                ? new Connection.Port(port.limits().withAnyPings(), port.streams(), port.counts(),
+                        port.openStreams())
                 : port, channel);
     }
 

@@ -18,6 +18,7 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
@@ -74,7 +75,14 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /// @param limits the limits of each connection
     /// @param streams creates the stream that serves a request
     /// @param counts the metrics of refused connections and streams
-    public record Port(Limits limits, StreamFactory streams, Counts counts) {
+    /// @param openStreams the number of streams of all connections
+    public record Port(
+            Limits limits, StreamFactory streams, Counts counts, AtomicInteger openStreams) {
+
+        /// Creates the settings of a port that has no streams yet.
+        public Port(Limits limits, StreamFactory streams, Counts counts) {
+            this(limits, streams, counts, new AtomicInteger());
+        }
     }
 
     private static String text(SocketAddress address) {
@@ -95,7 +103,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
         TcpTransport.limitUnsent(ctx.channel(), Limits.SOCKET_AHEAD_BYTES);
         outbound = new Outbound(this, ctx, new QueuedBytes(port.limits().memory().responses()));
-        inbound = new Inbound(this, outbound, port.limits());
+        inbound = new Inbound(this, outbound, port);
         reader = new FrameReader(ctx.alloc(), new FrameDecoder(inbound));
         watchdog = new Watchdog(port.limits());
         deadlines = new Deadlines(loop(), inbound);

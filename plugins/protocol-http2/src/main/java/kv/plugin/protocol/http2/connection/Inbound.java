@@ -28,7 +28,7 @@ final class Inbound {
     private final Abuse abuse;
     /// The memory of requests that are incomplete or wait, and have no reservation.
     private final Tally unread;
-    private final long maxStreams;
+    private final StreamQuota quota;
     private final IntObjectMap<Stream> streams = new IntObjectHashMap<>();
     private final ClosedStreams closed = new ClosedStreams();
     private int newestId;
@@ -37,12 +37,13 @@ final class Inbound {
     private int receiveWindow = Limits.RECEIVE_WINDOW_BYTES;
     private int takenBytes;
 
-    Inbound(Connection connection, Outbound outbound, Limits limits) {
+    Inbound(Connection connection, Outbound outbound, Connection.Port port) {
+        Limits limits = port.limits();
         this.connection = connection;
         this.outbound = outbound;
         abuse = new Abuse(limits);
         unread = new Tally(limits.memory().unread());
-        maxStreams = limits.maxStreams() == 0 ? Long.MAX_VALUE : limits.maxStreams();
+        quota = new StreamQuota(limits, port.openStreams());
     }
 
     /// The last stream that is or was processed, for a GOAWAY frame.
@@ -100,7 +101,7 @@ final class Inbound {
         RequestHead head = fields.request();
         if (head == null) {
             refuse(id, Http2Error.PROTOCOL_ERROR, Reason.STREAM_ERROR);
-        } else if (streams.size() >= maxStreams) {
+        } else if (!quota.admits(connection.peer())) {
             refuse(id, Http2Error.REFUSED_STREAM, Reason.TOO_MANY_STREAMS);
         } else if (head.largeBytes() > 0 && unread.blocks()) {
             refuse(id, Http2Error.ENHANCE_YOUR_CALM, Reason.REQUEST_MEMORY);
@@ -119,6 +120,7 @@ final class Inbound {
         stream.attach(id, streamWindow, new Receiving(connection, head.largeBytes(), promised));
         abuse.opened(streams.size());
         streams.put(id, stream);
+        quota.count(streams.size());
         stream.start(end);
     }
 
@@ -210,7 +212,7 @@ final class Inbound {
     /// Handles a RST_STREAM frame.
     void reset(int id) throws Http2Exception {
         requireOpened(id);
-        Stream stream = streams.remove(id);
+        Stream stream = remove(id);
         if (stream != null) {
             closed.add(id, false);
             stream.close(false);
@@ -335,7 +337,7 @@ final class Inbound {
 
     /// Resets a stream with an error code.
     void reset(Stream stream, Http2Error error) {
-        if (streams.remove(stream.id()) != null) {
+        if (remove(stream.id()) != null) {
             refuse(stream.id(), error, Reason.STREAM_ERROR);
             stream.close(false);
             connection.streamEnded();
@@ -345,7 +347,7 @@ final class Inbound {
     /// Removes a stream whose response is complete. If the client has not ended its request yet,
     /// RST_STREAM with NO_ERROR asks it to stop sending (RFC 9113 §8.1).
     void responseEnded(Stream stream) {
-        streams.remove(stream.id());
+        remove(stream.id());
         closed.add(stream.id(), !stream.requestEnded());
         if (!stream.requestEnded()) {
             outbound.frame(Http2FrameTypes.RST_STREAM, 0, stream.id(), Integer.BYTES)
@@ -353,6 +355,12 @@ final class Inbound {
         }
         stream.close(true);
         connection.streamEnded();
+    }
+
+    private Stream remove(int id) {
+        Stream removed = streams.remove(id);
+        quota.count(streams.size());
+        return removed;
     }
 
     /// All streams that are open now.
@@ -364,6 +372,7 @@ final class Inbound {
     void close() {
         Stream[] left = streams();
         streams.clear();
+        quota.count(0);
         for (Stream stream : left) {
             stream.close(false);
         }

@@ -50,6 +50,9 @@ public record Limits(
     /// About the memory of a watch stream without its watchers.
     private static final int STREAM_BYTES = 2 * 1024;
     private static final int FEWEST_HALF_CLOSED = 1024;
+    /// Streams may take this many times the memory for unread requests: an eighth of the heap.
+    private static final int STREAMS_FACTOR = 4;
+    private static final int FEWEST_PORT_STREAMS = 8192;
     private static final int WAITING_STREAMS = 512;
     private static final int SMALLEST_WINDOW_BYTES = 8 * 1024;
 
@@ -57,6 +60,12 @@ public record Limits(
     int halfClosedStreams() {
         return Math.clamp(
                 memory.unread().limitBytes() / STREAM_BYTES, FEWEST_HALF_CLOSED, Integer.MAX_VALUE);
+    }
+
+    /// Maximum number of streams of all connections together. It grows with the memory.
+    int portStreams() {
+        return Math.clamp(memory.unread().limitBytes() / STREAM_BYTES * STREAMS_FACTOR,
+                FEWEST_PORT_STREAMS, Integer.MAX_VALUE);
     }
 
     /// The same limits, but the client may ping at any interval.
