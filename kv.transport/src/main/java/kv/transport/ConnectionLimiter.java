@@ -3,51 +3,140 @@ package kv.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import kv.api.spi.metrics.MetricRegistry;
 
-/// Enforces a listener's connection limit. At the limit the listener stops accepting, so new
-/// clients wait in the kernel's queue. When a connection closes, accepting resumes.
+/// Keeps the connections of a listener within its own limit and the [DescriptorBudget]. A full
+/// listener stops accepting, so new clients wait in the kernel's queue.
 ///
-/// Runs in the server channel's pipeline, before Netty's own acceptor. The count is atomic, because
-/// connections close on other event loops.
+/// A listener with many connections is checked once a second. If it is full, it closes those that
+/// have not begun a protocol for some seconds, so that they keep nobody waiting. If the process
+/// needs descriptors back, it also closes the newest.
+///
+/// Runs in the server channel's pipeline, before Netty's own acceptor. Connections close on other
+/// event loops, and the checks run on yet another thread.
 final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
+    /// The checks that a connection may be silent for.
+    static final int SILENT_CHECKS = 5;
+
     private final int limit;
-    private final AtomicInteger open = new AtomicInteger();
-    private final MetricRegistry.Counter accepted;
-    private final MetricRegistry.Counter closed;
+    private final DescriptorBudget budget;
+    private final Executor inASecond;
+    private final ConnectionReport report;
+    private final Map<Channel, Accepted> open = new ConcurrentHashMap<>();
+    private final AtomicBoolean checking = new AtomicBoolean();
+    private final AtomicLong checks = new AtomicLong();
+    private long accepted;
+
+    /// @param number a newer connection has a higher one
+    /// @param checks the checks that had run before it
+    private record Accepted(Channel channel, long number, long checks) {
+    }
 
     ConnectionLimiter(ListenerConfig config, MetricRegistry metrics) {
-        limit = config.limits().maxConnections();
-        Map<String, String> labels = Map.of("listener", config.name());
-        accepted = metrics.counter("kvd_network_connections_accepted_total",
-                "The total number of connections that a listener accepted.", labels);
-        closed = metrics.counter("kvd_network_connections_closed_total",
-                "The total number of accepted connections that have ended.", labels);
+        this(config, metrics, DescriptorBudget.PROCESS,
+                check -> GlobalEventExecutor.INSTANCE.schedule(check, 1, TimeUnit.SECONDS));
+    }
+
+    ConnectionLimiter(ListenerConfig config, MetricRegistry metrics, DescriptorBudget budget,
+            Executor inASecond) {
+        this.limit = config.limits().maxConnections();
+        this.budget = budget;
+        this.inASecond = inASecond;
+        this.report = new ConnectionReport(config, metrics, budget.files().limit());
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        accepted.increment();
-        if (open.incrementAndGet() >= limit) {
-            ctx.channel().config().setAutoRead(false);
-            if (open.get() < limit) {
-                // A connection may have closed just before accepting was paused. It did not resume
-                // accepting then, so do it here.
-                ctx.channel().config().setAutoRead(true);
-            }
-        }
+        Channel server = ctx.channel();
         Channel child = (Channel) message;
-        child.closeFuture().addListener(end -> leave(ctx.channel()));
+        report.accepted();
+        budget.opened();
+        open.put(child, new Accepted(child, accepted++, checks.get()));
+        if (hasMany() && checking.compareAndSet(false, true)) {
+            budget.measure();
+            inASecond.execute(() -> check(server));
+        }
+        adjust(server);
+        child.closeFuture().addListener(_ -> leave(server, child));
         ctx.fireChannelRead(message);
     }
 
-    private void leave(Channel server) {
-        closed.increment();
-        if (open.getAndDecrement() == limit) {
-            server.config().setAutoRead(true);
+    private void leave(Channel server, Channel child) {
+        report.closed();
+        budget.closed();
+        open.remove(child);
+        adjust(server);
+    }
+
+    private boolean hasMany() {
+        return open.size() >= Math.min(limit, budget.files().forEachPort());
+    }
+
+    private boolean isFull() {
+        return open.size() >= limit || hasMany() && !budget.hasRoom();
+    }
+
+    /// Pauses or resumes accepting. Another thread may do the opposite at the same time, so the
+    /// last to act must see that its reason still holds.
+    private void adjust(Channel server) {
+        while (server.isOpen()) {
+            boolean full = isFull();
+            if (full && server.config().isAutoRead()) {
+                report.paused(open.size(), open.size() >= limit);
+            }
+            server.config().setAutoRead(!full);
+            if (full == isFull()) {
+                return;
+            }
+        }
+    }
+
+    private void check(Channel server) {
+        checks.incrementAndGet();
+        budget.measure();
+        if (isFull()) {
+            report.fullForASecond();
+            makeRoom();
+        }
+        adjust(server);
+        checking.set(false);
+        if (server.isOpen() && hasMany() && checking.compareAndSet(false, true)) {
+            inASecond.execute(() -> check(server));
+        }
+    }
+
+    private void makeRoom() {
+        int excess = Math.min(budget.excess(), open.size() - budget.files().forEachPort());
+        List<Accepted> silent = open.values().stream().filter(this::isSilent).toList();
+        List<Accepted> newest = excess <= silent.size() ? List.of() : open.values().stream()
+                .filter(one -> !isSilent(one))
+                .sorted(Comparator.comparingLong(Accepted::number).reversed())
+                .limit(excess - silent.size()).toList();
+        report.evicted(silent.size(), newest.size());
+        silent.forEach(ConnectionLimiter::close);
+        newest.forEach(ConnectionLimiter::close);
+    }
+
+    private boolean isSilent(Accepted one) {
+        return checks.get() - one.checks() > SILENT_CHECKS
+                && one.channel().pipeline().get(Detector.class) != null;
+    }
+
+    /// Closes the socket itself, because a protocol would first wait for its calls or its client.
+    private static void close(Accepted one) {
+        if (one.channel().isRegistered()) {
+            ChannelHandlerContext first = one.channel().pipeline().firstContext();
+            (first == null ? one.channel() : first).close();
         }
     }
 }

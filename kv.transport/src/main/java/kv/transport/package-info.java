@@ -6,6 +6,9 @@
 /// accepts it. Connections with an unknown protocol, or whose first bytes take too long, are closed
 /// and counted.
 ///
+/// All listeners of a process share its descriptors, and leave a reserve for its files
+/// ([DescriptorBudget], [ConnectionLimiter]).
+///
 /// Every channel, accepted or dialed, comes from the transport plugin for its URL's scheme. The
 /// scheme of a peer URL is checked where it is proposed (`SchemeRule`), because the result of an
 /// entry must not depend on a member's plugins.

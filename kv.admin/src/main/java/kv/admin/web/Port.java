@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import kv.api.process.OpenFiles;
 import kv.net.HostPort;
 import kv.net.RefusalLog;
 import kv.net.Url;
@@ -20,6 +21,7 @@ import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -112,12 +114,40 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
         }).orElse(new ConnectionFactory[] {plain});
         var connector = new ServerConnector(server, 1, 1, protocols);
         connector.addBean(new Rejections());
+        server.addBean(new Limit(connector));
         try {
             connector.open(socket);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return connector;
+    }
+
+    /// Keeps the console from taking the descriptors and the memory of its member.
+    private static final class Limit extends NetworkConnectionLimit {
+
+        private static final System.Logger LOG = System.getLogger(Port.class.getName());
+        /// A browser opens up to six connections.
+        private static final int MIN_CONNECTIONS = 12;
+        private static final int MAX_CONNECTIONS = 512;
+
+        private final RefusalLog log = new RefusalLog(LOG);
+
+        Limit(ServerConnector connector) {
+            super(Math.clamp(OpenFiles.ofProcess().forEachPort(), MIN_CONNECTIONS, MAX_CONNECTIONS),
+                    connector);
+        }
+
+        @Override
+        protected void limit() {
+            super.limit();
+            String line = "the console is full, so new connections wait";
+            if (log.isNew(line)) {
+                LOG.log(System.Logger.Level.WARNING,
+                        line + ": it has " + getMaxNetworkConnectionCount()
+                        + ". Next: find the client that holds them");
+            }
+        }
     }
 
     /// Logs why a handshake failed, like the other ports.

@@ -39,6 +39,8 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         OpenMetrics metrics, RunningMember member, BooleanSupplier serves) {
 
     private static final int MAX_PEER_BYTES = 512 << 20;
+    /// For ports whose requests count in no share of the memory.
+    private static final int MAX_UNCOUNTED_BYTES = 64 << 10;
 
     /// The health checks, which every port has except the peer port.
     List<HttpHandler> health() {
@@ -72,7 +74,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     /// Returns the HTTP settings of the peer port. At shutdown this port does not wait for its
     /// responses, because the member has already stopped and sends none.
     static HttpConfig peerConfig() {
-        HttpConfig standard = HttpConfig.standard(AccessControl.none());
+        HttpConfig standard = uncounted();
         return standard.withMaxBodyBytes(MAX_PEER_BYTES)
                 .withTimeouts(standard.idleMs(), standard.requestMs(), 0);
     }
@@ -86,8 +88,13 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     HttpProtocol metricsOnly() {
         List<HttpHandler> handlers = besideMetrics();
         metrics.handler().ifPresent(handlers::add);
-        return new HttpProtocol(
-                HttpConfig.standard(AccessControl.none()), handlers, metrics.registry());
+        return new HttpProtocol(uncounted(), handlers, metrics.registry());
+    }
+
+    private static HttpConfig uncounted() {
+        HttpConfig standard = HttpConfig.standard(AccessControl.none());
+        return new HttpConfig(MAX_UNCOUNTED_BYTES, MAX_UNCOUNTED_BYTES, standard.idleMs(),
+                standard.requestMs(), standard.drainMs(), standard.access());
     }
 
     /// The paths of the client port.

@@ -11,6 +11,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Logging;
 import kv.server.plugin.PluginCatalog;
+import kv.server.port.PortAssembler;
 import kv.server.telemetry.BasicMetrics;
 
 /// The metrics of this server.
@@ -41,14 +42,19 @@ record OpenMetrics(Optional<Metrics> plugin, MetricRegistry registry) {
         }
     }
 
-    /// Serves the metrics on an address without TLS.
+    /// Lets the plugin serve the metrics on an address.
     ///
     /// @param also further paths
-    /// @return the bound address
+    /// @return the bound address; empty if the plugin has no listener for it
     /// @throws RefusedStart if the address cannot be used
-    URI listen(URI url, List<HttpHandler> also) {
+    Optional<URI> listen(URI url, List<HttpHandler> also) {
+        if (!PortAssembler.leavesToMetricsPlugin(url)) {
+            return Optional.empty();
+        }
         try {
-            return plugin.orElseThrow().listen(url, also);
+            return Optional.of(plugin.orElseThrow().listen(url, also));
+        } catch (UnsupportedOperationException none) {
+            return Optional.empty();
         } catch (UncheckedIOException e) {
             throw StartFailure.listening("listen-metrics-urls", url, e.getCause());
         }

@@ -45,7 +45,6 @@ import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginUse;
 import kv.server.port.BoundPorts;
 import kv.server.port.NettyNetwork;
-import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
 import kv.server.port.WarmUp;
 import kv.server.telemetry.MemoryReport;
@@ -351,8 +350,8 @@ final class ServerAssembler {
     void serveMetrics() {
         List<URI> taken = new ArrayList<>();
         for (URI url : config.listen().metrics()) {
-            URI bound = PortAssembler.leavesToMetricsPlugin(url)
-                    ? metrics.listen(url, paths().besideMetrics()) : serveMetrics(url);
+            URI bound = metrics.listen(url, paths().besideMetrics())
+                    .orElseGet(() -> serveMetrics(url));
             taken.add(bound);
             plan.listens("metrics", bound, "http");
             LOG.info("serving metrics", "address", bound);

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.process.OpenFiles;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.text.Secrets;
 import kv.member.call.OwnCall;
-import kv.server.port.DescriptorLimit;
 import kv.transport.http.PlainText;
 
 /// `/debug/vars`: command line, memory and Raft status as JSON, with the names that etcd uses.
@@ -67,7 +67,7 @@ public final class DebugVars implements HttpHandler {
     private static void respond(HttpExchange exchange, Map<String, Object> raft) {
         Map<String, Object> variables = new TreeMap<>();
         variables.put("cmdline", commandLine());
-        variables.put("file_descriptor_limit", DescriptorLimit.soft().orElse(0));
+        variables.put("file_descriptor_limit", OpenFiles.soft().orElse(0));
         variables.put("memstats", memory());
         variables.put("raft.status", raft);
         exchange.respond(200, Map.of("Content-Type", "application/json; charset=utf-8"),

@@ -31,6 +31,10 @@ public record PortAssembler(
         PluginCatalog plugins, EventLoops loops, MetricRegistry metrics, Owner owner) {
 
     private static final Duration GRACE = Duration.ofSeconds(2);
+    /// An idle client takes up to 8 KB of heap, so all together take at most a quarter of it.
+    private static final long HEAP_FOR_CLIENT = 32 << 10;
+    /// On the other ports, requests that have arrived in part count in no share of the memory.
+    private static final long HEAP_FOR_OTHER = 256 << 10;
 
     /// The parts of a port, in the order in which they must be closed.
     public enum Piece {
@@ -50,8 +54,8 @@ public record PortAssembler(
         void add(Port port, Piece piece, AutoCloseable part);
     }
 
-    /// Whether the metrics plugin serves a metrics URL with an HTTP server of its own, which
-    /// responds also while the event loops are busy. That server knows only plain TCP.
+    /// Whether a metrics plugin that has an HTTP server of its own serves a metrics URL. Such a
+    /// server knows only plain TCP.
     public static boolean leavesToMetricsPlugin(URI url) {
         return Url.of(url).scheme().equals("http");
     }
@@ -64,15 +68,30 @@ public record PortAssembler(
     /// @throws IllegalArgumentException if the transport refuses the URL
     public Listener bind(Port port, URI url, Optional<TlsPort> tls, boolean shared)
             throws IOException {
-        // The limit keeps files free for the other ports.
-        ConnectionLimits limits = port == Port.CLIENT
-                ? ConnectionLimits.standard().withMaxConnections(DescriptorLimit.connections())
-                : ConnectionLimits.standard();
+        DescriptorLimit.require();
+        ConnectionLimits limits = ConnectionLimits.standard().withMaxConnections(connections(port));
         Listener listener = Listener.bind(new ListenerConfig(port.name().toLowerCase(Locale.ROOT),
-                url, plugins.transport(url), limits, tls, shared), loops, metrics);
+                url, plugins.transport(url), limits, tls, shared), loopsOf(port), metrics);
         owner.add(port, Piece.CONNECTIONS, () -> listener.close(GRACE));
         owner.add(port, Piece.ADDRESS, listener::stopAccepting);
         return listener;
+    }
+
+    /// The connections that fit into the memory. The listener itself looks after the descriptors.
+    private static int connections(Port port) {
+        return Math.clamp(Runtime.getRuntime().maxMemory()
+                / (port == Port.CLIENT ? HEAP_FOR_CLIENT : HEAP_FOR_OTHER), 1, Integer.MAX_VALUE);
+    }
+
+    /// A metrics port has a loop of its own, so that probes get a response while clients keep the
+    /// others busy.
+    private EventLoops loopsOf(Port port) {
+        if (port != Port.METRICS) {
+            return loops;
+        }
+        EventLoops own = EventLoops.openOne("kvd-metrics");
+        owner.add(port, Piece.CONNECTIONS, own);
+        return own;
     }
 
     /// Creates the protocols of a client port: those of all plugins, and HTTP/1.1.

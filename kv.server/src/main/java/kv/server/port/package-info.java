@@ -3,7 +3,7 @@
 /// - [PortAssembler] puts each port together from plugins, for members and for proxies.
 /// - Addresses: [AdvertisedHost] adds the machine's address, [BoundPorts] fills in the ports that
 ///   the system assigned, and [PortHolder] names the process that occupies one.
-/// - [TlsPorts] has the TLS settings of each port, and [DescriptorLimit] limits its connections.
+/// - [TlsPorts] has the TLS settings of each port, and [DescriptorLimit] checks the open files.
 /// - [NettyNetwork] connects the member with the others.
 /// - The first watch of a new process takes tens of times longer than later ones, because the JVM
 ///   loads, links and interprets code when it first runs. Before the client port opens, [WarmUp]

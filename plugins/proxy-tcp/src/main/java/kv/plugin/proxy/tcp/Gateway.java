@@ -10,11 +10,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import kv.api.process.OpenFiles;
 import kv.api.spi.program.ProgramLog;
 import kv.api.spi.program.RemotePort.Connection;
 import kv.net.HostPort;
+import kv.net.RefusalLog;
 
 /// Accepts connections and copies their bytes to an endpoint and back. One virtual thread accepts
 /// connections, and each connection has two more. An endpoint that cannot be connected gets no
@@ -23,10 +26,17 @@ final class Gateway implements AutoCloseable {
 
     private static final long ACCEPT_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /// The descriptors for Java itself, name lookups and the attempts at inactive endpoints.
+    private static final int OWN_FILES = 64;
+
     private final ServerSocket listener;
     private final Backends backends;
     private final Duration retryDelay;
     private final ProgramLog log;
+    /// A client takes two descriptors. Without the second, a healthy endpoint would be deactivated.
+    private final Semaphore room =
+            new Semaphore(Math.max(1, (OpenFiles.ofProcess().limit() - OWN_FILES) / 2));
+    private final RefusalLog repeats = new RefusalLog(System.getLogger(Gateway.class.getName()));
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService retries = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("kvd-gateway-retry").factory());
@@ -52,16 +62,27 @@ final class Gateway implements AutoCloseable {
 
     private void accept() {
         while (!listener.isClosed()) {
+            awaitRoom();
             try {
                 Socket client = listener.accept();
                 Thread.startVirtualThread(() -> serve(client));
             } catch (IOException e) {
+                room.release();
                 if (!listener.isClosed()) {
                     log.warn("cannot accept a connection", "error", e);
                     LockSupport.parkNanos(ACCEPT_RETRY_NS); // usually the process has no descriptor
                 }
             }
         }
+    }
+
+    private void awaitRoom() {
+        String full = "the gateway is full, so new connections wait";
+        if (room.availablePermits() == 0 && repeats.isNew(full)) {
+            log.warn(full, "next-step",
+                    "find the client that holds them, or raise the limit for open files");
+        }
+        room.acquireUninterruptibly();
     }
 
     private void serve(Socket client) {
@@ -74,6 +95,7 @@ final class Gateway implements AutoCloseable {
             // One side has closed the connection. The code below closes the other side too.
         } finally {
             open.remove(client);
+            room.release();
         }
     }
 

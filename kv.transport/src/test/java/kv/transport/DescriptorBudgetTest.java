@@ -1,0 +1,96 @@
+package kv.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.URI;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import kv.api.process.OpenFiles;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.transport.netty.TcpTransport;
+import org.junit.jupiter.api.Test;
+
+/// Listeners in a process that may open 400 files.
+class DescriptorBudgetTest {
+
+    private final ListenerConfig config = new ListenerConfig("client",
+            URI.create("http://127.0.0.1:0"), new TcpTransport(), ConnectionLimits.standard());
+    private final List<Channel> connections = new ArrayList<>();
+    private final Queue<Runnable> checks = new ArrayDeque<>();
+    private int files = 50;
+    private final DescriptorBudget budget =
+            new DescriptorBudget(new OpenFiles(400), () -> files + open());
+
+    private int open() {
+        return (int) connections.stream().filter(Channel::isOpen).count();
+    }
+
+    private EmbeddedChannel listener() {
+        return new EmbeddedChannel(
+                new ConnectionLimiter(config, MetricRegistry.none(), budget, checks::add));
+    }
+
+    /// Connects for as long as the listener accepts, and returns how often.
+    private int fill(EmbeddedChannel listener) {
+        int before = connections.size();
+        while (listener.config().isAutoRead() && connections.size() < 1000) {
+            connections.add(new EmbeddedChannel());
+            listener.writeInbound(connections.getLast());
+            listener.readInbound();
+        }
+        return connections.size() - before;
+    }
+
+    private void passSeconds(int seconds) {
+        for (int i = seconds * checks.size(); i > 0; i--) {
+            checks.remove().run();
+        }
+    }
+
+    @Test
+    void connectionsLeaveAQuarterFreeAndEachPortItsPart() {
+        assertEquals(250, fill(listener()));
+        assertEquals(20, fill(listener()));
+    }
+
+    @Test
+    void acceptsAgainWhenFilesAreClosed() {
+        EmbeddedChannel listener = listener();
+        fill(listener);
+        files -= 10;
+        passSeconds(1);
+        assertEquals(10, fill(listener));
+    }
+
+    @Test
+    void closesTheNewestWhenTheStoreNeedsTheReserve() {
+        fill(listener());
+        files += 50;
+        passSeconds(10);
+        assertEquals(250, open());
+        files += 10;
+        passSeconds(1);
+        assertEquals(190, open());
+        assertTrue(connections.get(189).isOpen());
+        assertFalse(connections.get(190).isOpen());
+    }
+
+    @Test
+    void aFullListenerClosesSilentConnections() {
+        EmbeddedChannel listener = listener();
+        fill(listener);
+        connections.getFirst().pipeline()
+                .addLast(new DetectorFactory(config, MetricRegistry.none()).detector());
+        passSeconds(ConnectionLimiter.SILENT_CHECKS);
+        assertEquals(250, open());
+        passSeconds(1);
+        assertFalse(connections.getFirst().isOpen());
+        assertEquals(1, fill(listener));
+    }
+}
