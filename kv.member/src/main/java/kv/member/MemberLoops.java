@@ -13,7 +13,9 @@ import kv.member.config.ServerConfig;
 import kv.member.config.TimingConfig;
 import kv.member.config.Version;
 import kv.member.consensus.ConsensusState;
+import kv.member.consensus.LogRetention;
 import kv.member.consensus.LogTail;
+import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.RaftView;
@@ -91,12 +93,11 @@ public final class MemberLoops {
         this.snapshotGate = snapshotGate;
         store = state.store();
         TimingConfig timing = config.timing();
-        long catchUpEntries = config.member().catchUpEntries();
         RecoveredLog recoveredLog = state.recoveredLog();
         LogTail tail = tail(state, world);
         RaftNode node = new RaftNode(raftConfig(recoveredLog.memberId(), timing, world), tail,
                 recoveredLog.applied().index());
-        raft = new RaftLoop(node, tail, raftTiming(state, timing, catchUpEntries, world),
+        raft = new RaftLoop(node, tail, raftTiming(state, config, world),
                 world.interceptor().outputs(outputs), state.registry(), wakeups.raft());
         wal = new WalLoop(recoveredLog.wal(), raft::tell, MemberMetrics.logWrites(world),
                 MemberMetrics.logSyncs(world), wakeups.wal());
@@ -108,7 +109,9 @@ public final class MemberLoops {
                         MemberMetrics.commits(world), MemberMetrics.defragmentations(world)),
                 new EngineLoop.SyncPolicy(
                         config.member().snapshotCount(), SYNC_AGE_NS, SYNC_BYTES, UNSYNCED_NS),
-                wal::durableIndex, raft::tell, wakeups.apply(), wakeups.engine());
+                wal::durableIndex, (at, storedBytes) -> raft.tell(
+                        new RaftEvent.Synced(at, storedBytes, freeBytes(config, world))),
+                wakeups.apply(), wakeups.engine());
         state.store().awaitEngineBy(condition -> runEngineUntil(condition, world.clock()));
         retired = new RetiredEngines(
                 state.engines()::retire, world.clock(), wakeups.engine());
@@ -142,6 +145,15 @@ public final class MemberLoops {
         tail.limitBacklog(world.limits().backlogBytes());
         world.memory().measure(Share.LOG, tail::heldBytes);
         return tail;
+    }
+
+    /// The free space on the log's disk. A disk that does not tell is taken to be large.
+    private static long freeBytes(ServerConfig config, MemberEnvironment world) {
+        try {
+            return world.files().freeBytes(config.member().walDirectory());
+        } catch (IOException unknown) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /// How a large entry waits for the engine if one thread runs all loops.
@@ -243,11 +255,13 @@ public final class MemberLoops {
     /// Configures elections: a sole voter campaigns at once, any other member first waits for a
     /// leader.
     private static RaftLoop.Timing raftTiming(
-            MemberState state, TimingConfig timing, long catchUpEntries, MemberEnvironment world) {
+            MemberState state, ServerConfig config, MemberEnvironment world) {
+        TimingConfig timing = config.timing();
         RecoveredLog recoveredLog = state.recoveredLog();
         return new RaftLoop.Timing(TimeUnit.MILLISECONDS.toNanos(timing.heartbeatMs()),
-                timing.electionTicks(), READ_RETRY_NS,
-                recoveredLog.soleVoter(), catchUpEntries,
+                timing.electionTicks(), READ_RETRY_NS, recoveredLog.soleVoter(),
+                new LogRetention.Sizes(config.member().catchUpEntries(),
+                        world.limits().segmentBytes(), recoveredLog.wal().sizeBytes()),
                 RequestIds.first(recoveredLog.memberId(), world.clock().unixMs()));
     }
 

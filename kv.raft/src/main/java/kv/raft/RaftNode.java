@@ -68,7 +68,8 @@ import kv.raft.model.SoftState;
 ///    the membership of the snapshot.
 /// 7. **Load on request.** If [LogStorage] answered [LogStorage.NotLoaded], call [#entriesLoaded()]
 ///    when the entries have been loaded.
-/// 8. **Tick** at a steady rate. After a [kv.raft.model.InvariantError] the member must stop.
+/// 8. **Tick** at a steady rate; while a write takes long, with [#tickWithoutTimeouts()]. After a
+///    [kv.raft.model.InvariantError] the member must stop.
 public final class RaftNode {
 
     private final Raft raft;
@@ -84,6 +85,14 @@ public final class RaftNode {
     /// Advances the time by one tick.
     public void tick() {
         raft.tick();
+    }
+
+    /// Like [#tick()], but only a leader's heartbeats go on: the tick counts towards no timeout.
+    /// For a tick that this member has spent waiting for its own disk. The disks of the others may
+    /// be as slow, and then their votes and responses are late too. So a tick during the sync of a
+    /// term or vote also extends the timeout of that election.
+    public void tickWithoutTimeouts() {
+        raft.tickWithoutTimeouts();
     }
 
     /// Campaigns without waiting for the election timeout. If committed entries are not applied

@@ -1,115 +1,106 @@
 package kv.member.consensus;
 
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import kv.raft.Status;
 import kv.raft.model.Entry;
 
-/// Decides how much of its log a leader keeps for members that are behind. Confined to kvd-raft.
+/// Decides how much of its log a member keeps for others, before the entry up to which its storage
+/// engine is durable. Confined to kvd-raft.
 ///
-/// - The entries that an active member does not have yet, up to a million. If it needs more, a
-///   snapshot is faster.
-/// - All entries after a snapshot that was sent to a member, until it has caught up. Otherwise,
-///   under a steady load, it would need another snapshot as soon as it had installed the first,
-///   again and again.
-/// - The entries that a silent member lacks, while they are smaller than the stored data, less
-///   [#SMALL_SNAPSHOT_BYTES]. So a restart under load does not end in a large snapshot.
-/// - At most [#MAX_BYTES], so that a slow member cannot fill the leader's disk.
-final class LogRetention {
+/// - Every member keeps a number of entries, because it may become the leader.
+/// - A leader also keeps what another member lacks, or what follows the snapshot that it sends to
+///   one, while that is smaller than the stored data and one segment. Beyond that, a snapshot is
+///   cheaper. Whether the member responds plays no part: one with a hanging disk does.
+/// - All this takes at most [#MAX_BYTES], and at most half of the disk space that would otherwise
+///   be free. So the log shrinks when the member needs the space itself.
+public final class LogRetention {
 
-    static final long MAX_ENTRIES = 1_000_000;
     static final long MAX_BYTES = 4L << 30;
-    /// A snapshot of this size takes about a second.
-    static final long SMALL_SNAPSHOT_BYTES = 64L << 20;
+    /// The space that the member's own log and engine may take before the next decision.
+    private static final int RESERVED_SEGMENTS = 4;
+    /// Even a full disk keeps this part of a segment, or each small lag would cost a snapshot.
+    private static final int PARTS_OF_MINIMUM = 4;
+    private static final int MARKS_PER_SEGMENT = 64;
 
-    private final long leastEntries;
-    private final int electionTicks;
-    private final Set<Long> recovering = new HashSet<>();
-    private final ArrayDeque<Mark> marks = new ArrayDeque<>();
-    /// For each member, the tick of its last response to a heartbeat.
-    private final Map<Long, Long> heardAt = new HashMap<>();
-    private long ticks;
+    private final Sizes sizes;
+    /// For some indexes, the number of bytes that were written to the log up to that entry.
+    private final TreeMap<Long, Long> marks = new TreeMap<>();
     private long writtenBytes;
+    private long markedBytes;
 
-    /// The total number of bytes that were written to the log when `last` was its last entry.
-    private record Mark(long last, long writtenBytes) {
+    /// @param catchUpEntries number of entries that are kept even if no member is behind
+    /// @param segmentBytes size of a segment of the log
+    /// @param startBytes size of the log at the member's start
+    public record Sizes(long catchUpEntries, long segmentBytes, long startBytes) {
     }
 
-    /// @param leastEntries number of entries that are always kept, even if no member is behind
-    /// @param electionTicks a member that is silent for longer is not active
-    LogRetention(long leastEntries, int electionTicks) {
-        this.leastEntries = leastEntries;
-        this.electionTicks = electionTicks;
-    }
-
-    void tick() {
-        ticks++;
-        heardAt.values().removeIf(tick -> ticks - tick > electionTicks);
-    }
-
-    /// Called when a member has responded to a heartbeat.
-    void heard(long member) {
-        heardAt.put(member, ticks);
+    /// @param lastIndex the last entry of the log at the member's start
+    LogRetention(Sizes sizes, long lastIndex) {
+        this.sizes = sizes;
+        marks.put(0L, 0L);
+        writtenBytes = sizes.startBytes();
+        mark(lastIndex);
     }
 
     /// Called when entries have been written to the log.
     void wrote(List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             writtenBytes += entries.get(i).sizeBytes();
+            if (writtenBytes - markedBytes >= sizes.segmentBytes() / MARKS_PER_SEGMENT) {
+                mark(entries.get(i).index());
+            }
         }
+    }
+
+    private void mark(long index) {
+        marks.tailMap(index).clear(); // a new leader has replaced those entries
+        marks.put(index, writtenBytes);
+        markedBytes = writtenBytes;
     }
 
     /// Returns the index of the newest entry that is no longer needed.
-    ///
-    /// @param index index of the newest entry that is durable in the storage engine
-    /// @param storedBytes size of the data in the engine
-    long keepAfter(long index, long storedBytes, Status status) {
-        long affordable = affordableAfter(status.indexes().last());
+    long keepAfter(RaftEvent.Synced sync, Status status) {
+        long index = sync.at().index();
+        long base = status.indexes().first() - 1;
+        long cheapFrom = bytesUpTo(index - sizes.catchUpEntries())
+                - sync.storedBytes() - sizes.segmentBytes();
         long needed = index;
         for (Status.Peer peer : status.peers()) {
-            needed = Math.min(needed, neededAfter(peer, index, storedBytes));
+            long end = probableEnd(peer);
+            boolean inReach = end >= base && peer.flow() != Status.Flow.REFUSED
+                    || peer.flow() == Status.Flow.SNAPSHOT;
+            if (inReach && bytesUpTo(end) >= cheapFrom) {
+                needed = Math.min(needed, end);
+            }
         }
-        return Math.min(index - leastEntries, Math.max(needed, affordable));
+        long keepAfter = Math.max(needed - sizes.catchUpEntries(),
+                affordableAfter(index, base, sync.freeBytes()));
+        forgetBefore(keepAfter);
+        return keepAfter;
     }
 
-    private long neededAfter(Status.Peer peer, long index, long storedBytes) {
-        if (peer.flow() == Status.Flow.SNAPSHOT) {
-            recovering.add(peer.id());
-            return peer.next() - 1;
-        }
-        boolean far = index - peer.match() > MAX_ENTRIES;
-        if (!far) {
-            recovering.remove(peer.id());
-        }
-        if (!active(peer) && (far || !cheaperThanSnapshot(peer.match(), storedBytes))) {
-            return index;
-        }
-        return far && !recovering.contains(peer.id()) ? index - MAX_ENTRIES : peer.match();
+    /// A new leader has no acknowledgement from a member that is down, such as its predecessor.
+    private static long probableEnd(Status.Peer peer) {
+        return peer.flow() == Status.Flow.REPLICATE ? peer.match() : peer.next() - 1;
     }
 
-    private boolean cheaperThanSnapshot(long match, long storedBytes) {
-        long bytesBefore = marks.stream().filter(mark -> mark.last() <= match)
-                .mapToLong(Mark::writtenBytes).max().orElse(0);
-        return writtenBytes - bytesBefore < storedBytes - SMALL_SNAPSHOT_BYTES;
+    private long affordableAfter(long index, long base, long freeBytes) {
+        long keptBytes = bytesUpTo(index) - bytesUpTo(base);
+        long spareBytes = Math.min(freeBytes, Long.MAX_VALUE - keptBytes) + keptBytes
+                - RESERVED_SEGMENTS * sizes.segmentBytes();
+        long from = bytesUpTo(index)
+                - Math.clamp(spareBytes / 2, sizes.segmentBytes() / PARTS_OF_MINIMUM, MAX_BYTES);
+        return marks.entrySet().stream().filter(mark -> mark.getValue() >= from)
+                .findFirst().map(Map.Entry::getKey).filter(first -> first <= index).orElse(0L);
     }
 
-    /// The Raft core clears its flag at each check of the quorum, also for a healthy member. A cut
-    /// before that member's next response would cost it a snapshot.
-    private boolean active(Status.Peer peer) {
-        return peer.recentActive()
-                || heardAt.containsKey(peer.id()) && peer.flow() != Status.Flow.REFUSED;
+    private long bytesUpTo(long index) {
+        return marks.floorEntry(Math.max(index, marks.firstKey())).getValue();
     }
 
-    private long affordableAfter(long last) {
-        marks.add(new Mark(last, writtenBytes));
-        long after = 0;
-        while (writtenBytes - marks.peek().writtenBytes() > MAX_BYTES) {
-            after = marks.poll().last();
-        }
-        return after;
+    private void forgetBefore(long index) {
+        marks.headMap(marks.floorKey(Math.max(index, marks.firstKey()))).clear();
     }
 }

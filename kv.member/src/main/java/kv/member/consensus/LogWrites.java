@@ -141,10 +141,9 @@ final class LogWrites {
         return underWay.stream().anyMatch(write -> write.snapshot().index() > 0);
     }
 
-    /// Called for each tick. Returns the number of ticks since the disk has finished a write; 0 if
-    /// no write is waiting.
-    int tick() {
+    /// Called for each tick. Returns whether the disk has worked on one write since the last tick.
+    boolean tick() {
         ticksWithoutProgress = handedOn > durable ? ticksWithoutProgress + 1 : 0;
-        return ticksWithoutProgress;
+        return ticksWithoutProgress > 1;
     }
 }

@@ -47,7 +47,8 @@ public sealed interface RaftEvent {
     ///
     /// @param at the position, with the membership at that entry
     /// @param storedBytes size of the data in the engine
-    record Synced(SnapshotMeta at, long storedBytes) implements RaftEvent {
+    /// @param freeBytes free space on the log's disk
+    record Synced(SnapshotMeta at, long storedBytes, long freeBytes) implements RaftEvent {
     }
 
     /// The state machine has installed this snapshot.

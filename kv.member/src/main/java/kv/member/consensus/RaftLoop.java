@@ -49,7 +49,7 @@ public final class RaftLoop implements Loop {
     private final CommittedEntries committed;
     private long nextTickNs;
     private final ConsensusState state = new ConsensusState();
-    private final LeaderTransfers moves = new LeaderTransfers();
+    private final LeaderTransfers moves;
     private final LogRetention catchUp;
     /// Run when the other members know that this one was removed; null unless it was.
     private Runnable removalKnown;
@@ -57,17 +57,15 @@ public final class RaftLoop implements Loop {
     /// Time limits, and how much of the log to keep.
     ///
     /// @param tickNs length of a raft tick
-    /// @param electionTicks number of ticks that the log's disk may make no progress before a
-    ///     leader steps down
+    /// @param electionTicks the election timeout in ticks
     /// @param readRetryNs time after which a read-index request without a response is repeated
     /// @param campaignAtStart whether to campaign at once, because no other member can lead
-    /// @param catchUpEntries number of applied entries that are always kept for members that are
-    ///     behind
+    /// @param retention decides how much of the log is kept for other members
     /// @param firstReadContext number of the first read-index request. Neither another member nor
     ///     an earlier run of this one uses the numbers from here on
     public record Timing(
             long tickNs, int electionTicks, long readRetryNs, boolean campaignAtStart,
-            long catchUpEntries, long firstReadContext) {
+            LogRetention.Sizes retention, long firstReadContext) {
     }
 
     /// @param node a new Raft node
@@ -89,7 +87,8 @@ public final class RaftLoop implements Loop {
         this.writes = new LogWrites(outputs::write);
         this.committed = new CommittedEntries(
                 outputs, log.initialState().hardState().commit());
-        this.catchUp = new LogRetention(timing.catchUpEntries(), timing.electionTicks());
+        this.catchUp = new LogRetention(timing.retention(), log.lastIndex());
+        this.moves = new LeaderTransfers(timing);
         this.waiting = new WaitingProposals(registry, outputs::timeout);
         this.proposals = new ProposalQueue(wakeup, outputs::engineBehind);
         this.reads = new Mailbox<>(wakeup);
@@ -143,8 +142,8 @@ public final class RaftLoop implements Loop {
 
     @Override
     public int doWork(long nowNs) {
-        int work = tickIfDue(nowNs);
-        work += events.drain(this::process);
+        int work = events.drain(this::process);
+        work += tickIfDue(nowNs);
         if (removalKnown != null && !node.isLeaving()) {
             removalKnown.run();
             removalKnown = null;
@@ -202,8 +201,7 @@ public final class RaftLoop implements Loop {
         if (state.view().leads() && nowNs - nextTickNs > timing.tickNs()) {
             lateHeartbeat(nowNs - nextTickNs - timing.tickNs());
         }
-        node.tick();
-        catchUp.tick();
+        tickNode();
         state.contact().tick(nowNs, timing.electionTicks() * timing.tickNs(), state.view(),
                 state.commitIndex());
         if (node.leadsAlone() && !waiting.awaitsApply(node.term())) {
@@ -211,7 +209,6 @@ public final class RaftLoop implements Loop {
         }
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
         writes.handOnHeldCommit();
-        LeaderTransfers.stepDownIfDiskStalled(node, writes.tick(), timing.electionTicks());
         waiting.tick(nowNs, this::failed);
         proposals.sweep();
         readIndex.expire(nowNs, read -> {
@@ -219,6 +216,17 @@ public final class RaftLoop implements Loop {
             refuse(read, ErrorCode.TIMEOUT);
         });
         return 1;
+    }
+
+    /// The member's own sync does not count against its timeouts. A leader that leaves because of
+    /// its disk is the exception, since it must notice a transfer that fails.
+    private void tickNode() {
+        if (writes.tick() && !moves.disk().leaving()) {
+            node.tickWithoutTimeouts();
+        } else {
+            node.tick();
+        }
+        moves.disk().tick(node, log.lastIndex(), state.commitIndex());
     }
 
     /// Called when a heartbeat is sent more than two intervals after the previous one.
@@ -254,7 +262,7 @@ public final class RaftLoop implements Loop {
                 node.leave();
                 removalKnown = known;
             }
-            case RaftEvent.Synced(SnapshotMeta at, long storedBytes) -> cutLog(at, storedBytes);
+            case RaftEvent.Synced sync -> cutLog(sync);
             case RaftEvent.Received(Message.Append append, Runnable taken) -> {
                 state.contact().received(append);
                 node.step(append);
@@ -270,8 +278,6 @@ public final class RaftLoop implements Loop {
                 taken.run();
                 if (message instanceof Message.InstallSnapshot snapshot) {
                     discardIfRejected(snapshot.snapshot());
-                } else if (message instanceof Message.HeartbeatResponse) {
-                    catchUp.heard(message.from());
                 }
             }
             case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);
@@ -353,13 +359,14 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    private void cutLog(SnapshotMeta at, long storedBytes) {
+    private void cutLog(RaftEvent.Synced sync) {
+        SnapshotMeta at = sync.at();
         Status status = node.status();
         // A large entry reaches the engine before it is reported as applied. The next sync cuts.
         if (at.index() < log.firstIndex() || at.index() > status.indexes().applied()) {
             return;
         }
-        long keepAfter = catchUp.keepAfter(at.index(), storedBytes, status);
+        long keepAfter = catchUp.keepAfter(sync, status);
         outputs.mark(at, keepAfter);
         if (keepAfter >= log.firstIndex()) {
             log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));

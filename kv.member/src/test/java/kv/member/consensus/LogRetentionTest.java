@@ -11,80 +11,111 @@ import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;
 import kv.raft.model.HardState;
 import kv.raft.model.Payload;
+import kv.raft.model.SnapshotMeta;
 import kv.raft.model.SoftState;
 import org.junit.jupiter.api.Test;
 
-/// A leader with one other member, whose log is truncated after each entry.
+/// A leader with one other member, which responds to heartbeats. Each entry has 1 MiB, so a segment
+/// has 64 entries.
 class LogRetentionTest {
 
-    private static final long LEAST = 5_000;
-    private static final long FAR = LogRetention.MAX_ENTRIES + LEAST;
+    private static final int MIB = 1 << 20;
+    private static final long LEAST = 10;
+    private static final long SEGMENT = 64;
 
-    private final LogRetention catchUp = new LogRetention(LEAST, 1);
-    private long storedBytes = LogRetention.SMALL_SNAPSHOT_BYTES;
+    private LogRetention retention =
+            new LogRetention(new LogRetention.Sizes(LEAST, SEGMENT * MIB, 0), 0);
+    private long storedBytes;
+    private long freeBytes = Long.MAX_VALUE;
+    private long base;
+    private long last;
 
     private record Sized(int sizeBytes) implements Payload {
     }
 
-    private long cut(long index, Flow flow, long match, long next, boolean active) {
-        Peer other = new Peer(2, match, next, flow, active, false);
-        return catchUp.keepAfter(index, storedBytes, new Status(1,
-                new SoftState(1, SoftState.RoleKind.LEADER), HardState.EMPTY,
-                new Status.Indexes(1, index, index, index), ConfState.ofVoters(1, 2),
-                List.of(new Peer(1, index, index + 1, Flow.REPLICATE, true, false), other)));
+    /// Writes up to an index and cuts there. Returns the newest entry that is dropped.
+    private long cut(long index, Flow flow, long match, long next) {
+        Payload payload =
+                new Sized(MIB - new Entry(1, 1, EntryKind.NORMAL, Payload.EMPTY).sizeBytes());
+        while (last < index) {
+            retention.wrote(List.of(new Entry(1, ++last, EntryKind.NORMAL, payload)));
+        }
+        ConfState voters = ConfState.ofVoters(1, 2);
+        base = Math.max(base, retention.keepAfter(
+                new RaftEvent.Synced(new SnapshotMeta(index, 1, voters), storedBytes, freeBytes),
+                new Status(1, new SoftState(1, SoftState.RoleKind.LEADER), HardState.EMPTY,
+                        new Status.Indexes(base + 1, index, index, index), voters,
+                        List.of(new Peer(1, index, index + 1, Flow.REPLICATE, true, false),
+                                new Peer(2, match, next, flow, true, false)))));
+        return base;
     }
 
     @Test
-    void keepsTheEntriesThatAnActiveMemberNeeds() {
-        assertEquals(95_000, cut(100_000, Flow.REPLICATE, 99_000, 99_001, true));
-        assertEquals(10, cut(100_000, Flow.REPLICATE, 10, 11, true));
-        assertEquals(LEAST, cut(FAR, Flow.REPLICATE, 10, 11, true), "up to a limit");
+    void keepsOnlyTheCatchUpEntriesIfNobodyIsBehind() {
+        assertEquals(100 - LEAST, cut(100, Flow.REPLICATE, 100, 101));
     }
 
     @Test
-    void keepsEntriesForAnInactiveMemberUntilASnapshotIsSmaller() {
-        storedBytes += 3_500;
-        for (int i = 1; i <= 10; i++) {
-            catchUp.wrote(List.of(new Entry(1, i, EntryKind.NORMAL, new Sized(1_000))));
-            long match = Math.min(i, 4) * 10_000;
-            assertEquals(i > 4 && i <= 7 ? match : i * 10_000 - LEAST,
-                    cut(i * 10_000, Flow.PROBE, match, match + 1, i <= 4));
+    void keepsWhatAMemberLacksUntilASnapshotIsSmaller() {
+        storedBytes = 100L * MIB;
+        long cheap = 50 + 100 + SEGMENT + LEAST;
+        assertEquals(50 - LEAST, cut(cheap, Flow.REPLICATE, 50, 60));
+        assertEquals(cheap + 1 - LEAST, cut(cheap + 1, Flow.REPLICATE, 50, 60));
+        assertEquals(cheap + 2 - LEAST, cut(cheap + 2, Flow.REPLICATE, 50, 60), "it is too late");
+    }
+
+    @Test
+    void followsTheProgressOfAMemberThatStaysBehind() {
+        for (long index = 100; index < 1_000; index += 50) {
+            assertEquals(index - 60 - LEAST, cut(index, Flow.REPLICATE, index - 60, index));
         }
     }
 
     @Test
-    void keepsNothingForAnInactiveMemberOfASmallStore() {
-        assertEquals(95_000, cut(100_000, Flow.PROBE, 10, 11, false));
+    void aNewLeaderKeepsItsEntriesForAMemberThatItHasNeverHeard() {
+        assertEquals(50 - LEAST, cut(100, Flow.PROBE, 0, 51));
     }
 
     @Test
-    void keepsEntriesBetweenACheckOfTheQuorumAndTheNextResponse() {
-        catchUp.heard(2);
-        catchUp.tick();
-        assertEquals(10, cut(100_000, Flow.REPLICATE, 10, 11, false));
-        assertEquals(95_000, cut(100_000, Flow.REFUSED, 10, 11, false));
-        catchUp.tick();
-        assertEquals(95_000, cut(100_000, Flow.REPLICATE, 10, 11, false));
+    void keepsNothingForAMemberThatHasLostItsLog() {
+        assertEquals(100 - LEAST, cut(100, Flow.REFUSED, 50, 51));
     }
 
-    /// While a snapshot is being sent, a million more entries may be written. If the leader did not
-    /// keep them, the member would need another snapshot immediately, and would never catch up.
+    /// Otherwise the member would need another snapshot at once, and would never catch up.
     @Test
-    void keepsAllThatFollowsASnapshotUntilTheMemberHasCaughtUp() {
-        assertEquals(10, cut(100_000, Flow.SNAPSHOT, 0, 11, true));
-        assertEquals(10, cut(10 + FAR, Flow.SNAPSHOT, 0, 11, true));
-        assertEquals(20, cut(20 + FAR, Flow.REPLICATE, 20, 21, true));
-        assertEquals(FAR, cut(FAR + LEAST, Flow.REPLICATE, FAR, FAR + 1, true));
-        assertEquals(3 * FAR - LogRetention.MAX_ENTRIES,
-                cut(3 * FAR, Flow.REPLICATE, FAR, FAR + 1, true), "it lags anew");
+    void keepsWhatFollowsASnapshotWhileItIsSentAndInstalled() {
+        storedBytes = 1_000L * MIB;
+        assertEquals(90, cut(100, Flow.REFUSED, 0, 1));
+        assertEquals(90, cut(500, Flow.SNAPSHOT, 0, 91));
+        assertEquals(90, cut(900, Flow.PROBE, 0, 91));
+        assertEquals(100 - LEAST, cut(1_000, Flow.REPLICATE, 100, 101));
     }
 
     @Test
-    void neverKeepsMoreBytesThanTheLimit() {
-        for (int i = 1; i <= 10; i++) {
-            catchUp.wrote(List.of(new Entry(1, i, EntryKind.NORMAL, new Sized(1 << 30))));
-            long kept = cut(i * 10_000, Flow.SNAPSHOT, 0, 1, true);
-            assertEquals(Math.max(0, i - 4) * 10_000, kept);
-        }
+    void neverKeepsMoreThanTheLimit() {
+        storedBytes = 100 * LogRetention.MAX_BYTES;
+        assertEquals(5_000 - LogRetention.MAX_BYTES / MIB, cut(5_000, Flow.SNAPSHOT, 0, 1));
+    }
+
+    @Test
+    void leavesHalfOfTheSpareSpaceFree() {
+        storedBytes = 1_000L * MIB;
+        freeBytes = (4 * SEGMENT + 100) * MIB;
+        assertEquals(500 - (500 + 100) / 2, cut(500, Flow.SNAPSHOT, 0, 1));
+    }
+
+    @Test
+    void aFullDiskAlsoLimitsTheCatchUpEntries() {
+        retention = new LogRetention(new LogRetention.Sizes(5_000, SEGMENT * MIB, 0), 0);
+        freeBytes = 0;
+        assertEquals(100 - SEGMENT / 4, cut(100, Flow.REPLICATE, 100, 101));
+    }
+
+    @Test
+    void countsTheLogOfAnEarlierStart() {
+        retention = new LogRetention(
+                new LogRetention.Sizes(5_000, SEGMENT * MIB, LogRetention.MAX_BYTES), 100);
+        last = 100;
+        assertEquals(100, cut(101, Flow.REPLICATE, 101, 102));
     }
 }

@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,18 +106,18 @@ class LogWritesTest {
     }
 
     @Test
-    void ticksWithoutAFinishedWriteAreCounted() {
-        assertEquals(0, writes.tick());
+    void aTickTellsWhetherOneWriteHasLastedSinceTheLastTick() {
+        assertFalse(writes.tick());
         writes.add(entry(1, 1));
         writes.add(entry(2, 2));
-        assertEquals(1, writes.tick());
-        assertEquals(2, writes.tick());
+        assertFalse(writes.tick(), "it may just have begun");
+        assertTrue(writes.tick());
         writes.durable(1);
         writes.finish();
-        assertEquals(1, writes.tick(), "slow is not still");
+        assertFalse(writes.tick(), "slow is not still");
         writes.durable(2);
         writes.finish();
-        assertEquals(0, writes.tick());
+        assertFalse(writes.tick());
     }
 
     private static Persist commit(long sequence, long index) {

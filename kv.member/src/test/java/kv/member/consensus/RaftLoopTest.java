@@ -52,26 +52,91 @@ class RaftLoopTest {
     private int wakes;
 
     @Test
-    void aLeaderWithAStalledDiskTransfersLeadership() {
-        lead(1, 2, 3);
-        outside.diskWorks = false;
-        loop.tell(new RaftEvent.Received(
-                AppendResponse.accept(1, 2, 1, 1), RaftLoopTest::nothing));
-        stall(ELECTION_TICKS - 1);
-        assertTrue(outside.sent(TimeoutNow.class).isEmpty());
-        stall(2);
+    void aLeaderWithAStalledDiskTransfersLeadershipIfTheOthersCommitQuickly() {
+        lagBehindTheOthers();
+        assertEquals(List.of(), outside.sent(TimeoutNow.class));
+
+        acknowledgeByBoth(3);
+        stall(1);
+
         assertEquals(List.of(new TimeoutNow(2, 1, 1)), outside.sent(TimeoutNow.class));
         assertTrue(loop.view().leads(), "it waits for the other to take over");
     }
 
     @Test
-    void aLeaderWithAStalledDiskStepsDownIfTheTransferFails() {
-        lead(1, 2, 3);
+    void aLeaderWithAStalledDiskTriesAgainIfTheTransferFails() {
+        lagBehindTheOthers();
+        acknowledgeByBoth(3);
+        stall(2 * ELECTION_TICKS);
+
+        acknowledgeByBoth(4);
+        stall(1);
+
+        assertEquals(2, outside.sent(TimeoutNow.class).size());
+    }
+
+    @Test
+    void aLeaderStaysIfAllDisksPauseAndTheOthersGoOnAMomentEarlier() {
+        lagBehindTheOthers();
+        stall(10 * ELECTION_TICKS + 2);
+
+        acknowledgeByBoth(3);
+        stall(3);
+
+        assertEquals(List.of(), outside.sent(TimeoutNow.class));
+        assertTrue(loop.view().leads());
+    }
+
+    /// Members of etcd respond to nothing while they sync.
+    @Test
+    void aLeaderChecksItsQuorumOnlyBetweenItsOwnSyncs() {
+        leadAndApplyFirstEntry();
         outside.diskWorks = false;
-        loop.tell(new RaftEvent.Received(
-                AppendResponse.accept(1, 2, 1, 1), RaftLoopTest::nothing));
-        stall(2 * ELECTION_TICKS + 1);
+        propose(1, 100 * TICK_NS);
+        outside.sent.clear();
+
+        tickInSilence(5 * ELECTION_TICKS);
+        assertTrue(loop.view().leads());
+        assertEquals(2 * 5 * ELECTION_TICKS, outside.sent(Heartbeat.class).size());
+
+        outside.diskWorks = true;
+        outside.report(loop);
+        tickInSilence(2 * ELECTION_TICKS);
         assertFalse(loop.view().leads());
+    }
+
+    @Test
+    void aVoterDoesNotCampaignWhileItsVoteIsBeingSynced() {
+        begin(1, 2, 3);
+        outside.diskWorks = false;
+        receive(new Message.Vote(1, 2, 1, EntryId.ZERO, false));
+
+        tickInSilence(5 * ELECTION_TICKS);
+
+        assertEquals(List.of(), outside.sent);
+    }
+
+    /// The others have committed entry 2, for which this leader's disk has stalled for an election
+    /// timeout. So it has proposed the empty entry 3.
+    private void lagBehindTheOthers() {
+        leadAndApplyFirstEntry();
+        receive(AppendResponse.accept(1, 3, 1, 1));
+        outside.diskWorks = false;
+        propose(1, 1_000 * TICK_NS);
+        acknowledgeByBoth(2);
+        stall(ELECTION_TICKS + 1);
+    }
+
+    private void acknowledgeByBoth(long index) {
+        receive(AppendResponse.accept(1, 2, 1, index));
+        receive(AppendResponse.accept(1, 3, 1, index));
+    }
+
+    private void tickInSilence(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            nowNs += TICK_NS;
+            turn();
+        }
     }
 
     @Test
@@ -476,8 +541,8 @@ class RaftLoopTest {
                 new InitialState(HardState.EMPTY, ConfState.ofVoters(voters)),
                 SnapshotMeta.NONE, List.of(), 1 << 20);
         RaftNode node = new RaftNode(RaftConfig.of(1, bound -> 0), log, 0);
-        RaftLoop.Timing timing =
-                new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, 1000 * TICK_NS, true, 100, 0);
+        RaftLoop.Timing timing = new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, 1000 * TICK_NS, true,
+                new LogRetention.Sizes(100, 1 << 20, 0), 0);
         loop = new RaftLoop(node, log, timing, outside, registry, () -> wakes++);
         loop.doWork(nowNs);
     }

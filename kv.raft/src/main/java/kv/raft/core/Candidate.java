@@ -1,5 +1,6 @@
 package kv.raft.core;
 
+import java.util.Optional;
 import kv.raft.model.EntryId;
 import kv.raft.model.Message.Answer;
 import kv.raft.model.Message.Vote;
@@ -42,6 +43,11 @@ final class Candidate implements Campaigner {
     @Override
     public Raft raft() {
         return raft;
+    }
+
+    @Override
+    public Optional<Candidate> candidacy() {
+        return Optional.of(this);
     }
 
     @Override

@@ -7,6 +7,9 @@ import kv.raft.model.RandomSource;
 /// thread.
 final class ElectionTimer {
 
+    /// The most by which the count is extended, in timeouts. The disk may just have hung.
+    private static final int MAX_EXTENSION = 10;
+
     private final int baseTicks;
     private final RandomSource random;
     private int elapsedTicks;
@@ -20,6 +23,17 @@ final class ElectionTimer {
 
     void tick() {
         elapsedTicks++;
+    }
+
+    /// Gives an election one more tick, because this member's sync of its term or vote has taken
+    /// one: those of the others may take as long.
+    void extend() {
+        elapsedTicks = Math.max(elapsedTicks - 1, -MAX_EXTENSION * baseTicks);
+    }
+
+    /// Whether ticks of [#extend()] are left.
+    boolean isExtended() {
+        return elapsedTicks < 0;
     }
 
     /// Resets the count: after a message from the leader, after granting a vote, or for the next

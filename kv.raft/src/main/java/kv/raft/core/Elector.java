@@ -102,9 +102,12 @@ final class Elector {
     }
 
     /// Tells a pre-candidate whether it would get the vote. This does not use up the vote.
+    ///
+    /// While a slow sync has extended the timeout, an election is under way that the next term
+    /// would only spoil.
     void answer(PreVote request) {
         boolean newer = Long.compareUnsigned(request.term(), raft.term()) > 0;
-        if (newer && hasActiveLeader()) {
+        if (newer && (hasActiveLeader() || raft.timer().isExtended())) {
             return;
         }
         boolean open = newer || request.term() == raft.term() && mayVoteFor(request.from());

@@ -92,7 +92,6 @@ final class Leader implements Role {
 
     @Override
     public void tick() {
-        heartbeatElapsedTicks++;
         if (raft.timer().hasPassedBase()) {
             raft.timer().restart();
             if (raft.config().election().checkQuorum() && !tracker.checkQuorum(raft.id())) {
@@ -101,6 +100,11 @@ final class Leader implements Role {
             }
             abandonTransfer();
         }
+    }
+
+    @Override
+    public void heartbeatTick() {
+        heartbeatElapsedTicks++;
         if (heartbeatElapsedTicks >= raft.config().election().heartbeatTicks()) {
             heartbeatElapsedTicks = 0;
             sendHeartbeats();

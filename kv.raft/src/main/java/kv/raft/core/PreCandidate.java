@@ -1,5 +1,6 @@
 package kv.raft.core;
 
+import java.util.Optional;
 import kv.raft.model.EntryId;
 import kv.raft.model.Message.Answer;
 import kv.raft.model.Message.PreVote;
@@ -15,16 +16,21 @@ import kv.raft.quorum.VoteTally;
 /// A voter ignores the request while its own election timeout has not passed, which may be only one
 /// tick later. So the pre-candidate repeats the request on each of the next two ticks. Otherwise
 /// the cluster could remain without a leader for another election timeout.
+///
+/// A candidate that has timed out is a pre-candidate in the same term, so it still counts the votes
+/// of that term. Otherwise voters whose syncs take longer than the timeout could elect nobody.
 final class PreCandidate implements Campaigner {
 
     private static final int MAX_REPEATS = 2;
 
     private final Raft raft;
     private final VoteTally tally = new VoteTally();
+    private final Optional<Candidate> candidacy;
     private int repeats;
 
-    PreCandidate(Raft raft) {
+    PreCandidate(Raft raft, Optional<Candidate> candidacy) {
         this.raft = raft;
+        this.candidacy = candidacy;
     }
 
     /// Sends the pre-vote request to every voter.
@@ -69,7 +75,19 @@ final class PreCandidate implements Campaigner {
     public void answer(Answer message) {
         if (message instanceof PreVoteResponse response && answersCurrentRequest(response)) {
             count(response.from(), !response.rejected());
+        } else {
+            candidacy.ifPresent(candidate -> candidate.answer(message));
         }
+    }
+
+    @Override
+    public void persisted() {
+        candidacy.ifPresent(Candidate::persisted);
+    }
+
+    @Override
+    public Optional<Candidate> candidacy() {
+        return candidacy;
     }
 
     /// A granted pre-vote carries the requested term. One with another term belongs to an older

@@ -180,7 +180,7 @@ public final class Raft {
     void becomePreCandidate() {
         lead = 0;
         timer.redraw();
-        PreCandidate candidate = new PreCandidate(this);
+        PreCandidate candidate = new PreCandidate(this, role.candidacy());
         role = candidate;
         candidate.ask();
     }
@@ -224,6 +224,14 @@ public final class Raft {
     public void tick() {
         timer.tick();
         role.tick();
+        role.heartbeatTick();
+    }
+
+    public void tickWithoutTimeouts() {
+        if (!isVoteDurable()) {
+            timer.extend();
+        }
+        role.heartbeatTick();
     }
 
     public Outcome propose(List<? extends Payload> payloads) {

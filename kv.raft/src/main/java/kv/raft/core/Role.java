@@ -1,6 +1,7 @@
 package kv.raft.core;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import kv.raft.model.Context;
 import kv.raft.model.Message.Answer;
@@ -22,6 +23,15 @@ sealed interface Role permits Follower, Campaigner, Leader {
 
     /// Called for each tick, after the election timer has counted it.
     void tick();
+
+    /// Called for each tick, also for one that the election timer does not count.
+    default void heartbeatTick() {
+    }
+
+    /// The campaign of this term, if votes for it may still arrive.
+    default Optional<Candidate> candidacy() {
+        return Optional.empty();
+    }
 
     /// Handles entries from the leader of this term.
     void append(Append message);

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.ConfStates;
-import kv.member.consensus.RaftEvent;
 import kv.member.loop.Loop;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
@@ -30,7 +30,7 @@ public final class EngineLoop implements Loop {
     private EngineCommitter committer;
     private final SyncPolicy policy;
     private final LongSupplier durableLogIndex;
-    private final Consumer<RaftEvent> onSync;
+    private final ObjLongConsumer<SnapshotMeta> onSync;
     private final Wakeup apply;
     private final Mailbox<Runnable> tasks;
     private final EngineMeter meter;
@@ -57,7 +57,7 @@ public final class EngineLoop implements Loop {
     /// @param meter measures the engine
     /// @param durableLogIndex index of the last log entry on disk; the engine never commits later
     ///        ones
-    /// @param onSync receives the log position of each sync
+    /// @param onSync receives the log position of each sync, and the size of the data
     /// @param apply wakes kvd-apply, which may be waiting for a commit
     /// @param wakeup wakes this loop's thread
     public EngineLoop(
@@ -65,7 +65,7 @@ public final class EngineLoop implements Loop {
             EngineMeter meter,
             SyncPolicy policy,
             LongSupplier durableLogIndex,
-            Consumer<RaftEvent> onSync,
+            ObjLongConsumer<SnapshotMeta> onSync,
             Wakeup apply,
             Wakeup wakeup) {
         this.committer = committer;
@@ -178,7 +178,7 @@ public final class EngineLoop implements Loop {
         measuresDue = MEASURES_UNTIL_REST;
         if (index > synced.index()) {
             synced = new Synced(index, synced.atNs());
-            onSync.accept(new RaftEvent.Synced(place(index), sizes.inUseBytes()));
+            onSync.accept(place(index), sizes.inUseBytes());
         }
     }
 

@@ -54,7 +54,7 @@ class EngineLoopTest {
         EngineLoop loop = new EngineLoop(store.committer(),
                 new EngineMeter(MetricRegistry.none(), times, times),
                 new EngineLoop.SyncPolicy(100, HOUR_NS, 1 << 20, HOUR_NS),
-                () -> 1, _ -> { }, Wakeup.NONE, Wakeup.NONE);
+                () -> 1, (_, _) -> { }, Wakeup.NONE, Wakeup.NONE);
         WriteTxn txn = store.begin(1, 1);
         txn.compact(1);
         txn.end();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -58,14 +59,24 @@ final class Cluster {
     }
 
     Cluster(World world, Settings settings) {
+        this(world, settings, UnaryOperator.identity());
+    }
+
+    /// @param limits changes the limits that the seed selects
+    Cluster(World world, Settings settings, UnaryOperator<InternalLimits> limits) {
         this(world, settings, settings.backup() ? BACKUP_FLAGS : List.of(),
-                log -> new Generation(0, new Site(world), log, Optional.empty()));
+                log -> new Generation(0, new Site(world), log, Optional.empty()), limits);
     }
 
     /// @param commonFlags what all members get besides the usual flags
     /// @param writer describes the cluster with this log, if it has a backup
     Cluster(World world, Settings settings, List<String> commonFlags,
             Function<CommittedLog, Generation> writer) {
+        this(world, settings, commonFlags, writer, UnaryOperator.identity());
+    }
+
+    private Cluster(World world, Settings settings, List<String> commonFlags,
+            Function<CommittedLog, Generation> writer, UnaryOperator<InternalLimits> limits) {
         this.world = world;
         this.commonFlags = commonFlags;
         this.settings = settings;
@@ -81,7 +92,8 @@ final class Cluster {
         generation = settings.backup()
                 ? Optional.of(writer.apply(checkers.committedLog())) : Optional.empty();
         Machine.Shared shared = new Machine.Shared(network, checkers, plant,
-                limits(world.random().split()), corruption, spread, generation, settings.memory());
+                limits.apply(limits(world.random().split())), corruption, spread, generation,
+                settings.memory());
         for (int number = 0; number < count; number++) {
             machines.add(new Machine(world, number, shared));
         }

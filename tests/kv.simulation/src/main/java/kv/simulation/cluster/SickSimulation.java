@@ -1,0 +1,146 @@
+package kv.simulation.cluster;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import kv.member.Member;
+import kv.simulation.plant.PlantedBug;
+import kv.simulation.world.Invariants;
+
+/// One run of a cluster whose disks stay sick to the end. It demands progress meanwhile, and bounds
+/// the number of terms and the size of the healthy members' logs.
+final class SickSimulation {
+
+    private static final long RUN_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long SMALL_SEGMENT_BYTES = 32_000;
+    /// More than twice the largest number of catch-up entries, with their headers.
+    private static final long CATCH_UP_BYTES = 250L * SteadyClient.VALUE_BYTES;
+
+    private final SteadyCluster steady;
+    private final Invariants invariants;
+    private final SplittableRandom random;
+    private final long firstTerm;
+    private long storedBytes;
+    private long followerLogBytes;
+    private long leaderLogBytes;
+
+    private SickSimulation(long seed, PlantedBug bug, long segmentBytes) {
+        steady = new SteadyCluster(seed, bug, segmentBytes);
+        invariants = steady.world().invariants();
+        random = steady.world().random().split();
+        firstTerm = steady.term();
+    }
+
+    /// Runs the one of five sicknesses that the seed selects.
+    ///
+    /// @throws AssertionError if a rule was violated
+    static void run(long seed, PlantedBug bug) {
+        int sickness = Math.floorMod(seed, 5);
+        var run = new SickSimulation(seed, bug,
+                sickness < 2 ? SMALL_SEGMENT_BYTES : SteadyCluster.LARGE_SEGMENT_BYTES);
+        run.steady.play(switch (sickness) {
+            case 0 -> () -> run.sickMinority(run.random.nextLong(200, 6_000) * MS);
+            case 1 -> () -> run.sickMinority(10 * RUN_NS);
+            case 2 -> run::slowDisks;
+            case 3 -> run::pausingDisks;
+            default -> run::slowElection;
+        });
+    }
+
+    /// The clients of the others notice nothing, but for one election if the leader is sick.
+    private void sickMinority(long syncNs) {
+        List<SteadyClient> sick = new ArrayList<>(steady.clients());
+        Collections.shuffle(sick, random);
+        sick = sick.subList(0, sick.size() / 2);
+        boolean leaderIsSick = sick.stream().anyMatch(one -> SteadyCluster.leads(one.machine()));
+        for (SteadyClient client : sick) {
+            client.excuse();
+            steady.disks().slowDown(client.machine().id(), syncNs);
+        }
+        steady.run(RUN_NS, () -> {
+            requireElections(leaderIsSick ? 1 : 0);
+            requireWrites(500 * MS);
+        });
+        steady.run(RUN_NS / 2, this::measureLogs);
+        requireBoundedLog();
+    }
+
+    /// Each disk has its own speed, so their syncs get out of step.
+    private void slowDisks() {
+        long syncNs = random.nextLong(200, 1_600) * MS;
+        for (Machine machine : steady.cluster().machines()) {
+            steady.disks().slowDown(machine.id(), syncNs + random.nextLong(syncNs / 4));
+        }
+        steady.run(RUN_NS, () -> {
+            requireElections(0);
+            requireWrites(4 * syncNs);
+        });
+    }
+
+    /// The pauses begin and end a little apart, and are shorter than the timeout of a write.
+    private void pausingDisks() {
+        for (int round = 0; round < 5; round++) {
+            long pauseNs = random.nextLong(1_000, 6_000) * MS;
+            for (Machine machine : steady.cluster().machines()) {
+                steady.world().timeline().after(random.nextLong(100 * MS),
+                        () -> steady.disks().pause(machine.id(), pauseNs));
+            }
+            steady.run(pauseNs + 1_000 * MS, () -> requireElections(0));
+            requireWrites(500 * MS);
+        }
+    }
+
+    /// The leader loses power while each sync takes up to five election timeouts.
+    private void slowElection() {
+        long syncNs = random.nextLong(500, 5_000) * MS;
+        steady.clients().forEach(SteadyClient::excuse);
+        for (Machine machine : steady.cluster().machines()) {
+            steady.disks().slowDown(machine.id(), syncNs + random.nextLong(syncNs / 4));
+        }
+        steady.run(random.nextLong(2 * syncNs), () -> { });
+        steady.leader().crash("loses power");
+        steady.await("a new leader",
+                () -> steady.cluster().up().stream().anyMatch(SteadyCluster::leads));
+        long committed = steady.cluster().checkers().committedLog().lastIndex();
+        steady.run(2 * RUN_NS, () -> requireElections(3));
+        invariants.require(steady.cluster().checkers().committedLog().lastIndex() > committed,
+                "progress", () -> "the new leader commits nothing");
+    }
+
+    private void requireElections(int most) {
+        invariants.require(steady.term() <= firstTerm + most, "slow is not dead",
+                () -> "the term goes from " + firstTerm + " to " + steady.term());
+    }
+
+    private void requireWrites(long withinNs) {
+        for (SteadyClient client : steady.healthy()) {
+            invariants.require(client.silenceNs() <= withinNs, "progress", () -> "m"
+                    + client.machine().number() + " acknowledges no write for "
+                    + client.silenceNs() / MS + " ms");
+        }
+    }
+
+    private void measureLogs() {
+        for (SteadyClient client : steady.healthy()) {
+            Member member = client.machine().running().member();
+            long logBytes = member.state().recoveredLog().wal().sizeBytes();
+            if (SteadyCluster.leads(client.machine())) {
+                leaderLogBytes = Math.max(leaderLogBytes, logBytes);
+                storedBytes = Math.max(storedBytes, member.loops().engine().sizes().inUseBytes());
+            } else {
+                followerLogBytes = Math.max(followerLogBytes, logBytes);
+            }
+        }
+    }
+
+    private void requireBoundedLog() {
+        long allowedBytes = followerLogBytes + storedBytes + CATCH_UP_BYTES
+                + 2 * SMALL_SEGMENT_BYTES;
+        invariants.require(leaderLogBytes <= allowedBytes, "a bounded log", () ->
+                "the leader's log has " + leaderLogBytes + " bytes, a follower's "
+                + followerLogBytes + ", and the data " + storedBytes);
+    }
+}

@@ -1,0 +1,119 @@
+package kv.simulation.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import kv.member.Member;
+import kv.member.consensus.RaftOutputs;
+import kv.raft.model.HardState;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+import kv.simulation.checker.ForwardingOutputs;
+import kv.simulation.plant.PlantedBug;
+import kv.simulation.world.Timeline;
+import kv.simulation.world.World;
+
+/// Makes the syncs of the members' logs take time. Writes that arrive during a sync share the next
+/// one. It enters a member where a planted bug does, and so wraps the bug of the run.
+final class SlowDisks implements PlantedBug {
+
+    private final World world;
+    private final Timeline timeline;
+    private final PlantedBug bug;
+    private final Map<Long, Long> syncNs = new HashMap<>();
+    private final Map<Long, Long> pausedUntilNs = new HashMap<>();
+    private Disk opening;
+
+    SlowDisks(World world, PlantedBug bug) {
+        this.world = world;
+        this.timeline = world.timeline();
+        this.bug = bug;
+    }
+
+    /// From now on, each sync of a member takes this long.
+    void slowDown(long member, long ns) {
+        trace(member, "takes for each sync", ns);
+        syncNs.put(member, ns);
+    }
+
+    /// No sync of a member ends during this time.
+    void pause(long member, long ns) {
+        trace(member, "pauses for", ns);
+        pausedUntilNs.put(member, timeline.nowNs() + ns);
+    }
+
+    private void trace(long member, String what, long ns) {
+        world.trace().add("the disk of " + Long.toHexString(member) + " " + what + " "
+                + TimeUnit.NANOSECONDS.toMillis(ns) + " ms");
+    }
+
+    @Override
+    public RaftOutputs outputs(RaftOutputs real) {
+        opening = new Disk(real);
+        return bug.outputs(opening);
+    }
+
+    @Override
+    public void opened(Member member) {
+        opening.member = member.state().recoveredLog().memberId();
+        bug.opened(member);
+    }
+
+    private final class Disk extends ForwardingOutputs {
+
+        private long member;
+        private List<Runnable> next = new ArrayList<>();
+        private boolean nextSyncs;
+        private boolean busy;
+
+        Disk(RaftOutputs real) {
+            super(real);
+        }
+
+        @Override
+        public void write(Ready.Persist write) {
+            add(() -> super.write(write), write.mustSync());
+        }
+
+        @Override
+        public void syncCommit(HardState state) {
+            add(() -> super.syncCommit(state), true);
+        }
+
+        @Override
+        public void mark(SnapshotMeta at, long releaseBelow) {
+            add(() -> super.mark(at, releaseBelow), true);
+        }
+
+        private void add(Runnable write, boolean syncs) {
+            next.add(write);
+            nextSyncs |= syncs;
+            if (!busy) {
+                begin();
+            }
+        }
+
+        private void begin() {
+            List<Runnable> batch = next;
+            timeline.after(nextSyncs ? syncNs.getOrDefault(member, 0L) : 0, () -> end(batch));
+            next = new ArrayList<>();
+            nextSyncs = false;
+            busy = true;
+        }
+
+        private void end(List<Runnable> batch) {
+            long pauseNs = pausedUntilNs.getOrDefault(member, 0L) - timeline.nowNs();
+            if (pauseNs > 0) {
+                timeline.after(pauseNs, () -> end(batch));
+                return;
+            }
+            batch.forEach(Runnable::run);
+            busy = false;
+            if (!next.isEmpty()) {
+                begin();
+            }
+        }
+    }
+}

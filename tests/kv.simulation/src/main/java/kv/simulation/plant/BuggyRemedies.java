@@ -1,0 +1,95 @@
+package kv.simulation.plant;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kv.member.Member;
+import kv.member.consensus.RaftEvent;
+import kv.member.consensus.RaftOutputs;
+import kv.raft.model.Message;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+import kv.simulation.checker.ForwardingOutputs;
+
+/// Remedies for a sick member that hurt the healthy ones.
+final class BuggyRemedies {
+
+    private BuggyRemedies() {
+    }
+
+    /// Creates a wrapper that keeps all entries that a member lacks, as long as it gets heartbeats.
+    static RaftOutputs keepsLogForAll(RaftOutputs real) {
+        return new ForwardingOutputs(real) {
+            private final Map<Long, Long> held = new HashMap<>();
+
+            @Override
+            public void send(List<Message> messages) {
+                for (Message message : messages) {
+                    if (message instanceof Message.Heartbeat beat) {
+                        held.merge(beat.to(), beat.commit(), Math::max);
+                    }
+                }
+                super.send(messages);
+            }
+
+            @Override
+            public void mark(SnapshotMeta at, long releaseBelow) {
+                super.mark(at, held.values().stream().reduce(releaseBelow, Math::min));
+            }
+        };
+    }
+
+    /// A leader transfers its leadership when its disk has stalled for an election timeout,
+    /// without knowing that another disk is better.
+    static final class LeavesAnyStalledDisk implements PlantedBug {
+
+        private static final int STALLED_HEARTBEATS = 10;
+
+        private Watch opening;
+
+        @Override
+        public RaftOutputs outputs(RaftOutputs real) {
+            opening = new Watch(real);
+            return opening;
+        }
+
+        @Override
+        public void opened(Member member) {
+            opening.member = member;
+        }
+
+        private static final class Watch extends ForwardingOutputs {
+
+            private final Map<Long, Integer> heartbeats = new HashMap<>();
+            private Member member;
+            private long written;
+            private long durable;
+
+            Watch(RaftOutputs real) {
+                super(real);
+            }
+
+            @Override
+            public void write(Ready.Persist write) {
+                write.entries().forEach(entry -> written = entry.index());
+                super.write(write);
+            }
+
+            @Override
+            public void send(List<Message> messages) {
+                if (durable >= written || durable != member.loops().wal().durableIndex()) {
+                    durable = member.loops().wal().durableIndex();
+                    heartbeats.clear();
+                }
+                for (Message message : messages) {
+                    if (message instanceof Message.Heartbeat && heartbeats.merge(
+                            message.to(), 1, Integer::sum) == STALLED_HEARTBEATS) {
+                        member.loops().raft().tell(
+                                new RaftEvent.MoveLeader(message.to(), 0, Runnable::run, _ -> { }));
+                    }
+                }
+                super.send(messages);
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package kv.simulation.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import java.util.stream.LongStream;
+import kv.simulation.plant.PlantedBug;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Simulated clusters whose disks stay sick. `-Dkvd.seed=N` runs only one seed, and
+/// `-Dkvd.steady.seeds=N` the seeds 1 to N. Five seeds in a row have each sickness once.
+@Tag("seeds")
+@Execution(ExecutionMode.CONCURRENT)
+class SickSimulationTest {
+
+    static LongStream seeds() {
+        Long one = Long.getLong("kvd.seed");
+        return one != null ? LongStream.of(one)
+                : LongStream.rangeClosed(1, Long.getLong("kvd.steady.seeds", 5));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void healthyMembersPayABoundedPrice(long seed) {
+        assertDoesNotThrow(() -> SickSimulation.run(seed, PlantedBug.NONE));
+    }
+}
