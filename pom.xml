@@ -627,6 +627,7 @@
                 <systemPropertyVariables>
                   <kvd.seeds>1000</kvd.seeds>
                   <kvd.cluster.seeds>1000</kvd.cluster.seeds>
+                <kvd.steady.seeds>1000</kvd.steady.seeds>
                     <kvd.tck.crashes>50</kvd.tck.crashes>
                   <kvd.tck.images>30</kvd.tck.images>
                   <kvd.tck.flips>100</kvd.tck.flips>

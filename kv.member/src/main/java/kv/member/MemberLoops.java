@@ -21,6 +21,7 @@ import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.RaftView;
 import kv.member.consensus.ReadBatch;
 import kv.member.consensus.RecoveredLog;
+import kv.member.consensus.TermProposal;
 import kv.member.consensus.WalLoop;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.consensus.apply.CommandMeter;
@@ -73,6 +74,8 @@ public final class MemberLoops {
     private final Outputs outputs = new Outputs();
     /// Whether this is a replica that has not heard its leader for the longest election timeout.
     private final BooleanSupplier cutOff;
+    /// Whether the member has heard a leader within the shortest election timeout.
+    private final BooleanSupplier justHeard;
 
     /// Callbacks that wake the threads of the loops.
     ///
@@ -136,7 +139,12 @@ public final class MemberLoops {
                 recoveredLog.memberId(), state.cluster()::membership, links, electionNs);
         cutOff = () -> config.cluster().replica()
                 && state.cluster().membership().isLearner(state.id())
-                && world.clock().nowNs() - raft.state().contact().latest().atNs() > 2 * electionNs;
+                && silenceNs(world.clock()) > 2 * electionNs;
+        justHeard = () -> silenceNs(world.clock()) < electionNs;
+    }
+
+    private long silenceNs(Clock clock) {
+        return clock.nowNs() - raft.state().contact().latest().atNs();
     }
 
     private static LogTail tail(MemberState state, MemberEnvironment world) {
@@ -219,11 +227,19 @@ public final class MemberLoops {
         return raft;
     }
 
-    /// The term and the leader that clients and operators are told. A voter forgets a silent leader
-    /// when it campaigns; a replica never campaigns, so it goes by the time. Any thread.
+    /// The term and the leader that clients and operators are told. Any thread.
+    ///
+    /// - A follower names its last leader for an election timeout after its last message, so that a
+    ///   shorter election refuses no call and fails no probe.
+    /// - A voter forgets a silent leader when it campaigns; a replica never campaigns, so it goes
+    ///   by the time.
     public RaftView reportedView() {
         RaftView view = raft.view();
-        return cutOff.getAsBoolean() ? new RaftView(view.term(), 0, view.role()) : view;
+        if (view.hasLeader()) {
+            return cutOff.getAsBoolean() ? new RaftView(view.term(), 0, view.role()) : view;
+        }
+        RaftView last = raft.state().contact().followed();
+        return last.hasLeader() && !last.leads() && justHeard.getAsBoolean() ? last : view;
     }
 
     /// The loop that writes the log.
@@ -259,7 +275,7 @@ public final class MemberLoops {
         TimingConfig timing = config.timing();
         RecoveredLog recoveredLog = state.recoveredLog();
         return new RaftLoop.Timing(TimeUnit.MILLISECONDS.toNanos(timing.heartbeatMs()),
-                timing.electionTicks(), READ_RETRY_NS, recoveredLog.soleVoter(),
+                timing.electionTicks(), timing.preVote(), READ_RETRY_NS, recoveredLog.soleVoter(),
                 new LogRetention.Sizes(config.member().catchUpEntries(),
                         world.limits().segmentBytes(), recoveredLog.wal().sizeBytes()),
                 RequestIds.first(recoveredLog.memberId(), world.clock().unixMs()));
@@ -336,6 +352,11 @@ public final class MemberLoops {
         @Override
         public void send(List<Message> messages) {
             peers.send(messages);
+        }
+
+        @Override
+        public boolean forward(TermProposal proposal) {
+            return peers.forward(proposal);
         }
 
         @Override

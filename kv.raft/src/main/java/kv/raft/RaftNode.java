@@ -162,6 +162,18 @@ public final class RaftNode {
         raft.forgetLeader();
     }
 
+    /// Asks for pre-votes now, as at the election timeout. For a caller that knows that the leader
+    /// has failed; if it errs, the members that still hear the leader ignore the request. Does
+    /// nothing without pre-vote, or where a timeout would start no campaign either.
+    public void preCampaign() {
+        raft.preCampaign();
+    }
+
+    /// Id of the leader of the current term; 0 if none is known.
+    public long leader() {
+        return raft.softState().lead();
+    }
+
     /// The current term.
     public long term() {
         return raft.term();

@@ -14,10 +14,11 @@ import kv.bench.kube.KubeLoad;
 import picocli.CommandLine.Option;
 
 /// Sends the load through a real kube-apiserver for some minutes, and then restarts the members in
-/// turn under it.
+/// turn and kills leaders under it.
 final class ApiTrial {
 
     private static final Duration BETWEEN_RESTARTS = Duration.ofSeconds(2);
+    private static final Duration AFTER_KILL = Duration.ofSeconds(9);
 
     @Option(names = "--kube-apiserver", description = "Path of kube-apiserver 1.34; without it, the"
             + " group apiserver is left out.")
@@ -34,6 +35,10 @@ final class ApiTrial {
     @Option(names = "--rolls", description = "Rolling restarts of all members.", defaultValue = "1")
     private int rolls;
 
+    @Option(names = "--api-kills", description = "Failures of the leader under it.",
+            defaultValue = "5")
+    private int kills;
+
     boolean possible() {
         return binary != null;
     }
@@ -46,7 +51,7 @@ final class ApiTrial {
             try (KubeLoad load = new KubeLoad(new ApiStore(server))) {
                 site.attempt(List.of(() -> early(site, cluster, load),
                         () -> late(site, cluster, load), () -> roll(site, cluster, load),
-                        load::verify));
+                        () -> kill(site, cluster, load), load::verify));
             }
         }
     }
@@ -88,6 +93,28 @@ final class ApiTrial {
             site.report(window.writes());
             site.read(Measure.ROLLING_GAP, window.longestGap() * 1e3);
             site.read(Measure.ROLLING_SLOWEST, window.writes().millisAt(100));
+            site.read(Measure.ROLLING_FAILED, window.writes().failures());
+        }
+    }
+
+    /// A window lasts until a write that was lost with the leader would have timed out.
+    private void kill(Site site, ServerCluster cluster, KubeLoad load)
+            throws IOException, InterruptedException {
+        List<KubeLoad.Window> windows = new ArrayList<>();
+        for (int i = 0; i < kills; i++) {
+            ServerProcess leader = cluster.leader();
+            load.window();
+            leader.kill();
+            cluster.members().stream().filter(other -> other != leader).findFirst().orElseThrow()
+                    .pause(AFTER_KILL.toMillis());
+            windows.add(load.window());
+            cluster.revive(leader);
+            cluster.pause(BETWEEN_RESTARTS);
+        }
+        if (kills > 0) {
+            FailoverTrial.read(site, windows, List.of(Measure.API_FAILOVER_GAP,
+                    Measure.API_FAILOVER_LONGEST, Measure.API_FAILOVER_SLOWEST,
+                    Measure.API_FAILOVER_FAILED));
         }
     }
 }

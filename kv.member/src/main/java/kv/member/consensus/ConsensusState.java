@@ -14,6 +14,7 @@ public final class ConsensusState {
     private volatile long leaderChanges;
     private volatile long electedNs;
     private volatile long proposalsFailed;
+    private volatile long proposalsRepeated;
     private volatile long readsAskedAgain;
     private volatile long readsFailed;
     private volatile long heartbeatsLate;
@@ -75,6 +76,11 @@ public final class ConsensusState {
         return proposalsFailed;
     }
 
+    /// How many proposals were lost with a leader, and proposed again.
+    public long proposalsRepeated() {
+        return proposalsRepeated;
+    }
+
     /// How often a read-index request was repeated because its response was late.
     public long readsAskedAgain() {
         return readsAskedAgain;
@@ -96,6 +102,10 @@ public final class ConsensusState {
 
     void proposalFailed() {
         proposalsFailed = proposalsFailed + 1;
+    }
+
+    void proposalsRepeated(int count) {
+        proposalsRepeated = proposalsRepeated + count;
     }
 
     void readAskedAgain() {

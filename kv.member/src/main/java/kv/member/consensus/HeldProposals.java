@@ -12,9 +12,13 @@ import kv.raft.model.Proposal;
 
 /// Keeps the commands that other members forward during a leader transfer. Confined to kvd-raft.
 ///
-/// The Raft core drops them until the next leader is known. Their senders cannot repeat them,
-/// because they do not learn that, so their clients would wait for a timeout. Here each is offered
-/// to the core until it is appended or forwarded, which therefore happens at most once.
+/// The Raft core drops them during a transfer, and their senders do not learn that. So each is
+/// offered to the core until it is taken, which therefore happens at most once:
+///
+/// - A [TermProposal] is appended if the transfer is aborted. Otherwise it is dropped with its
+///   term, and its sender repeats it.
+/// - Commands without a term, as etcd and earlier releases send them, are appended or passed on to
+///   the next leader.
 final class HeldProposals {
 
     /// More is dropped. Holding back the sender instead would also hold back its vote.
@@ -24,11 +28,15 @@ final class HeldProposals {
     /// An election can outlast the transfer that has caused it, and clients still wait then.
     static final long OVERTIME_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Queue<List<Payload>> held = new ArrayDeque<>();
+    private final Queue<Held> held = new ArrayDeque<>();
     private long heldBytes;
     private boolean holding;
     private long endNs;
     private long self;
+
+    /// @param term the only term in which they may be appended; 0 for any
+    private record Held(long term, List<Payload> commands) {
+    }
 
     /// Called when a transfer starts, with its deadline.
     void holdUntil(long deadlineNs, RaftNode node) {
@@ -42,8 +50,21 @@ final class HeldProposals {
         if (!holding || message.to() != self
                 || message.proposals().stream().anyMatch(one -> one.change() != null)) {
             node.step(message);
-        } else if (heldBytes < MAX_BYTES) {
-            List<Payload> commands = message.proposals().stream().map(Proposal::payload).toList();
+        } else {
+            hold(new Held(0, message.proposals().stream().map(Proposal::payload).toList()), node);
+        }
+    }
+
+    /// Appends, keeps or drops what another member has forwarded for one term.
+    void received(TermProposal proposal, RaftNode node) {
+        var commands = new Held(proposal.term(), proposal.commands());
+        if (!held.isEmpty() || mustWait(commands, node)) {
+            hold(commands, node);
+        }
+    }
+
+    private void hold(Held commands, RaftNode node) {
+        if (heldBytes < MAX_BYTES) {
             held.add(commands);
             heldBytes += bytes(commands);
             offer(node);
@@ -61,17 +82,20 @@ final class HeldProposals {
     }
 
     private void offer(RaftNode node) {
-        while (!held.isEmpty() && !mustWait(node.propose(held.peek()))) {
+        while (!held.isEmpty() && !mustWait(held.peek(), node)) {
             heldBytes -= bytes(held.remove());
         }
     }
 
-    private static boolean mustWait(Outcome outcome) {
-        return outcome instanceof Outcome.Dropped(Outcome.Reason reason)
+    /// Offers commands to the core, unless their term is over.
+    private static boolean mustWait(Held one, RaftNode node) {
+        return (one.term() == 0 || one.term() == node.leadingTerm())
+                && node.propose(one.commands()) instanceof Outcome.Dropped(Outcome.Reason reason)
                 && (reason == Outcome.Reason.LEADER_TRANSFER || reason == Outcome.Reason.NO_LEADER);
     }
 
-    private static long bytes(List<Payload> commands) {
-        return commands.stream().mapToLong(command -> COMMAND_BYTES + command.sizeBytes()).sum();
+    private static long bytes(Held one) {
+        return one.commands().stream()
+                .mapToLong(command -> COMMAND_BYTES + command.sizeBytes()).sum();
     }
 }

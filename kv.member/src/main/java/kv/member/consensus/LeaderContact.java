@@ -7,9 +7,9 @@ import kv.raft.model.Message;
 public final class LeaderContact {
 
     private volatile Heard latest = new Heard(0, 0, 0);
+    private volatile RaftView followed = RaftView.UNKNOWN;
     private boolean heard;
     private long leaderCommit;
-    private long term;
 
     /// What the member knew at a tick.
     ///
@@ -29,8 +29,13 @@ public final class LeaderContact {
         return latest;
     }
 
+    /// The view at that tick.
+    public RaftView followed() {
+        return followed;
+    }
+
     void received(Message message) {
-        heard = true;
+        heard |= message instanceof Message.FromLeader;
         if (message instanceof Message.Append append) {
             leaderCommit = Math.max(leaderCommit, append.commit());
         }
@@ -40,10 +45,11 @@ public final class LeaderContact {
     void tick(long nowNs, long silenceNs, RaftView view, long commit) {
         // Only a sole voter continues to lead without messages.
         if (view.leads() || heard && view.hasLeader()) {
-            boolean unbroken = view.term() == term && nowNs - latest.atNs() <= silenceNs;
+            boolean unbroken = view.term() == followed.term()
+                    && nowNs - latest.atNs() <= silenceNs;
             latest = new Heard(nowNs, Math.max(commit, leaderCommit),
                     latest.period() + (unbroken ? 0 : 1));
-            term = view.term();
+            followed = view;
         }
         heard = false;
     }

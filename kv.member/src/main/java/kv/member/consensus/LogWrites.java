@@ -141,9 +141,13 @@ final class LogWrites {
         return underWay.stream().anyMatch(write -> write.snapshot().index() > 0);
     }
 
-    /// Called for each tick. Returns whether the disk has worked on one write since the last tick.
-    boolean tick() {
+    /// Called for each tick.
+    void tick() {
         ticksWithoutProgress = handedOn > durable ? ticksWithoutProgress + 1 : 0;
+    }
+
+    /// Whether the disk has worked on one write for more than a tick.
+    boolean stalled() {
         return ticksWithoutProgress > 1;
     }
 }

@@ -66,6 +66,16 @@ public sealed interface RaftEvent {
     record Received(Message message, Runnable taken) implements RaftEvent {
     }
 
+    /// Commands that a follower has forwarded for one term.
+    ///
+    /// @param taken called when they have been processed
+    record Forwarded(TermProposal proposal, Runnable taken) implements RaftEvent {
+    }
+
+    /// The connections to and from the member `peer` have closed, and it refuses new ones.
+    record Gone(long peer) implements RaftEvent {
+    }
+
     /// A message to the member `peer` was lost.
     record Unreachable(long peer) implements RaftEvent {
     }

@@ -17,10 +17,8 @@ import kv.raft.RaftNode;
 import kv.raft.Status;
 import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
-import kv.raft.model.EntryKind;
 import kv.raft.model.InvariantError;
 import kv.raft.model.Message;
-import kv.raft.model.Outcome;
 import kv.raft.model.ReadState;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
@@ -39,8 +37,7 @@ public final class RaftLoop implements Loop {
     private final LogTail log;
     private final Timing timing;
     private final RaftOutputs outputs;
-    private final WaitingProposals waiting;
-    private final ProposalQueue proposals;
+    private final ProposalFlow proposals;
     private final Mailbox<ReadRequest> reads;
     private final RaftInbox events;
     private final ReadIndexBatches readIndex;
@@ -50,22 +47,24 @@ public final class RaftLoop implements Loop {
     private long nextTickNs;
     private final ConsensusState state = new ConsensusState();
     private final LeaderTransfers moves;
+    private final Succession succession;
     private final LogRetention catchUp;
     /// Run when the other members know that this one was removed; null unless it was.
     private Runnable removalKnown;
 
-    /// Time limits, and how much of the log to keep.
+    /// Time limits, how elections begin, and how much of the log to keep.
     ///
     /// @param tickNs length of a raft tick
     /// @param electionTicks the election timeout in ticks
+    /// @param preVote whether the node asks for pre-votes before it campaigns
     /// @param readRetryNs time after which a read-index request without a response is repeated
     /// @param campaignAtStart whether to campaign at once, because no other member can lead
     /// @param retention decides how much of the log is kept for other members
     /// @param firstReadContext number of the first read-index request. Neither another member nor
     ///     an earlier run of this one uses the numbers from here on
     public record Timing(
-            long tickNs, int electionTicks, long readRetryNs, boolean campaignAtStart,
-            LogRetention.Sizes retention, long firstReadContext) {
+            long tickNs, int electionTicks, boolean preVote, long readRetryNs,
+            boolean campaignAtStart, LogRetention.Sizes retention, long firstReadContext) {
     }
 
     /// @param node a new Raft node
@@ -89,8 +88,8 @@ public final class RaftLoop implements Loop {
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.retention(), log.lastIndex());
         this.moves = new LeaderTransfers(timing);
-        this.waiting = new WaitingProposals(registry, outputs::timeout);
-        this.proposals = new ProposalQueue(wakeup, outputs::engineBehind);
+        this.succession = new Succession(node, timing);
+        this.proposals = new ProposalFlow(node, outputs, state, outbox, registry, wakeup);
         this.reads = new Mailbox<>(wakeup);
         this.events = new RaftInbox(wakeup);
         this.readIndex = new ReadIndexBatches(
@@ -142,22 +141,20 @@ public final class RaftLoop implements Loop {
 
     @Override
     public int doWork(long nowNs) {
-        int work = events.drain(this::process);
+        int work = events.drain(event -> process(event, nowNs));
         work += tickIfDue(nowNs);
         if (removalKnown != null && !node.isLeaving()) {
             removalKnown.run();
             removalKnown = null;
         }
         moves.forwarded().retry(nowNs, node);
-        work += proposals.collect(nowNs);
-        if (leaderInReach()) {
-            work += offer(proposals.takeChange(), nowNs);
-            work += offer(proposals.takeCommands(nowNs), nowNs);
-        }
+        work += proposals.offerAll(nowNs);
         work += reads.drain(MAX_READS, readIndex::join);
         if (readIndex.ask(nowNs, node::readIndex)) {
             state.readAskedAgain();
         }
+        work += drainReady();
+        succession.campaignIfDue(nowNs, writes.stalled());
         work += drainReady();
         writes.acknowledge();
         log.committed(state.commitIndex());
@@ -171,19 +168,20 @@ public final class RaftLoop implements Loop {
     }
 
     private boolean awaitsApply() {
-        return node.awaitsApply() || proposals.awaitsApply() || waiting.awaitsApply(node.term());
+        return node.awaitsApply() || proposals.awaitsApply();
     }
 
     @Override
     public long nextDeadlineNs() {
-        return Math.min(nextTickNs, proposals.nextCheckNs());
+        return Math.min(nextTickNs,
+                Math.min(proposals.nextDeadlineNs(), succession.nextDeadlineNs()));
     }
 
     @Override
     public void onClose() {
         state.notAlone();
         writes.handOnHeldCommit();
-        waiting.takeAll().forEach(p -> refuse(p, ErrorCode.STOPPED));
+        proposals.close();
         moves.failAll(outbox);
         reads.drain(Integer.MAX_VALUE, readIndex::join);
         readIndex.drain(read -> refuse(read, ErrorCode.STOPPED));
@@ -204,13 +202,12 @@ public final class RaftLoop implements Loop {
         tickNode();
         state.contact().tick(nowNs, timing.electionTicks() * timing.tickNs(), state.view(),
                 state.commitIndex());
-        if (node.leadsAlone() && !waiting.awaitsApply(node.term())) {
+        if (node.leadsAlone() && proposals.settled()) {
             state.aloneUntil(nowNs + timing.electionTicks() * timing.tickNs());
         }
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
         writes.handOnHeldCommit();
-        waiting.tick(nowNs, this::failed);
-        proposals.sweep();
+        proposals.tick(nowNs);
         readIndex.expire(nowNs, read -> {
             state.readFailed();
             refuse(read, ErrorCode.TIMEOUT);
@@ -221,7 +218,8 @@ public final class RaftLoop implements Loop {
     /// The member's own sync does not count against its timeouts. A leader that leaves because of
     /// its disk is the exception, since it must notice a transfer that fails.
     private void tickNode() {
-        if (writes.tick() && !moves.disk().leaving()) {
+        writes.tick();
+        if (writes.stalled() && !moves.disk().leaving()) {
             node.tickWithoutTimeouts();
         } else {
             node.tick();
@@ -244,14 +242,14 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    private void process(RaftEvent event) {
+    private void process(RaftEvent event, long nowNs) {
         switch (event) {
             case RaftEvent.Persisted(long sequence) -> persisted(sequence);
             case RaftEvent.CommitDurable(long index) -> committed.durable(index);
             case RaftEvent.Applied(long index) -> {
                 node.applied(index);
                 log.applied(index);
-                waiting.applied(log.term(index));
+                proposals.applied(log.term(index));
             }
             case RaftEvent.ConfChanged changed -> {
                 state.notAlone();
@@ -272,14 +270,12 @@ public final class RaftLoop implements Loop {
                 moves.forwarded().received(propose, node);
                 taken.run();
             }
-            case RaftEvent.Received(Message message, Runnable taken) -> {
-                state.contact().received(message);
-                node.step(message);
+            case RaftEvent.Received(Message message, Runnable taken) -> received(message, taken);
+            case RaftEvent.Forwarded(TermProposal proposal, Runnable taken) -> {
+                moves.forwarded().received(proposal, node);
                 taken.run();
-                if (message instanceof Message.InstallSnapshot snapshot) {
-                    discardIfRejected(snapshot.snapshot());
-                }
             }
+            case RaftEvent.Gone(long peer) -> succession.gone(peer, nowNs);
             case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);
             case RaftEvent.Unreachable(long peer) -> node.reportUnreachable(peer);
             case RaftEvent.SnapshotSent(long peer, boolean arrived) ->
@@ -291,6 +287,15 @@ public final class RaftLoop implements Loop {
                 node.entriesLoaded();
             }
             case RaftEvent.Inspect(Consumer<Status> answer) -> answer.accept(node.status());
+        }
+    }
+
+    private void received(Message message, Runnable taken) {
+        state.contact().received(message);
+        node.step(message);
+        taken.run();
+        if (message instanceof Message.InstallSnapshot snapshot) {
+            discardIfRejected(snapshot.snapshot());
         }
     }
 
@@ -342,6 +347,7 @@ public final class RaftLoop implements Loop {
     }
 
     private void installed(SnapshotMeta snapshot) {
+        proposals.installed();
         log.beginAnew(snapshot);
         outputs.mark(snapshot, snapshot.index());
         Ready.Persist write = writes.finish();
@@ -371,46 +377,6 @@ public final class RaftLoop implements Loop {
         if (keepAfter >= log.firstIndex()) {
             log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));
         }
-    }
-
-    private boolean leaderInReach() {
-        RaftView view = state.view();
-        return view.leads() || view.hasLeader() && outputs.reaches(view.leader());
-    }
-
-    /// The one way into the Raft core for proposals of this member and its clients. What the core
-    /// cannot take now is offered, and so checked, again in the next turn.
-    ///
-    /// @return the number of proposals that no longer wait
-    private int offer(List<PendingProposal> batch, long nowNs) {
-        int taken = batch.size();
-        batch.removeIf(proposal -> proposal.answered()
-                || waiting.failIfGivenUp(proposal, nowNs, this::failed) || refuseDeposed(proposal));
-        if (batch.isEmpty()) {
-            return taken;
-        }
-        PendingProposal first = batch.getFirst();
-        Outcome outcome = first.change() == null
-                ? node.propose(batch.stream().map(PendingProposal::payload).toList())
-                : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());
-        if (!(outcome instanceof Outcome.Dropped(Outcome.Reason reason))) {
-            batch.forEach(proposal -> proposal.handOver(node.term()));
-        } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && first.change() == null) {
-            batch.forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
-        } else {
-            proposals.putBack(batch);
-            return taken - batch.size();
-        }
-        return taken;
-    }
-
-    /// Refuses a proposal that is valid only in a term in which this member no longer leads.
-    private boolean refuseDeposed(PendingProposal proposal) {
-        if (proposal.leaderTerm() == 0 || proposal.leaderTerm() == node.leadingTerm()) {
-            return false;
-        }
-        takeAndRefuse(proposal, ErrorCode.LEADER_CHANGED);
-        return true;
     }
 
     /// Processes the output of the node until it has none left.
@@ -462,24 +428,9 @@ public final class RaftLoop implements Loop {
 
     private void send(List<Message> messages) {
         if (!messages.isEmpty()) {
+            succession.sends(messages);
             outputs.send(messages);
         }
-    }
-
-    private void failed(PendingProposal proposal) {
-        state.proposalFailed();
-        outbox.add(proposal.loop(), proposal);
-    }
-
-    private void takeAndRefuse(PendingProposal proposal, ErrorCode reason) {
-        if (waiting.take(proposal)) {
-            refuse(proposal, reason);
-        }
-    }
-
-    private void refuse(PendingProposal proposal, ErrorCode reason) {
-        proposal.refuse(new KvException(reason));
-        outbox.add(proposal.loop(), proposal);
     }
 
     private void refuse(ReadRequest read, ErrorCode reason) {

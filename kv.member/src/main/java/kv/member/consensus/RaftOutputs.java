@@ -47,6 +47,12 @@ public interface RaftOutputs {
     /// Sends messages to other members. Messages may get lost.
     void send(List<Message> messages);
 
+    /// Sends commands to the leader, if the present connection to it takes them for one term. They
+    /// may get lost.
+    ///
+    /// @return false if nothing was sent
+    boolean forward(TermProposal proposal);
+
     /// Logs that this leader sends nothing more to a member, because the member has lost entries
     /// that it had acknowledged.
     void refused(Ready.LogLoss loss);

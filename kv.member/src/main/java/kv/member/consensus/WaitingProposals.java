@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -13,17 +14,18 @@ import kv.member.consensus.command.ProposalRegistry;
 /// Decides when proposals without a result fail. Confined to kvd-raft.
 ///
 /// 1. A proposal fails at its deadline.
-/// 2. A proposal that was sent to an earlier leader fails shortly after this member has applied the
-///    first entry of a new leader. As it is not among the entries before that one, it was probably
-///    lost with the earlier leader. This is not certain, because the proposal may still be on its
-///    way to the new leader, so it must not be proposed again. In etcd, the client waits until the
-///    deadline.
-/// 3. A proposal that its client has given up fails instead of entering the Raft core. It could
+/// 2. When this member has applied the first entry of a new leader, a proposal that was meant for
+///    an earlier term is lost, because it was not among the entries before that one. It does not
+///    fail, but is proposed again.
+/// 3. Any other proposal to an earlier leader fails shortly after that. It was probably lost too,
+///    but it may still be on its way to the new leader, or a snapshot may contain its result. In
+///    etcd, the client waits until the deadline.
+/// 4. A proposal that its client has given up fails instead of entering the Raft core. It could
 ///    otherwise overwrite what that client has written since.
 final class WaitingProposals {
 
-    /// Number of ticks to wait longer, in case the proposal was forwarded from the old leader to
-    /// the new one.
+    /// Number of ticks to wait longer, in case the old leader has passed a proposal without a term
+    /// on to the new one.
     private static final int GRACE_TICKS = 5;
 
     private final ProposalRegistry registry;
@@ -48,11 +50,35 @@ final class WaitingProposals {
     }
 
     /// Called when an entry of this term has been applied.
-    void applied(long term) {
-        if (term > settledTerm) {
-            settledTerm = term;
-            ticksLeft = GRACE_TICKS;
+    ///
+    /// @return the proposals that are certainly lost, oldest first; they wait for a leader again
+    List<PendingProposal> applied(long term) {
+        if (term <= settledTerm) {
+            return List.of();
         }
+        settledTerm = term;
+        ticksLeft = GRACE_TICKS;
+        List<PendingProposal> lost = ofEarlierTerms();
+        lost.removeIf(proposal -> !proposal.repeatable());
+        lost.sort(Comparator.comparingLong(PendingProposal::startNs));
+        lost.forEach(proposal -> proposal.handOver(0, false));
+        return lost;
+    }
+
+    /// Called when a snapshot has taken the place of entries, which may have been those of any
+    /// proposal that is under way. A client's may still get its result from a later entry. The
+    /// member's own fail at once, because their callers try again: a starting member would else
+    /// wait for the timeout of its announcement.
+    ///
+    /// @param refused receives each failed proposal
+    void skipped(Consumer<PendingProposal> refused) {
+        registry.forEach(proposal -> {
+            proposal.handOver(proposal.handedTerm(), false);
+            if (proposal.handedTerm() != 0 && !proposal.hasCaller() && take(proposal)) {
+                proposal.refuse(new KvException(ErrorCode.TIMEOUT));
+                refused.accept(proposal);
+            }
+        });
     }
 
     /// Whether the first entry of the given term is not yet applied.
@@ -92,22 +118,26 @@ final class WaitingProposals {
         return true;
     }
 
-    /// Chooses the error. A proposal that was never sent to a leader certainly has no effect, so it
-    /// gets another error than the others.
+    /// Chooses the error. A proposal that waits for a leader certainly has no effect, so it gets
+    /// another error than the others.
     private KvException late(PendingProposal proposal) {
         return proposal.handedTerm() == 0
                 ? new KvException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded")
                 : new KvException(timeout.apply(proposal.startNs()));
     }
 
-    private void giveUpLost(Consumer<PendingProposal> refused) {
-        List<PendingProposal> lost = new ArrayList<>();
+    private List<PendingProposal> ofEarlierTerms() {
+        List<PendingProposal> found = new ArrayList<>();
         registry.forEach(proposal -> {
             if (proposal.handedTerm() != 0 && proposal.handedTerm() < settledTerm) {
-                lost.add(proposal);
+                found.add(proposal);
             }
         });
-        for (PendingProposal proposal : lost) {
+        return found;
+    }
+
+    private void giveUpLost(Consumer<PendingProposal> refused) {
+        for (PendingProposal proposal : ofEarlierTerms()) {
             if (take(proposal)) {
                 proposal.refuse(new KvException(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL));
                 refused.accept(proposal);

@@ -21,8 +21,8 @@ import kv.transport.peer.PeerLinks;
 ///
 /// 1. Chooses a voter that can take over at once and, if possible, has not just started.
 /// 2. If this member still leads two election timeouts later, tries the next one.
-/// 3. Stays for a heartbeat interval under the new leader, to pass on the proposals that the others
-///    have sent here before they knew of it.
+/// 3. Stays for a heartbeat interval under the new leader, to pass on the proposals without a
+///    term that the others have sent here before they knew of it.
 final class HandOver {
 
     /// A voter that lacks no more entries than this, compared with the best, counts as current.

@@ -106,18 +106,23 @@ class LogWritesTest {
     }
 
     @Test
-    void aTickTellsWhetherOneWriteHasLastedSinceTheLastTick() {
-        assertFalse(writes.tick());
+    void theDiskIsStalledIfOneWriteHasLastedSinceTheLastTick() {
+        assertFalse(stalledAtATick());
         writes.add(entry(1, 1));
         writes.add(entry(2, 2));
-        assertFalse(writes.tick(), "it may just have begun");
-        assertTrue(writes.tick());
+        assertFalse(stalledAtATick(), "it may just have begun");
+        assertTrue(stalledAtATick());
         writes.durable(1);
         writes.finish();
-        assertFalse(writes.tick(), "slow is not still");
+        assertFalse(stalledAtATick(), "slow is not still");
         writes.durable(2);
         writes.finish();
-        assertFalse(writes.tick());
+        assertFalse(stalledAtATick());
+    }
+
+    private boolean stalledAtATick() {
+        writes.tick();
+        return writes.stalled();
     }
 
     private static Persist commit(long sequence, long index) {

@@ -50,6 +50,7 @@ class RaftLoopTest {
     private RaftLoop loop;
     private long nowNs = 1;
     private int wakes;
+    private boolean preVote = true;
 
     @Test
     void aLeaderWithAStalledDiskTransfersLeadershipIfTheOthersCommitQuickly() {
@@ -494,6 +495,123 @@ class RaftLoopTest {
         assertEquals(2, loop.view().leader());
     }
 
+    @Test
+    void aFollowerCampaignsInItsTurnWhenTheLeaderIsGone() {
+        followAndLose(2);
+        assertEquals(List.of(), outside.sent(Message.PreVote.class));
+
+        nowNs += TICK_NS / 10;
+        turn();
+        assertEquals(2, outside.sent(Message.PreVote.class).size());
+
+        tickInSilence(2 * ELECTION_TICKS - 1);
+        assertTrue(outside.sent(Message.PreVote.class).size() >= 2 * 2 * ELECTION_TICKS);
+    }
+
+    @Test
+    void aFollowerThatHasPromisedItsVoteLeavesItsTurnOut() {
+        followAndLose(2);
+        receive(new Message.PreVote(1, 3, 2, EntryId.ZERO));
+
+        tickInSilence(2);
+
+        assertEquals(List.of(new Message.PreVoteResponse(3, 1, 2, false)), outside.sent);
+    }
+
+    @Test
+    void theLossOfAnotherFollowerChangesNothing() {
+        followAndLose(3);
+        tickInSilence(2);
+        assertEquals(2, loop.view().leader());
+    }
+
+    @Test
+    void withoutPreVoteOnlyTheTimeoutCounts() {
+        preVote = false;
+        followAndLose(2);
+        tickInSilence(2);
+        assertEquals(2, loop.view().leader());
+    }
+
+    private void followAndLose(long member) {
+        begin(1, 2, 3);
+        receive(new Heartbeat(1, 2, 1, 0, Context.EMPTY));
+        outside.sent.clear();
+        loop.tell(new RaftEvent.Gone(member));
+        turn();
+    }
+
+    @Test
+    void onlyCommandsWithATermWhoseClientsStillWaitAreRepeatedUnderTheNextLeader() {
+        begin(1, 2, 3);
+        receive(new Heartbeat(1, 2, 1, 0, Context.EMPTY));
+        proposeFor(ClientCall.unlimited(), 1, null);
+        outside.takesTermProposals = true;
+        proposeFor(ClientCall.unlimited(), 2, ADDITION);
+        proposeFor(ClientCall.unlimited(), 3, null);
+        ClientCall impatient = ClientCall.unlimited();
+        proposeFor(impatient, 4, null);
+        impatient.cancel();
+        outside.forwarded.clear();
+
+        appendFirstEntryOfTermTwo(EntryId.ZERO);
+        assertEquals(List.of(), outside.forwarded, "its entry could still be applied");
+        loop.tell(new RaftEvent.Applied(1));
+        turn();
+
+        assertRepeatedToThree(3);
+        assertEquals(List.of(1, 2), forwardedSizes());
+    }
+
+    @Test
+    void aDeposedLeaderRepeatsItsOwnProposal() {
+        leadAndApplyFirstEntry();
+        outside.takesTermProposals = true;
+        proposeFor(ClientCall.unlimited(), 5, null);
+
+        appendFirstEntryOfTermTwo(new EntryId(1, 1));
+        loop.tell(new RaftEvent.Applied(2));
+        turn();
+
+        assertRepeatedToThree(5);
+    }
+
+    private void appendFirstEntryOfTermTwo(EntryId previous) {
+        long index = previous.index() + 1;
+        receive(new Append(1, 3, 2, previous,
+                List.of(new Entry(2, index, EntryKind.NORMAL, Payload.EMPTY)), index));
+    }
+
+    private void assertRepeatedToThree(int bytes) {
+        assertEquals(1, outside.forwarded.size());
+        TermProposal sent = outside.forwarded.getFirst();
+        assertEquals(List.of(3L, 2L), List.of(sent.to(), sent.term()));
+        assertEquals(List.of(bytes), sent.commands().stream().map(Payload::sizeBytes).toList());
+    }
+
+    @Test
+    void aProposalWithATermIsAppendedOnlyInThatTermAndNeverPassedOn() {
+        beginTransfer();
+        forwardFor(1);
+        stall(ELECTION_TICKS + 1);
+        forwardFor(2);
+        assertEquals(2, outside.sent(Append.class).stream()
+                .mapToLong(Append::lastIndex).max().orElseThrow(), "the transfer was aborted");
+
+        loop.tell(new RaftEvent.MoveLeader(2, nowNs + 100 * TICK_NS, Runnable::run, _ -> { }));
+        forwardFor(1);
+        receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
+        forwardFor(2);
+        assertEquals(List.of(), forwardedSizes());
+    }
+
+    private void forwardFor(long term) {
+        loop.tell(new RaftEvent.Forwarded(
+                new TermProposal(1, 3, term, List.of(CommandPayload.ofBytes(new byte[1]))),
+                RaftLoopTest::nothing));
+        turn();
+    }
+
     private void beginTransfer() {
         lead(1, 2, 3);
         receive(AppendResponse.accept(1, 2, 1, 1));
@@ -541,8 +659,8 @@ class RaftLoopTest {
                 new InitialState(HardState.EMPTY, ConfState.ofVoters(voters)),
                 SnapshotMeta.NONE, List.of(), 1 << 20);
         RaftNode node = new RaftNode(RaftConfig.of(1, bound -> 0), log, 0);
-        RaftLoop.Timing timing = new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, 1000 * TICK_NS, true,
-                new LogRetention.Sizes(100, 1 << 20, 0), 0);
+        RaftLoop.Timing timing = new RaftLoop.Timing(TICK_NS, ELECTION_TICKS, preVote,
+                1000 * TICK_NS, true, new LogRetention.Sizes(100, 1 << 20, 0), 0);
         loop = new RaftLoop(node, log, timing, outside, registry, () -> wakes++);
         loop.doWork(nowNs);
     }

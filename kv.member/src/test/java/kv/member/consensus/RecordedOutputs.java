@@ -15,6 +15,8 @@ final class RecordedOutputs implements RaftOutputs {
     final List<Message> sent = new ArrayList<>();
     final List<ReadBatch> confirmed = new ArrayList<>();
     final List<Entry> applied = new ArrayList<>();
+    final List<TermProposal> forwarded = new ArrayList<>();
+    boolean takesTermProposals;
     long syncedCommit;
     boolean diskWorks = true;
     long written;
@@ -75,6 +77,11 @@ final class RecordedOutputs implements RaftOutputs {
     @Override
     public void send(List<Message> messages) {
         sent.addAll(messages);
+    }
+
+    @Override
+    public boolean forward(TermProposal proposal) {
+        return takesTermProposals && forwarded.add(proposal);
     }
 
     @Override

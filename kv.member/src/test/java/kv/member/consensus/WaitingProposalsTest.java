@@ -7,6 +7,7 @@ import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.service.ClientCall;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalBudget;
@@ -57,8 +58,8 @@ class WaitingProposalsTest {
 
     @Test
     void proposalsToAnEarlierLeaderFailUnderANewOne() {
-        enter(1).handOver(2);
-        enter(2).handOver(3);
+        enter(1).handOver(2, false);
+        enter(2).handOver(3, false);
         enter(3);
 
         waiting.applied(3);
@@ -72,8 +73,24 @@ class WaitingProposalsTest {
     }
 
     @Test
+    void aSnapshotMayContainAProposalSoItIsNotRepeated() {
+        PendingProposal ofClient = enter(1);
+        ofClient.madeBy(ClientCall.unlimited());
+        ofClient.handOver(2, true);
+        enter(2).handOver(2, true);
+        enter(3);
+
+        waiting.skipped(PendingProposal::run);
+        PendingProposal later = enter(4);
+        later.handOver(2, true);
+
+        assertEquals(List.of("2: etcdserver: request timed out"), outcomes);
+        assertEquals(List.of(later), waiting.applied(3));
+    }
+
+    @Test
     void entriesOfTheSameTermFailNoProposals() {
-        enter(1).handOver(2);
+        enter(1).handOver(2, false);
 
         waiting.applied(2);
         tick(9);
@@ -83,7 +100,7 @@ class WaitingProposalsTest {
 
     @Test
     void proposalsWithoutALeaderHaveAnotherTimeoutError() {
-        enter(1).handOver(2);
+        enter(1).handOver(2, false);
         enter(2);
 
         waiting.tick(DEADLINE, PendingProposal::run);

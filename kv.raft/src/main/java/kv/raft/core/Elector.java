@@ -4,6 +4,7 @@ import kv.raft.model.Message.PreVote;
 import kv.raft.model.Message.PreVoteResponse;
 import kv.raft.model.Message.Vote;
 import kv.raft.model.Message.VoteResponse;
+import kv.raft.model.SoftState.RoleKind;
 
 /// Decides when a member campaigns, and how it responds to candidates, in every role (Raft §5.2,
 /// §5.4.1; thesis §4.2.3, §9.6). Confined to the raft thread.
@@ -43,9 +44,14 @@ final class Elector {
     void campaignOnTimeout() {
         if (raft.timer().hasExpired() && isElectable()) {
             raft.timer().restart();
-            if (!raft.log().hasUnappliedConfChange()) {
-                seekElection();
-            }
+            campaignIfAble();
+        }
+    }
+
+    /// Campaigns now or not at all.
+    void campaignIfAble() {
+        if (isElectable() && !raft.log().hasUnappliedConfChange()) {
+            seekElection();
         }
     }
 
@@ -114,6 +120,11 @@ final class Elector {
         boolean granted = open && raft.log().isUpToDate(request.last());
         raft.sendOnceTermIsDurable(new PreVoteResponse(
                 request.from(), raft.id(), granted ? request.term() : raft.term(), !granted));
+        // Two pre-candidates that grant each other's requests would split the votes.
+        if (granted && raft.softState().role() == RoleKind.PRE_CANDIDATE
+                && Long.compareUnsigned(request.from(), raft.id()) < 0) {
+            raft.becomeFollower(raft.term(), 0);
+        }
     }
 
     private boolean mayVoteFor(long candidate) {

@@ -221,6 +221,12 @@ public final class Raft {
         }
     }
 
+    public void preCampaign() {
+        if (role.kind() != RoleKind.LEADER && config.election().preVote()) {
+            elector.campaignIfAble();
+        }
+    }
+
     public void tick() {
         timer.tick();
         role.tick();

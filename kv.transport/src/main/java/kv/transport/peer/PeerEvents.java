@@ -34,11 +34,23 @@ public interface PeerEvents {
         throw new IOException("this member accepts snapshots only as database files");
     }
 
+    /// Whether this member takes proposals that have a term: it appends them only as the leader of
+    /// that term, and never passes them on.
+    default boolean takesTermProposals() {
+        return false;
+    }
+
     /// Whether the member `id` was removed from the cluster. Ids are never used again.
     boolean removed(long id);
 
     /// Called when a message to the member `id` was certainly lost.
     void unreachable(long id);
+
+    /// Called when all streams to and from the member `id` have closed and it has refused a new
+    /// connection, so that its process has most likely ended. Follows its last message.
+    default void gone(long id) {
+        // A timeout finds that too.
+    }
 
     /// Called when a peer reports that this member was removed from the cluster.
     void expelled();

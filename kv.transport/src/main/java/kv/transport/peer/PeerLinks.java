@@ -14,6 +14,15 @@ public interface PeerLinks extends AutoCloseable {
     /// Enqueues each message for its receiver. Messages to unknown members are dropped.
     void send(List<Message> messages);
 
+    /// Enqueues a proposal that has a term, if its receiver has declared for the present connection
+    /// that it [takes such proposals][PeerEvents#takesTermProposals()]. The message is lost with
+    /// that connection, because the next one may lead to etcd, which such a message can crash.
+    ///
+    /// @return false if there is no such connection; nothing was sent then
+    default boolean sendTermProposal(Message proposal) {
+        return false;
+    }
+
     /// Sends a snapshot to the receiver named in its header, on a separate connection. The transfer
     /// fails if the receiver is unknown or too many snapshots are being sent.
     default void sendSnapshot(SnapshotSource snapshot) {

@@ -10,9 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kv.api.pb.raftpb.MessageType;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.cluster.Membership;
 import kv.member.consensus.RaftEvent;
+import kv.member.consensus.TermProposal;
 import kv.member.log.Log;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
@@ -121,6 +123,16 @@ public final class Peers implements PeerEvents, AutoCloseable {
         links.send(wire);
     }
 
+    /// Sends commands to the leader for its term; false if its connection does not take that.
+    public boolean forward(TermProposal proposal) {
+        return links.sendTermProposal(RaftMessageEncoder.of(proposal));
+    }
+
+    @Override
+    public boolean takesTermProposals() {
+        return true;
+    }
+
     @Override
     public SnapshotSink snapshot(kv.api.pb.raftpb.Message header) throws IOException {
         return receive(header, false);
@@ -161,7 +173,9 @@ public final class Peers implements PeerEvents, AutoCloseable {
             return;
         }
         try {
-            raft.accept(new RaftEvent.Received(RaftMessageDecoder.of(message), taken));
+            raft.accept(message.getType() == MessageType.MsgProp && message.getTerm() > 0
+                    ? new RaftEvent.Forwarded(RaftMessageDecoder.termProposal(message, self), taken)
+                    : new RaftEvent.Received(RaftMessageDecoder.of(message), taken));
         } catch (BadMessage bad) {
             refused.increment();
             LOG.warn("rejected an invalid raft message of a peer", "reason", bad.getMessage());
@@ -177,6 +191,11 @@ public final class Peers implements PeerEvents, AutoCloseable {
     @Override
     public void unreachable(long id) {
         raft.accept(new RaftEvent.Unreachable(id));
+    }
+
+    @Override
+    public void gone(long id) {
+        raft.accept(new RaftEvent.Gone(id));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import kv.api.pb.raftpb.EntryType;
 import kv.api.pb.raftpb.MessageType;
 import kv.member.cluster.ConfChanges;
+import kv.member.consensus.TermProposal;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.V2Request;
 import kv.raft.model.Context;
@@ -70,6 +71,21 @@ public final class RaftMessageDecoder {
         }
         return new Message.InstallSnapshot(wire.getTo(), wire.getFrom(), wire.getTerm(),
                 WireSnapshots.meta(wire.getSnapshot()));
+    }
+
+    /// Converts a `MsgProp` that has a term.
+    ///
+    /// @param self the id of this member
+    /// @throws BadMessage if it is for another member, or has anything but valid commands
+    public static TermProposal termProposal(kv.api.pb.raftpb.Message wire, long self)
+            throws BadMessage {
+        List<Proposal> proposals = proposals(wire);
+        if (wire.getFrom() == 0 || wire.getTo() != self || proposals.isEmpty()
+                || proposals.stream().anyMatch(one -> one.kind().changesMembership())) {
+            throw bad(wire, "no commands for this member in term " + wire.getTerm());
+        }
+        return new TermProposal(self, wire.getFrom(), wire.getTerm(),
+                proposals.stream().map(Proposal::payload).toList());
     }
 
     private static BadMessage bad(kv.api.pb.raftpb.Message wire, String reason) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import kv.api.pb.raftpb.EntryType;
 import kv.api.pb.raftpb.MessageType;
+import kv.member.consensus.TermProposal;
 import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;
@@ -55,6 +56,15 @@ public final class RaftMessageEncoder {
                     response.context());
             case Message.Propose propose -> propose(wire, propose);
         }
+        return wire.build();
+    }
+
+    /// Converts a proposal for one term: etcd's `MsgProp`, with the term that etcd leaves out.
+    public static kv.api.pb.raftpb.Message of(TermProposal proposal) {
+        kv.api.pb.raftpb.Message.Builder wire = kv.api.pb.raftpb.Message.newBuilder()
+                .setType(MessageType.MsgProp).setTo(proposal.to()).setFrom(proposal.from())
+                .setTerm(proposal.term());
+        proposal.commands().forEach(command -> wire.addEntries(content(EntryKind.NORMAL, command)));
         return wire.build();
     }
 

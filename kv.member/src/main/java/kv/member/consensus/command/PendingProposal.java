@@ -27,13 +27,18 @@ public final class PendingProposal implements Runnable {
     private final Waiter waiter;
     private final AtomicBoolean answered = new AtomicBoolean();
     private long leaderTerm;
-    private long handedTerm;
+    private Handing handing = Handing.NONE;
     /// The response, or a [KvException].
     private Object result;
     /// Null unless a client waits.
     private TrackedCall call;
     /// Null unless the command was applied.
     private ApplyTurn turn;
+
+    private record Handing(long term, boolean repeatable) {
+
+        static final Handing NONE = new Handing(0, false);
+    }
 
     /// @param id the request id in the command's header
     /// @param startNs the time when the request arrived, from [kv.member.loop.Clock#nowNs]
@@ -60,6 +65,11 @@ public final class PendingProposal implements Runnable {
     public void madeBy(CallContext client) {
         call = TrackedCall.of(client);
         call.stages().enter(Stage.CONSENSUS, startNs);
+    }
+
+    /// Whether a call waits for the proposal; false for a command of the member itself.
+    public boolean hasCaller() {
+        return call != null;
     }
 
     /// The address of the client; null for a command of the member itself.
@@ -95,14 +105,24 @@ public final class PendingProposal implements Runnable {
     }
 
     /// Records the term in which the raft core has accepted the proposal. Called on kvd-raft.
-    public void handOver(long term) {
-        handedTerm = term;
+    ///
+    /// @param term 0 if the proposal waits for a leader again
+    /// @param repeatable whether it can become an entry of this term only, which this member would
+    ///     apply itself
+    public void handOver(long term, boolean repeatable) {
+        handing = new Handing(term, repeatable);
+    }
+
+    /// Whether the proposal is certainly lost if it has no result when an entry of a later term
+    /// than [#handedTerm()] is applied. Called on kvd-raft.
+    public boolean repeatable() {
+        return handing.repeatable();
     }
 
     /// The term in which the raft core has accepted the proposal, 0 while it waits for a leader.
     /// Called on kvd-raft.
     public long handedTerm() {
-        return handedTerm;
+        return handing.term();
     }
 
     /// The request id in the command's header.

@@ -42,13 +42,6 @@ final class MessageQueue {
         return message;
     }
 
-    /// Drops all messages.
-    void clear() {
-        while (poll() != null) {
-            // the call to poll updates the counts
-        }
-    }
-
     private void gone(int size) {
         messages.decrementAndGet();
         bytes.addAndGet(-size);

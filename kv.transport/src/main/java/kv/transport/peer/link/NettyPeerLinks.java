@@ -100,6 +100,12 @@ public final class NettyPeerLinks implements PeerLinks {
     }
 
     @Override
+    public boolean sendTermProposal(Message proposal) {
+        RemotePeer peer = peers.get(proposal.getTo());
+        return peer != null && peer.sendTermProposal(proposal);
+    }
+
+    @Override
     public synchronized void connect(long id, List<URI> urls) {
         if (closed || id == self.memberId()) {
             return;

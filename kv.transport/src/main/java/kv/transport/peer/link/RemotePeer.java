@@ -31,8 +31,8 @@ final class RemotePeer {
         appends = new StreamWriter(context, StreamKind.MSGAPP);
         others = new StreamWriter(context, StreamKind.MESSAGE);
         posts = new PostLane(context);
-        appendReader = new StreamReader(context, StreamKind.MSGAPP);
-        otherReader = new StreamReader(context, StreamKind.MESSAGE);
+        appendReader = new StreamReader(context, StreamKind.MSGAPP, this::refused);
+        otherReader = new StreamReader(context, StreamKind.MESSAGE, this::refused);
         prober = new Prober(context);
     }
 
@@ -83,8 +83,26 @@ final class RemotePeer {
 
     /// Called when the peer has requested a stream. From now on, messages of this kind are written
     /// to its connection.
-    void attach(StreamKind kind, Channel channel) {
-        (kind == StreamKind.MSGAPP ? appends : others).attach(channel);
+    void attach(StreamKind kind, Channel channel, boolean takesTermProposals) {
+        (kind == StreamKind.MSGAPP ? appends : others).attach(channel, takesTermProposals);
+    }
+
+    /// Called on the home event loop when the peer has refused a connection. While any stream is
+    /// open the peer lives, and only its port or a proxy before it is closed.
+    private void refused() {
+        if (!appendReader.connected() && !otherReader.connected()
+                && !appends.attached() && !others.attached()) {
+            context.links().events().gone(context.id());
+        }
+    }
+
+    /// See [kv.transport.peer.PeerLinks#sendTermProposal].
+    boolean sendTermProposal(Message proposal) {
+        StreamWriter.Offer offer = others.offerTermProposal(proposal);
+        if (offer == StreamWriter.Offer.FULL) {
+            context.lost(proposal);
+        }
+        return offer != StreamWriter.Offer.DETACHED;
     }
 
     /// Enqueues a message, or drops and reports it if the queue is full.

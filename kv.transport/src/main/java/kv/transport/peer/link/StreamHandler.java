@@ -72,7 +72,8 @@ final class StreamHandler implements HttpHandler {
             log.otherMember(expected);
             refuseAndCount(exchange, 412, "to field mismatch");
         } else {
-            peer.attach(kind, ((ChannelExchange) exchange).takeOver(200, headers()));
+            peer.attach(kind, ((ChannelExchange) exchange).takeOver(200, headers()),
+                    exchange.header(StreamReader.TERM_PROPOSALS).isPresent());
             log.established();
         }
     }

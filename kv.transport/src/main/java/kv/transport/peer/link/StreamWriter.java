@@ -13,7 +13,8 @@ import kv.transport.peer.codec.FrameEncoder;
 import kv.transport.peer.codec.StreamKind;
 
 /// Writes messages of one kind to the stream that a peer has requested. Any thread may offer
-/// messages; the connection's event loop writes them while the connection is writable.
+/// messages; the connection's event loop writes them while the connection is writable. Those that
+/// are left when it closes are lost.
 final class StreamWriter {
 
     private static final int MAX_MESSAGES = 4096;
@@ -24,7 +25,6 @@ final class StreamWriter {
 
     private final PeerContext peer;
     private final StreamKind kind;
-    private final MessageQueue queue;
     private volatile Outgoing attached;
     private boolean stopped;
 
@@ -34,21 +34,20 @@ final class StreamWriter {
 
     StreamWriter(PeerContext peer, StreamKind kind) {
         this.peer = peer;
-        this.queue = new MessageQueue(MAX_MESSAGES, peer.links().queueBytes());
         this.kind = kind;
     }
 
     /// Enqueues a message if there is a stream.
     Offer offer(Message message) {
         Outgoing outgoing = attached;
-        if (outgoing == null) {
-            return Offer.DETACHED;
-        }
-        if (!queue.offer(message)) {
-            return Offer.FULL;
-        }
-        outgoing.wake();
-        return Offer.TAKEN;
+        return outgoing == null ? Offer.DETACHED : outgoing.offer(message);
+    }
+
+    /// Enqueues a proposal with a term if there is a stream that takes it.
+    Offer offerTermProposal(Message proposal) {
+        Outgoing outgoing = attached;
+        return outgoing == null || !outgoing.takesTermProposals
+                ? Offer.DETACHED : outgoing.offer(proposal);
     }
 
     /// Whether the peer has requested this stream and its connection is open.
@@ -57,8 +56,10 @@ final class StreamWriter {
     }
 
     /// Replaces the stream by a new one and closes the old. Called on the new channel's event loop.
-    void attach(Channel channel) {
-        Outgoing next = new Outgoing(channel);
+    ///
+    /// @param takesTermProposals what the peer has declared in its request
+    void attach(Channel channel, boolean takesTermProposals) {
+        Outgoing next = new Outgoing(channel, takesTermProposals);
         Outgoing before = replace(next);
         if (before == next) {
             channel.close();
@@ -66,6 +67,7 @@ final class StreamWriter {
         }
         if (before != null) {
             before.channel.close();
+            peer.links().events().unreachable(peer.id());
         }
         peer.status().activate();
         next.begin();
@@ -101,22 +103,33 @@ final class StreamWriter {
             }
             attached = null;
         }
-        queue.clear();
         peer.status().deactivate(kind.label(), "stream closed");
         peer.links().events().unreachable(peer.id());
     }
 
-    /// One stream to the peer. Confined to its event loop, except [#wake()].
+    /// One stream to the peer. Confined to its event loop, except [#offer].
     private final class Outgoing extends ChannelInboundHandlerAdapter {
 
         private final Channel channel;
+        private final boolean takesTermProposals;
+        private final MessageQueue queue =
+                new MessageQueue(MAX_MESSAGES, peer.links().queueBytes());
         private final FrameEncoder encoder = kind.encoder();
         private final AtomicBoolean woken = new AtomicBoolean();
         private final Runnable drain = this::drain;
         private ByteBuf piece;
 
-        Outgoing(Channel channel) {
+        Outgoing(Channel channel, boolean takesTermProposals) {
             this.channel = channel;
+            this.takesTermProposals = takesTermProposals;
+        }
+
+        Offer offer(Message message) {
+            if (!queue.offer(message)) {
+                return Offer.FULL;
+            }
+            wake();
+            return Offer.TAKEN;
         }
 
         void begin() {
@@ -130,7 +143,7 @@ final class StreamWriter {
             drain();
         }
 
-        void wake() {
+        private void wake() {
             if (!woken.get() && woken.compareAndSet(false, true)) {
                 channel.eventLoop().execute(drain);
             }

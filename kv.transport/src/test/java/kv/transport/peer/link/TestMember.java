@@ -46,6 +46,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
     final Set<Long> removed = ConcurrentHashMap.newKeySet();
     final Set<Long> unreachable = ConcurrentHashMap.newKeySet();
     final Snapshots snapshots = new Snapshots();
+    final Set<Long> gone = ConcurrentHashMap.newKeySet();
     volatile boolean expelled;
     volatile boolean takes = true;
     private final Listener listener;
@@ -183,6 +184,22 @@ final class TestMember implements PeerEvents, AutoCloseable {
     @Override
     public void unreachable(long member) {
         unreachable.add(member);
+    }
+
+    @Override
+    public void gone(long member) {
+        gone.add(member);
+    }
+
+    /// Members with even ids do.
+    @Override
+    public boolean takesTermProposals() {
+        return id % 2 == 0;
+    }
+
+    /// Refuses new connections, and keeps those that are open.
+    void stopAccepting() {
+        listener.stopAccepting();
     }
 
     @Override

@@ -5,6 +5,7 @@ import kv.api.ErrorCode;
 import kv.member.consensus.LogTail;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.ReadBatch;
+import kv.member.consensus.TermProposal;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
 import kv.raft.model.Message;
@@ -68,6 +69,11 @@ public class ForwardingOutputs implements RaftOutputs {
     @Override
     public void send(List<Message> messages) {
         real.send(messages);
+    }
+
+    @Override
+    public boolean forward(TermProposal proposal) {
+        return real.forward(proposal);
     }
 
     @Override

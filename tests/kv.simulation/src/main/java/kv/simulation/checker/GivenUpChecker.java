@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.TermProposal;
 import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Message;
 import kv.raft.model.Payload;
@@ -54,6 +55,12 @@ public final class GivenUpChecker {
             public void send(List<Message> messages) {
                 forwards(machine, messages);
                 super.send(messages);
+            }
+
+            @Override
+            public boolean forward(TermProposal proposal) {
+                proposal.commands().forEach(command -> sees(machine, command));
+                return super.forward(proposal);
             }
         };
     }

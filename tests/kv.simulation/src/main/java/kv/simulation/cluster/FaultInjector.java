@@ -12,8 +12,9 @@ import kv.simulation.world.World;
 
 /// Injects faults: power loss of one machine, of all, or during a write; pauses; slow disks and
 /// threads; network partitions (symmetric, one-way, into parts or a ring); lost, duplicated and
-/// delayed messages; leader transfers; crashes of new leaders; clock jumps; log corruption. Each
-/// seed selects its own faults and rate.
+/// delayed messages; leader transfers; crashes of new leaders; clock jumps; log corruption;
+/// refused connections, after the end of a process or without one. Each seed selects its own faults
+/// and rate, and whether some members behave like an earlier program.
 final class FaultInjector {
 
     private static final int ONE_OF = 3;
@@ -39,7 +40,7 @@ final class FaultInjector {
     enum Kind {
         CRASH, CRASH_IN_WRITE, CRASH_OF_LEADER, CRASH_OF_NEW_LEADERS, POWER_CUT, ISOLATION, SPLIT,
         ONE_WAY, RING, PAUSE, SLOW_DISK, SLOW_THREAD, BAD_NETWORK, MOVE_LEADER, SET_DATE,
-        LOG_CORRUPTION, SLOW_APPLY, SLOW_SYNCS
+        LOG_CORRUPTION, SLOW_APPLY, SLOW_SYNCS, END_OF_LEADERS_PROCESS, FALSE_REFUSAL
     }
 
     /// @param corruptsLogs whether logs may be corrupted, which needs an administrator that
@@ -58,6 +59,9 @@ final class FaultInjector {
         kinds.addAll(cluster.settings().faults());
         if (!corruptsLogs) {
             kinds.remove(Kind.LOG_CORRUPTION);
+        }
+        if (random.nextInt(ONE_OF) == 0) {
+            cluster.network().mixPrograms();
         }
         cluster.checkers().raft().onLeader(this::leads);
         intervalNs = INTERVALS_NS[random.nextInt(INTERVALS_NS.length)];
@@ -109,6 +113,8 @@ final class FaultInjector {
             case CRASH -> crash(victim);
             case CRASH_IN_WRITE -> victim.crashAfter(random.nextLong(20));
             case CRASH_OF_LEADER -> leaders().forEach(leader -> leader.crash("loses power"));
+            case END_OF_LEADERS_PROCESS -> leaders().forEach(this::endProcess);
+            case FALSE_REFUSAL -> refuseFalsely();
             case POWER_CUT -> cluster.up().forEach(machine -> machine.crash("loses power too"));
             case ISOLATION -> isolate(victim);
             case SPLIT -> split();
@@ -133,6 +139,20 @@ final class FaultInjector {
         victim.crash("loses power");
         if (random.nextInt(3) == 0) {
             world.timeline().after(random.nextLong(QUICK_NS), () -> startIfDown(victim));
+        }
+    }
+
+    private void endProcess(Machine victim) {
+        crash(victim);
+        cluster.network().processEnded(victim.number());
+    }
+
+    /// Some members, or all, take a living leader for gone.
+    private void refuseFalsely() {
+        for (Machine leader : leaders()) {
+            world.trace().add("m" + leader.number() + " seems to be gone");
+            cluster.up().stream().filter(_ -> random.nextBoolean())
+                    .forEach(other -> cluster.network().refuse(other.number(), leader.number()));
         }
     }
 

@@ -204,6 +204,14 @@ public enum Bug {
         }
     },
 
+    /// A proposal is repeated after a change of the leader, although it was sent without its term.
+    REPEATED_WITHOUT_TERM {
+        @Override
+        public PlantedBug plant() {
+            return of(BuggyOutputs::forgetsTerms);
+        }
+    },
+
     /// A write is proposed although its client has given up.
     GIVEN_UP_PROPOSED {
         @Override

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.RaftOutputs;
+import kv.member.consensus.TermProposal;
 import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
 import kv.raft.model.Message;
+import kv.raft.model.Proposal;
 import kv.raft.model.Ready;
 import kv.simulation.checker.ForwardingOutputs;
 
@@ -65,6 +67,23 @@ final class BuggyOutputs {
                 List<Message> all = new ArrayList<>(messages);
                 messages.stream().filter(Message.Propose.class::isInstance).forEach(all::add);
                 super.send(all);
+            }
+
+            @Override
+            public boolean forward(TermProposal proposal) {
+                return super.forward(proposal) && super.forward(proposal);
+            }
+        };
+    }
+
+    /// Creates a wrapper that forwards proposals without their term, although they are repeated.
+    static RaftOutputs forgetsTerms(RaftOutputs real) {
+        return new ForwardingOutputs(real) {
+            @Override
+            public boolean forward(TermProposal proposal) {
+                super.send(List.of(new Message.Propose(proposal.to(), proposal.from(),
+                        proposal.commands().stream().map(Proposal::normal).toList())));
+                return true;
             }
         };
     }

@@ -12,13 +12,28 @@ import kv.raft.model.SnapshotMeta;
 import kv.simulation.checker.ForwardingOutputs;
 
 /// Remedies for a sick member that hurt the healthy ones.
-final class BuggyRemedies {
+public final class BuggyRemedies {
 
     private BuggyRemedies() {
     }
 
-    /// Creates a wrapper that keeps all entries that a member lacks, as long as it gets heartbeats.
-    static RaftOutputs keepsLogForAll(RaftOutputs real) {
+    /// A leader keeps all entries that a member lacks, as long as it sends it heartbeats.
+    public static PlantedBug keepsLogForAll() {
+        return new PlantedBug() {
+            @Override
+            public RaftOutputs outputs(RaftOutputs real) {
+                return keepingLog(real);
+            }
+        };
+    }
+
+    /// A leader transfers its leadership when its disk has stalled for an election timeout,
+    /// without knowing that another disk is better.
+    public static PlantedBug leavesAnyStalledDisk() {
+        return new LeavesAnyStalledDisk();
+    }
+
+    private static RaftOutputs keepingLog(RaftOutputs real) {
         return new ForwardingOutputs(real) {
             private final Map<Long, Long> held = new HashMap<>();
 
@@ -39,9 +54,7 @@ final class BuggyRemedies {
         };
     }
 
-    /// A leader transfers its leadership when its disk has stalled for an election timeout,
-    /// without knowing that another disk is better.
-    static final class LeavesAnyStalledDisk implements PlantedBug {
+    private static final class LeavesAnyStalledDisk implements PlantedBug {
 
         private static final int STALLED_HEARTBEATS = 10;
 

@@ -26,6 +26,7 @@
 /// | `WRONG_VALUE` | 1 | watch order |
 /// | `RULES_GUESSED` | 1 | same log, same data |
 /// | `APPLIED_TWICE` | 1 | state machine safety: a write is repeated |
+/// | `REPEATED_WITHOUT_TERM` | 1 | state machine safety: a write is repeated |
 /// | `GIVEN_UP_PROPOSED` | 1 | what is given up is not proposed |
 /// | `REPLAY_OVERTAKES_COMPACTION` | 3 | memory of a replay |
 /// | `COMPACTION_OVERTAKES_WATCHER` | 1 | prompt watchers |

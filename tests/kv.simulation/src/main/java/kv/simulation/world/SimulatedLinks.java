@@ -12,16 +12,20 @@ import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSource;
 
 /// The links of one member over the [SimulatedNetwork], from its start until its crash.
+/// Those of an *earlier program*, such as etcd, know neither proposals with a term nor that another
+/// process is gone.
 final class SimulatedLinks implements PeerLinks {
 
     private final SimulatedNetwork network;
     private final int machine;
     private final PeerEvents events;
     private final LongUnaryOperator clock;
+    private final boolean earlier;
     private final Map<Long, Integer> machines = new TreeMap<>();
 
     SimulatedLinks(SimulatedNetwork network, int machine, PeerEvents events,
-            LongUnaryOperator clock) {
+            LongUnaryOperator clock, boolean earlier) {
+        this.earlier = earlier;
         this.network = network;
         this.machine = machine;
         this.events = events;
@@ -34,6 +38,19 @@ final class SimulatedLinks implements PeerLinks {
 
     PeerEvents events() {
         return events;
+    }
+
+    boolean earlier() {
+        return earlier;
+    }
+
+    /// Called when the connections with a machine have closed, and it refuses new ones.
+    void refusedBy(int other) {
+        machines.forEach((id, place) -> {
+            if (place == other && !earlier) {
+                events.gone(id);
+            }
+        });
     }
 
     /// Stores the machine from which messages of an unknown member come, so that responses reach
@@ -50,6 +67,16 @@ final class SimulatedLinks implements PeerLinks {
                 network.transmit(this, to, message);
             }
         }
+    }
+
+    @Override
+    public boolean sendTermProposal(Message proposal) {
+        Integer to = machines.get(proposal.getTo());
+        if (earlier || to == null || !network.takesTermProposals(to)) {
+            return false;
+        }
+        network.transmit(this, to, proposal);
+        return true;
     }
 
     @Override

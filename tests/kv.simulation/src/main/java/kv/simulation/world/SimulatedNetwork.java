@@ -28,6 +28,8 @@ public final class SimulatedNetwork {
 
     private static final int THOUSAND = 1_000;
     private static final int TELLS_LOSS = 3;
+    /// In a mixed cluster, one of this many starts is that of an earlier program.
+    private static final int EARLIER = 3;
 
     private final World world;
     private final SplittableRandom random;
@@ -38,6 +40,7 @@ public final class SimulatedNetwork {
     /// The time at which the connection between two machines was last cut or restored.
     private final long[][] changedNs;
     private NetworkConditions conditions = NetworkConditions.HEALTHY;
+    private boolean mixed;
 
     /// @param machines number of machines
     /// @param snapshots changes the bytes of a sent snapshot; the receiver gets the result
@@ -68,6 +71,32 @@ public final class SimulatedNetwork {
     /// Changes the rates of lost and duplicated messages, and the latency.
     public void conditions(NetworkConditions now) {
         conditions = now;
+    }
+
+    /// From now on, a member that starts may have the links of an earlier program.
+    public void mixPrograms() {
+        mixed = true;
+    }
+
+    /// Tells a machine, after the messages that are on their way, that another one refuses
+    /// connections. That need not be true.
+    public void refuse(int machine, int refusing) {
+        if (machine != refusing && reaches(refusing, machine)) {
+            later(machine, conditions.slowestNs() + travelNs(),
+                    () -> links[machine].refusedBy(refusing));
+        }
+    }
+
+    /// Called when only the process on a machine has ended, so that its kernel refuses all others.
+    public void processEnded(int machine) {
+        for (int other = 0; other < hosts.length; other++) {
+            refuse(other, machine);
+        }
+    }
+
+    /// Whether the last member that has run on a machine takes proposals with a term.
+    boolean takesTermProposals(int machine) {
+        return links[machine] != null && !links[machine].earlier();
     }
 
     /// Cuts or restores the path from one machine to another.
@@ -116,7 +145,7 @@ public final class SimulatedNetwork {
             @Override
             public PeerLinks links(PeerIdentity self, PeerEvents events) {
                 links[machine] = new SimulatedLinks(SimulatedNetwork.this, machine, events,
-                        clock);
+                        clock, mixed && random.nextInt(EARLIER) == 0);
                 return links[machine];
             }
 
@@ -166,6 +195,9 @@ public final class SimulatedNetwork {
             later(from.machine(), from.events()::expelled);
             return;
         }
+        world.invariants().require(!to.earlier() || message.getType() != MessageType.MsgProp
+                || message.getTerm() == 0, "earlier programs get no proposal with a term",
+                () -> "m" + from.machine() + " sends one to m" + to.machine());
         to.introduce(message.getFrom(), from.machine());
         world.trace().mix(message.getType().getNumber() * 31L + message.getIndex());
         to.events().received(message, () -> { });

@@ -1,10 +1,15 @@
 package kv.simulation.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.stream.LongStream;
+import kv.simulation.plant.BuggyRemedies;
 import kv.simulation.plant.PlantedBug;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,5 +31,26 @@ class SickSimulationTest {
     @MethodSource("seeds")
     void healthyMembersPayABoundedPrice(long seed) {
         assertDoesNotThrow(() -> SickSimulation.run(seed, PlantedBug.NONE));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("planted")
+    void detectsALeaderThatLeavesForNoBetterDisk() {
+        assertViolates("slow is not dead",
+                () -> SickSimulation.run(3, BuggyRemedies.leavesAnyStalledDisk()));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("planted")
+    void detectsALogThatIsKeptForAHangingDisk() {
+        assertViolates("a bounded log",
+                () -> SickSimulation.run(1, BuggyRemedies.keepsLogForAll()));
+    }
+
+    private static void assertViolates(String rule, Executable run) {
+        String verdict = assertThrows(AssertionError.class, run).getMessage();
+        assertTrue(verdict.startsWith(rule), verdict);
     }
 }

@@ -67,6 +67,13 @@ final class SteadyCluster {
         return clients;
     }
 
+    /// Starts a machine again, and gives it a new client when it is ready.
+    void restart(Machine machine) {
+        machine.start();
+        await("m" + machine.number() + " is ready", machine::ready);
+        clients.add(new SteadyClient(cluster, machine));
+    }
+
     /// The clients whose members are neither sick nor have crashed.
     List<SteadyClient> healthy() {
         return clients.stream().filter(SteadyClient::expectsService).toList();

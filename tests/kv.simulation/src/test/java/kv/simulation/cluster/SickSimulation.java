@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import kv.member.Member;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Invariants;
+import kv.simulation.world.NetworkConditions;
 
 /// One run of a cluster whose disks stay sick to the end. It demands progress meanwhile, and bounds
 /// the number of terms and the size of the healthy members' logs.
@@ -32,6 +33,8 @@ final class SickSimulation {
         invariants = steady.world().invariants();
         random = steady.world().random().split();
         firstTerm = steady.term();
+        // Like a connection, it keeps the order. Each overtaken append would cost several syncs.
+        steady.cluster().network().conditions(new NetworkConditions(0, 0, 1));
     }
 
     /// Runs the one of five sicknesses that the seed selects.

@@ -1,0 +1,159 @@
+package kv.member.consensus;
+
+import java.util.List;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.ProposalRegistry;
+import kv.member.loop.Outbox;
+import kv.member.loop.Wakeup;
+import kv.raft.RaftNode;
+import kv.raft.model.EntryKind;
+import kv.raft.model.Outcome;
+import kv.raft.model.Payload;
+
+/// Takes the proposals of this member and its clients from the [ProposalQueue] to the leader, and
+/// back into the queue if they are lost with it. Confined to kvd-raft, except [#put].
+final class ProposalFlow {
+
+    private final RaftNode node;
+    private final RaftOutputs outputs;
+    private final ConsensusState state;
+    private final Outbox outbox;
+    private final ProposalQueue queue;
+    private final WaitingProposals waiting;
+    private final long self;
+
+    /// @param outbox gets the proposals that fail
+    ProposalFlow(RaftNode node, RaftOutputs outputs, ConsensusState state, Outbox outbox,
+            ProposalRegistry registry, Wakeup wakeup) {
+        this.node = node;
+        this.outputs = outputs;
+        this.state = state;
+        this.outbox = outbox;
+        this.queue = new ProposalQueue(wakeup, outputs::engineBehind);
+        this.waiting = new WaitingProposals(registry, outputs::timeout);
+        this.self = node.status().id();
+    }
+
+    /// Adds a proposal. Any thread.
+    void put(PendingProposal proposal) {
+        queue.put(proposal);
+    }
+
+    /// Offers what may start now. Called in each turn; returns the amount of work.
+    int offerAll(long nowNs) {
+        int work = queue.collect(nowNs);
+        long leader = node.leader();
+        if (leader == self || leader != 0 && outputs.reaches(leader)) {
+            work += offer(queue.takeChange(), nowNs);
+            work += offer(queue.takeCommands(nowNs), nowNs);
+        }
+        return work;
+    }
+
+    /// The one way to the leader for proposals. What cannot be taken now is offered, and so
+    /// checked, again in the next turn.
+    ///
+    /// @return the number of proposals that no longer wait
+    private int offer(List<PendingProposal> batch, long nowNs) {
+        int taken = batch.size();
+        batch.removeIf(proposal -> proposal.answered()
+                || waiting.failIfGivenUp(proposal, nowNs, this::failed) || refuseDeposed(proposal));
+        if (batch.isEmpty() || handOver(batch)) {
+            return taken;
+        }
+        queue.putBack(batch);
+        return taken - batch.size();
+    }
+
+    /// Returns false if the batch must wait.
+    private boolean handOver(List<PendingProposal> batch) {
+        PendingProposal first = batch.getFirst();
+        boolean commands = first.change() == null;
+        List<Payload> payloads = batch.stream().<Payload>map(PendingProposal::payload).toList();
+        long term = node.term();
+        long leader = node.leader();
+        if (commands && leader != self
+                && outputs.forward(new TermProposal(leader, self, term, payloads))) {
+            batch.forEach(proposal -> proposal.handOver(term, true));
+            return true;
+        }
+        Outcome outcome = commands ? node.propose(payloads)
+                : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());
+        if (!(outcome instanceof Outcome.Dropped(Outcome.Reason reason))) {
+            // A change of members is never repeated: its check of the quorum would be stale.
+            batch.forEach(proposal -> proposal.handOver(term, commands && leader == self));
+        } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && commands) {
+            batch.forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /// Refuses a proposal that is valid only in a term in which this member no longer leads.
+    private boolean refuseDeposed(PendingProposal proposal) {
+        if (proposal.leaderTerm() == 0 || proposal.leaderTerm() == node.leadingTerm()) {
+            return false;
+        }
+        takeAndRefuse(proposal, ErrorCode.LEADER_CHANGED);
+        return true;
+    }
+
+    /// Called when an entry of this term has been applied.
+    void applied(long term) {
+        List<PendingProposal> lost = waiting.applied(term);
+        if (!lost.isEmpty()) {
+            state.proposalsRepeated(lost.size());
+            queue.putBack(lost);
+        }
+    }
+
+    /// Called when a snapshot has been installed.
+    void installed() {
+        waiting.skipped(this::failed);
+    }
+
+    /// Fails the proposals that have timed out or are probably lost. Called for each tick.
+    void tick(long nowNs) {
+        waiting.tick(nowNs, this::failed);
+        queue.sweep();
+    }
+
+    /// Whether an entry of the current term has been applied.
+    boolean settled() {
+        return !waiting.awaitsApply(node.term());
+    }
+
+    /// Whether a turn is needed as soon as an entry is applied.
+    boolean awaitsApply() {
+        return queue.awaitsApply() || !settled();
+    }
+
+    /// When a turn is needed although nothing has happened; [Long#MAX_VALUE] for never.
+    long nextDeadlineNs() {
+        return queue.nextCheckNs();
+    }
+
+    /// Refuses all proposals, because the member is stopping.
+    void close() {
+        waiting.takeAll().forEach(proposal -> refuse(proposal, ErrorCode.STOPPED));
+    }
+
+    private void failed(PendingProposal proposal) {
+        state.proposalFailed();
+        outbox.add(proposal.loop(), proposal);
+    }
+
+    private void takeAndRefuse(PendingProposal proposal, ErrorCode reason) {
+        if (waiting.take(proposal)) {
+            refuse(proposal, reason);
+        }
+    }
+
+    private void refuse(PendingProposal proposal, ErrorCode reason) {
+        proposal.refuse(new KvException(reason));
+        outbox.add(proposal.loop(), proposal);
+    }
+}

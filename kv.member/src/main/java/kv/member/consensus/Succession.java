@@ -1,0 +1,89 @@
+package kv.member.consensus;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import kv.member.log.Log;
+import kv.raft.RaftNode;
+import kv.raft.Status;
+import kv.raft.model.Message;
+import kv.raft.model.NodeIds;
+
+/// Starts an election at once when the leader's process is gone. Confined to kvd-raft.
+///
+/// The member forgets the leader, and asks for pre-votes when it is its turn. The voters take turns
+/// in the order of their ids, a fifth of a tick apart, so one with a short log holds nobody up.
+/// Each asks again every tick, because the others may notice the loss later. It stops when it has
+/// promised its vote, when a term or a leader has come, or when the usual timeout takes over.
+///
+/// A false report costs nothing: members that still hear the leader ignore pre-votes, and the
+/// leader's next heartbeat ends the attempt.
+final class Succession {
+
+    private static final Log LOG = Log.of(Succession.class);
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final int TURNS_PER_TICK = 5;
+    /// The part of a turn that the first voter waits, so that the others have noticed too.
+    private static final int PARTS_OF_FIRST_WAIT = 4;
+
+    private final RaftNode node;
+    private final RaftLoop.Timing timing;
+    private long term;
+    private long nextNs = NEVER;
+    private long endNs;
+
+    Succession(RaftNode node, RaftLoop.Timing timing) {
+        this.node = node;
+        this.timing = timing;
+    }
+
+    /// Called when the process of another member is gone.
+    void gone(long member, long nowNs) {
+        if (!timing.preVote() || member != node.leader()) {
+            return;
+        }
+        LOG.info("the leader has closed its connections and refuses new ones",
+                "leader-member-id", Long.toHexString(member));
+        node.forgetLeader();
+        term = node.term();
+        long turnNs = timing.tickNs() / TURNS_PER_TICK;
+        nextNs = nowNs + turnNs / PARTS_OF_FIRST_WAIT + rank(node.status(), member) * turnNs;
+        // Members of etcd grant pre-votes only after their own timeout.
+        endNs = nowNs + 2 * timing.electionTicks() * timing.tickNs();
+    }
+
+    private static long rank(Status status, long gone) {
+        NodeIds voters = status.confState().voters();
+        return IntStream.range(0, voters.size()).mapToLong(voters::get)
+                .filter(id -> id != gone && Long.compareUnsigned(id, status.id()) < 0).count();
+    }
+
+    /// Called with the messages that the member sends.
+    void sends(List<Message> messages) {
+        if (nextNs != NEVER && messages.stream().anyMatch(message ->
+                message instanceof Message.PreVoteResponse response && !response.rejected())) {
+            nextNs = NEVER;
+        }
+    }
+
+    /// Campaigns if it is this member's turn.
+    ///
+    /// @param diskStalled whether the member could not store its vote now
+    void campaignIfDue(long nowNs, boolean diskStalled) {
+        if (nextNs == NEVER || nowNs - nextNs < 0) {
+            return;
+        }
+        if (node.leader() != 0 || node.term() != term || nowNs - endNs >= 0) {
+            nextNs = NEVER;
+            return;
+        }
+        nextNs = nowNs + timing.tickNs();
+        if (!diskStalled) {
+            node.preCampaign();
+        }
+    }
+
+    /// When [#campaignIfDue] must be called; [Long#MAX_VALUE] for never.
+    long nextDeadlineNs() {
+        return nextNs;
+    }
+}

@@ -1,0 +1,96 @@
+package kv.transport.peer.link;
+
+import static kv.transport.peer.link.TestMember.await;
+import static kv.transport.peer.link.TestMember.pair;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import kv.api.pb.raftpb.Message;
+import kv.api.pb.raftpb.MessageType;
+import org.junit.jupiter.api.Test;
+
+/// What the links tell about a peer's end, and to whom they send proposals with a term.
+class FailoverLinksTest {
+
+    @Test
+    void reportsAPeerThatHasClosedItsStreamsAndItsPort() throws IOException {
+        try (var one = TestMember.open(1)) {
+            try (var two = TestMember.open(2)) {
+                pair(one, two);
+                assertEquals(Set.of(), one.gone);
+            }
+            await("it is gone", () -> one.gone.contains(2L));
+        }
+    }
+
+    /// As if a proxy before the peer were down. The second URL counts the attempts.
+    @Test
+    void doesNotReportAPeerThatRefusesWhileItsOwnStreamsAreOpen() throws IOException {
+        try (var one = TestMember.open(1); var two = TestMember.open(2);
+                var closed = TestMember.open(3); var counting = listen()) {
+            closed.stopAccepting();
+            one.links().connect(2, List.of(url(counting)));
+            two.connect(one);
+            await("its streams", () -> one.links().member(2).streaming());
+
+            one.links().connect(2, List.of(closed.url(), url(counting)));
+            dropConnections(counting);
+
+            assertEquals(Set.of(), one.gone);
+        }
+    }
+
+    /// As if the peer refused this member's certificate.
+    @Test
+    void doesNotReportAPeerThatAcceptsConnectionsAndClosesThem() throws IOException {
+        try (var one = TestMember.open(1); var port = listen()) {
+            one.links().connect(2, List.of(url(port)));
+            dropConnections(port);
+            assertEquals(Set.of(), one.gone);
+        }
+    }
+
+    @Test
+    void sendsAProposalWithATermOnlyOnAStreamThatDeclaresIt() throws IOException {
+        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
+            one.connect(two);
+            assertFalse(one.links().sendTermProposal(proposal(1, 2)), "it would be posted");
+            pair(one, two);
+
+            assertFalse(two.links().sendTermProposal(proposal(2, 1)));
+            assertTrue(one.links().sendTermProposal(proposal(1, 2)));
+
+            assertEquals(proposal(1, 2), two.hear());
+            two.send(MessageType.MsgHeartbeat, one, 0);
+            assertEquals(MessageType.MsgHeartbeat, one.hear().getType());
+        }
+    }
+
+    private static Message proposal(long from, long to) {
+        return Message.newBuilder().setType(MessageType.MsgProp).setFrom(from).setTo(to).setTerm(7)
+                .build();
+    }
+
+    private static ServerSocket listen() throws IOException {
+        var port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        port.setSoTimeout(10_000);
+        return port;
+    }
+
+    private static URI url(ServerSocket port) {
+        return URI.create("http://127.0.0.1:" + port.getLocalPort());
+    }
+
+    private static void dropConnections(ServerSocket port) throws IOException {
+        for (int i = 0; i < 8; i++) {
+            port.accept().close();
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package kv.integration.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import kv.api.pb.mvccpb.KeyValue;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Program;
+import kv.harness.Rpc;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Kills the leader again and again, under writers at all members whose every put has its own key.
+/// Each acknowledged put must be there, and no put may be applied twice. Where all members are of
+/// this build, no put may fail at a member that survives.
+///
+/// `-Dkvd.leader.kills=N` sets the kills among three members; the others get a tenth as many.
+@Tag("long")
+class LeaderKillsIT {
+
+    private static final int KILLS = Integer.getInteger("kvd.leader.kills", 20);
+    private static final int FEWER_KILLS = Math.max(4, KILLS / 10);
+    private static final int WRITERS_PER_MEMBER = 3;
+    private static final int PAUSE_MS = 10;
+
+    @TempDir
+    private Path folder;
+    private final AtomicLong keys = new AtomicLong();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+
+    @Test
+    @Tag("faults")
+    void threeMembers() throws IOException {
+        try (Cluster cluster = Cluster.ofThree(folder).start()) {
+            killLeaders(cluster, List.of(), KILLS, _ -> { });
+        }
+        assertEquals(List.of(), List.copyOf(failures));
+    }
+
+    @Test
+    @Tag("faults")
+    void fiveMembersAndAReplica() throws IOException {
+        try (Cluster cluster = new Cluster(folder).add(5, Program.KVD).start();
+                Member replica = Member.kvd(folder.resolve("replica"))) {
+            replica.start("--replica", "--join", cluster.member(1).clientUrl());
+            killLeaders(cluster, List.of(replica), FEWER_KILLS, _ -> { });
+        }
+        assertEquals(List.of(), List.copyOf(failures));
+    }
+
+    @Test
+    @Tag("newer-etcd")
+    void besideEtcd() throws IOException {
+        try (Cluster cluster = new Cluster(folder).add(1, Program.etcd()).add(2, Program.KVD)) {
+            killLeaders(cluster.start(), List.of(), FEWER_KILLS, _ -> { });
+        }
+    }
+
+    /// Each killed member comes back as the other release.
+    @Test
+    @Tag("released")
+    void whileMembersAreUpgradedAndRolledBack() throws IOException {
+        Program released = Program.kvd(Image.released());
+        try (Cluster cluster = new Cluster(folder).add(1, released).add(2, Program.KVD)) {
+            Set<Member> old = new HashSet<>(Set.of(cluster.member(1)));
+            killLeaders(cluster.start(), List.of(), FEWER_KILLS,
+                    member -> member.become(toggle(old, member) ? released : Program.KVD));
+        }
+    }
+
+    /// Returns whether the member is in the set afterwards.
+    private static boolean toggle(Set<Member> set, Member member) {
+        return !set.remove(member) && set.add(member);
+    }
+
+    /// The members lead in turn, so that each program is killed.
+    ///
+    /// @param beforeStart changes a killed member
+    private void killLeaders(Cluster cluster, List<Member> replicas, int kills,
+            Consumer<Member> beforeStart) throws IOException {
+        Map<Member, Writers> writers = new HashMap<>();
+        try {
+            cluster.awaitLeader();
+            cluster.members().forEach(member -> writers.put(member, new Writers(member)));
+            replicas.forEach(replica -> writers.put(replica, new Writers(replica)));
+            for (int i = 0; i < kills; i++) {
+                Member victim = cluster.members().get(i % cluster.members().size());
+                awaitWrites(writers);
+                if (!victim.leads()) {
+                    cluster.leader().transferLeadershipTo(victim);
+                    awaitWrites(writers);
+                }
+                writers.get(victim).expectsFailures = true;
+                victim.kill();
+                writers.remove(victim).stop();
+                awaitWrites(writers);
+                beforeStart.accept(victim);
+                writers.put(victim, new Writers(victim.start()));
+            }
+        } finally {
+            writers.values().forEach(Writers::stop);
+        }
+        requireEachPutOnce(cluster.leader());
+        cluster.requireEqualData("at the end");
+    }
+
+    private static void awaitWrites(Map<Member, Writers> writers) throws IOException {
+        for (Writers of : writers.values()) {
+            long enough = of.written.get() + 2 * WRITERS_PER_MEMBER;
+            Await.until("writes are acknowledged", () -> of.written.get() >= enough);
+        }
+    }
+
+    private void requireEachPutOnce(Member member) {
+        Set<String> lost = new HashSet<>(acknowledged);
+        for (KeyValue stored : member.rpc().range(Rpc.allKeys().setKeysOnly(true)).getKvsList()) {
+            assertEquals(1, stored.getVersion(), stored.getKey().toStringUtf8());
+            lost.remove(stored.getKey().toStringUtf8());
+        }
+        assertTrue(lost.isEmpty(), () -> "lost: " + lost);
+        System.out.printf("LeaderKillsIT: %d puts acknowledged, %d failed at surviving members%n",
+                acknowledged.size(), failures.size());
+    }
+
+    /// The writers at one process of a member.
+    private final class Writers {
+
+        private final List<Thread> threads = new ArrayList<>();
+        private final AtomicLong written = new AtomicLong();
+        private volatile boolean expectsFailures;
+        private volatile boolean stopped;
+
+        Writers(Member member) {
+            for (int i = 0; i < WRITERS_PER_MEMBER; i++) {
+                threads.add(Thread.ofPlatform().daemon().start(() -> write(member)));
+            }
+        }
+
+        private void write(Member member) {
+            while (!stopped) {
+                String key = "k" + keys.incrementAndGet();
+                try {
+                    member.rpc().put(key, "v");
+                    acknowledged.add(key);
+                    written.incrementAndGet();
+                } catch (StatusRuntimeException failed) {
+                    if (!expectsFailures) {
+                        failures.add(member.name() + ": " + failed.getMessage());
+                    }
+                }
+                Await.pause(PAUSE_MS);
+            }
+        }
+
+        void stop() {
+            stopped = true;
+            for (Thread thread : threads) {
+                try {
+                    thread.join();
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        }
+    }
+}
