@@ -17,7 +17,8 @@ package kv.api.spi.storage;
 /// - Using a closed engine throws [IllegalStateException] and never crashes the process. Closing
 ///   waits for running reads and invalidates open snapshots. Closing again does nothing.
 /// - Damaged data is never returned. The message of a [StorageException] has the path of the
-///   damaged file, or at least the directory if a write or a sync has failed.
+///   damaged file, or at least the directory if a write or a sync has failed. Damage is reported
+///   as [DamagedStorage]; other failures keep the system's error as their cause or in their text.
 public interface StorageEngine extends StorageReads, AutoCloseable {
 
     /// The latest commit; after opening, the last one found on disk.

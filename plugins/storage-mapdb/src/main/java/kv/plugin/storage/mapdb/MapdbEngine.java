@@ -6,7 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EngineGate;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
@@ -265,7 +267,9 @@ final class MapdbEngine implements StorageEngine {
     }
 
     private StorageException fail(Throwable e) {
-        failure = new StorageException("MapDB in " + directory + " failed: " + e.getMessage(), e);
+        String message = "MapDB in " + directory + " failed: " + e.getMessage();
+        failure = e instanceof DBException && Shortage.in(e).isEmpty()
+                ? new DamagedStorage(message, e) : new StorageException(message, e);
         return failure;
     }
 

@@ -5,7 +5,9 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import kv.api.process.Shortage;
 import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.EngineSizes;
 import kv.api.spi.storage.StorageEngine;
@@ -60,8 +62,10 @@ public final class MapdbProvider implements StorageProvider {
         try {
             return opening.get();
         } catch (DBException e) {
-            throw new StorageException("the MapDB store in " + directory + " is damaged: "
-                    + e.getMessage(), e);
+            String store = "the MapDB store in " + directory;
+            throw Shortage.in(e).isPresent()
+                    ? new StorageException(store + " cannot be opened: " + e.getMessage(), e)
+                    : new DamagedStorage(store + " is damaged: " + e.getMessage(), e);
         }
     }
 

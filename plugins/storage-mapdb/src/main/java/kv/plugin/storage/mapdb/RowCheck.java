@@ -2,7 +2,7 @@ package kv.plugin.storage.mapdb;
 
 import java.util.Arrays;
 import java.util.function.LongPredicate;
-import kv.api.spi.storage.StorageException;
+import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 
@@ -31,7 +31,7 @@ final class RowCheck {
 
     private boolean row(Table table, byte[] key, byte[] value) {
         if (last != null && Arrays.compareUnsigned(last, key) >= 0) {
-            throw new StorageException("keys of table " + table + " do not ascend", null);
+            throw new DamagedStorage("keys of table " + table + " do not ascend", null);
         }
         last = key;
         bytes += key.length + value.length;

@@ -2,7 +2,7 @@ package kv.plugin.storage.mapdb;
 
 import java.io.IOException;
 import java.util.zip.CRC32C;
-import kv.api.spi.storage.StorageException;
+import kv.api.spi.storage.DamagedStorage;
 import org.mapdb.DataInput2;
 import org.mapdb.DataOutput2;
 import org.mapdb.Serializer;
@@ -28,13 +28,13 @@ final class StoredValue implements Serializer<byte[]> {
         int stored = in.readInt();
         int length = in.readInt();
         if (length < 0 || length > available) {
-            throw new StorageException("a value has length " + length + " in a record of length "
+            throw new DamagedStorage("a value has length " + length + " in a record of length "
                     + available, null);
         }
         byte[] value = new byte[length];
         in.readFully(value);
         if (checksum(value) != stored) {
-            throw new StorageException("the checksum of a value is wrong", null);
+            throw new DamagedStorage("the checksum of a value is wrong", null);
         }
         return value;
     }

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.Slice;
-import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
@@ -162,7 +162,7 @@ final class TableMaps implements StorageReads, WriteBatch.Visitor {
 
     private void require(long found, long expected) {
         if (found != expected) {
-            throw new StorageException("the table catalog is invalid: found " + found
+            throw new DamagedStorage("the table catalog is invalid: found " + found
                     + " instead of " + expected, null);
         }
     }

@@ -1,6 +1,7 @@
 package kv.plugin.storage.mapdb.pages;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import kv.api.spi.storage.StorageException;
 
@@ -21,6 +22,7 @@ final class Damage {
     }
 
     static StorageException failed(Path file, IOException e) {
-        return new StorageException(file + " cannot be read or written: " + e.getMessage(), e);
+        return new StorageException(file + " cannot be read or written: "
+                + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()), e);
     }
 }
