@@ -12,14 +12,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.transport.netty.IdleMark;
 
 /// Keeps the connections of a listener within its own limit and the [DescriptorBudget]. A full
 /// listener stops accepting, so new clients wait in the kernel's queue.
 ///
 /// A listener with many connections is checked once a second. If it is full, it closes those that
-/// have not begun a protocol for some seconds, so that they keep nobody waiting. If the process
-/// needs descriptors back, it also closes the newest.
+/// have not begun a protocol or have had an [IdleMark] for some seconds, so that they keep nobody
+/// waiting. If the process needs descriptors back, it also closes the newest.
 ///
 /// Runs in the server channel's pipeline, before Netty's own acceptor. Connections close on other
 /// event loops, and the checks run on yet another thread.
@@ -117,9 +119,10 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
     private void makeRoom() {
         int excess = Math.min(budget.excess(), open.size() - budget.files().forEachPort());
-        List<Accepted> silent = open.values().stream().filter(this::isSilent).toList();
-        List<Accepted> newest = excess <= silent.size() ? List.of() : open.values().stream()
-                .filter(one -> !isSilent(one))
+        Map<Boolean, List<Accepted>> bySilence =
+                open.values().stream().collect(Collectors.partitioningBy(this::staysSilent));
+        List<Accepted> silent = bySilence.get(true);
+        List<Accepted> newest = excess <= silent.size() ? List.of() : bySilence.get(false).stream()
                 .sorted(Comparator.comparingLong(Accepted::number).reversed())
                 .limit(excess - silent.size()).toList();
         report.evicted(silent.size(), newest.size());
@@ -127,9 +130,11 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         newest.forEach(ConnectionLimiter::close);
     }
 
-    private boolean isSilent(Accepted one) {
-        return checks.get() - one.checks() > SILENT_CHECKS
-                && one.channel().pipeline().get(Detector.class) != null;
+    /// Called once in a check for each connection.
+    private boolean staysSilent(Accepted one) {
+        return IdleMark.age(one.channel()) > SILENT_CHECKS
+                || checks.get() - one.checks() > SILENT_CHECKS
+                        && one.channel().pipeline().get(Detector.class) != null;
     }
 
     /// Closes the socket itself, because a protocol would first wait for its calls or its client.

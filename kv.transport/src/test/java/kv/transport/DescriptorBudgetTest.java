@@ -4,15 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import kv.api.process.OpenFiles;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.transport.http.AccessControl;
+import kv.transport.http.HttpConfig;
+import kv.transport.http.HttpProtocol;
+import kv.transport.netty.ReadGate;
 import kv.transport.netty.TcpTransport;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +86,31 @@ class DescriptorBudgetTest {
         assertEquals(190, open());
         assertTrue(connections.get(189).isOpen());
         assertFalse(connections.get(190).isOpen());
+    }
+
+    /// After a burst of lease renewals, a member of etcd keeps up to 1,024 of them for each peer.
+    @Test
+    void aFullListenerClosesPooledConnectionsThatAreNotUsed() {
+        fill(listener());
+        var http = new HttpProtocol(
+                HttpConfig.standard(AccessControl.none()), List.of(), MetricRegistry.none());
+        String request = "GET / HTTP/1.1\r\nHost: peer\r\n\r\n";
+        for (Channel pooled : connections.subList(0, 3)) {
+            pooled.pipeline().addLast(new ReadGate());
+            http.adopt(pooled, bytes(request));
+            ((EmbeddedChannel) pooled).runPendingTasks();
+        }
+        passSeconds(ConnectionLimiter.SILENT_CHECKS);
+        assertEquals(250, open());
+        connections.get(1).pipeline().fireChannelRead(bytes(request));
+        connections.get(2).pipeline().fireChannelRead(bytes("GET /"));
+        passSeconds(1);
+        assertFalse(connections.getFirst().isOpen());
+        assertEquals(249, open());
+    }
+
+    private static ByteBuf bytes(String text) {
+        return Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII);
     }
 
     @Test

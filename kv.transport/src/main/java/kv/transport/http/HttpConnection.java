@@ -209,7 +209,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (waiting.isEmpty()) {
-            clock.answered();
+            clock.answered(answer);
         }
         takeRequests();
     }

@@ -1,9 +1,11 @@
 package kv.transport.http;
 
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import kv.transport.netty.IdleMark;
 
 /// Closes a connection whose request does not arrive completely in time (slow loris), or that has
 /// been idle too long. It precedes the codec in the pipeline, because it must see bytes, not
@@ -76,9 +78,17 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
     }
 
     /// Called when every request of the connection has been answered. Starts the idle time.
-    void answered() {
+    ///
+    /// @param sent completes when the last response has been sent, which a slow client delays
+    void answered(ChannelFuture sent) {
         phase = Phase.IDLE;
         arm(config.idleMs(), counts::idleExpired);
+        ScheduledFuture<?> idle = alarm;
+        sent.addListener(_ -> {
+            if (alarm == idle) {
+                IdleMark.set(ctx.channel());
+            }
+        });
     }
 
     private void arm(long afterMs, Runnable count) {
@@ -90,6 +100,7 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
     }
 
     private void disarm() {
+        IdleMark.clear(ctx.channel());
         if (alarm != null) {
             alarm.cancel(false);
             alarm = null;

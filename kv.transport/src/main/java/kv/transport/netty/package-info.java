@@ -8,7 +8,8 @@
 /// [ReadGate] controls when a connection is read, [Readiness] when a streamed response may go on,
 /// and [LingeringClose] closes a connection so that the client still receives the last response.
 /// [Tally] and [UnsentBytes] count what a connection holds in the memory of all connections, and
-/// [Stall] decides when it has held that for too long.
+/// [Stall] decides when it has held that for too long. A full listener closes connections with
+/// an old [IdleMark].
 ///
 /// Not here: listeners, and protocols.
 package kv.transport.netty;
