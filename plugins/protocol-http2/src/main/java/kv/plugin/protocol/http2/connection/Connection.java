@@ -18,7 +18,6 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
@@ -77,11 +76,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /// @param counts the metrics of refused connections and streams
     /// @param openStreams the number of streams of all connections
     public record Port(
-            Limits limits, StreamFactory streams, Counts counts, AtomicInteger openStreams) {
+            Limits limits, StreamFactory streams, Counts counts, PortStreams openStreams) {
 
         /// Creates the settings of a port that has no streams yet.
         public Port(Limits limits, StreamFactory streams, Counts counts) {
-            this(limits, streams, counts, new AtomicInteger());
+            this(limits, streams, counts, new PortStreams());
         }
     }
 

@@ -1,15 +1,17 @@
 package kv.plugin.protocol.http2.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
 import kv.api.spi.memory.ClientMemory;
 import org.junit.jupiter.api.Test;
 
 class StreamQuotaTest {
 
     private final Limits limits = new Limits(0, 0, 0, 0, ClientMemory.of(1 << 20));
-    private final AtomicInteger ofPort = new AtomicInteger();
+    private final PortStreams ofPort = new PortStreams();
 
     private static int leak(StreamQuota quota) {
         int streams = 0;
@@ -25,12 +27,28 @@ class StreamQuotaTest {
         assertEquals(limits.portStreams() / 2, leak(first));
         assertEquals(limits.portStreams() / 4, leak(new StreamQuota(limits, ofPort)));
         first.count(0);
-        assertEquals(limits.portStreams() / 4, ofPort.get());
+        assertEquals(limits.portStreams() / 4, ofPort.open());
+    }
+
+    @Test
+    void manyClientsThatLeakLeaveOthersMoreThanAWatchAndALease() {
+        for (int i = 0; i < 50; i++) {
+            leak(new StreamQuota(limits, ofPort));
+        }
+        assertEquals(32, leak(new StreamQuota(limits, ofPort)));
+    }
+
+    @Test
+    void aPortLogsOneRefusalInAMinute() {
+        long nowNs = System.nanoTime();
+        assertTrue(ofPort.logs(nowNs));
+        assertFalse(ofPort.logs(nowNs + TimeUnit.SECONDS.toNanos(59)));
+        assertTrue(ofPort.logs(nowNs + TimeUnit.SECONDS.toNanos(60)));
     }
 
     @Test
     void aConnectionOfAFullPortHasTwoStreams() {
-        ofPort.set(limits.portStreams());
+        ofPort.add(limits.portStreams() * 3 / 2);
         assertEquals(2, leak(new StreamQuota(limits, ofPort)));
     }
 }
