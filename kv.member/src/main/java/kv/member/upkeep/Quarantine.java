@@ -66,7 +66,8 @@ public final class Quarantine implements SnapshotGate, Loop {
         return verdict.kind() == Verdict.Kind.CONTRADICTED;
     }
 
-    boolean trusted() {
+    /// Whether an operator has said that this member's data is right.
+    public boolean trusted() {
         return verdict.kind() == Verdict.Kind.TRUSTED;
     }
 
@@ -183,7 +184,7 @@ public final class Quarantine implements SnapshotGate, Loop {
         if (held() != judged) {
             followState();
         }
-        if (contradicted() && parts.alone().getAsBoolean()) {
+        if (verdict.kind() != Verdict.Kind.CLEAR && parts.alone().getAsBoolean()) {
             clear(Verdict.NONE, "this member is the only voter");
         }
         store();

@@ -140,6 +140,18 @@ class DifferenceSimulationTest {
         cluster.await("end of the verdict", () -> !isContradicted(cluster, 0));
     }
 
+    /// No majority could ever end it, and `kvsh status` would report it for ever.
+    @Test
+    void aForcedClusterEndsTheTrust() {
+        DifferingCluster cluster = contradicted();
+        cluster.member(0).quarantine().trust();
+        cluster.cluster().machines().forEach(machine -> machine.crash("loses power"));
+        cluster.cluster().force(cluster.machine(0));
+        cluster.machine(0).start();
+        assertTrue(cluster.member(0).quarantine().trusted());
+        cluster.await("end of the trust", () -> !cluster.member(0).quarantine().trusted());
+    }
+
     @Test
     void trustOutlastsRestartsAndContradictions() {
         DifferingCluster cluster = contradicted();
