@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.LongStream;
 import kv.simulation.checker.SpreadChecker;
 import kv.simulation.plant.PlantedBug;
-import kv.simulation.plant.TrustsOwnData;
+import kv.simulation.plant.TrustsOwnState;
 import kv.simulation.world.World;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +66,7 @@ class DifferenceSimulationTest {
     @Test
     void theCheckerDetectsASnapshotThatReachesAMember() {
         String verdict = assertThrows(AssertionError.class,
-                () -> DifferenceSimulation.run(1, TrustsOwnData::new)).getCause().getMessage();
+                () -> DifferenceSimulation.run(1, TrustsOwnState::new)).getCause().getMessage();
         assertTrue(verdict.endsWith("has the data of m0"), verdict);
     }
 
