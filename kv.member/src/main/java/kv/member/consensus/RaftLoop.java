@@ -215,8 +215,8 @@ public final class RaftLoop implements Loop {
         return 1;
     }
 
-    /// The member's own sync does not count against its timeouts. A leader that leaves because of
-    /// its disk is the exception, since it must notice a transfer that fails.
+    /// The member's own sync does not count against its timeouts. A leader that leaves while its
+    /// disk lags is the exception, since it must notice a transfer that fails.
     private void tickNode() {
         writes.tick();
         if (writes.stalled() && !moves.disk().leaving()) {
@@ -224,7 +224,7 @@ public final class RaftLoop implements Loop {
         } else {
             node.tick();
         }
-        moves.disk().tick(node, log.lastIndex(), state.commitIndex());
+        moves.disk().tick(node, log.lastIndex());
     }
 
     /// Called when a heartbeat is sent more than two intervals after the previous one.

@@ -3,30 +3,32 @@ package kv.member.consensus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import kv.member.log.Log;
 import kv.raft.RaftNode;
 import kv.raft.Status;
 import kv.raft.model.Outcome;
 import kv.raft.model.Payload;
 
-/// Transfers the leadership if the leader's disk is stalled, and other members are known to do
+/// Transfers the leadership if the leader's disk is stalled, and another voter is known to do
 /// better. Such a leader cannot serve its own clients, but nobody replaces it, because it still
 /// sends heartbeats. Confined to kvd-raft.
 ///
-/// 1. The leader *lags* while an entry is committed that its own disk has not synced yet.
+/// 1. The leader *lags* while another voter has synced an entry that its own disk has not. One
+///    voter is enough: the rest of a quorum may wait for entries from the stalled disk.
 /// 2. That proves little: all disks may be slow and out of step, or may have paused a moment after
 ///    the others' last sync. So after each election timeout of lag, it proposes an empty entry.
-/// 3. If the others commit that entry in a small part of the time that the lag has lasted, it
-///    transfers the leadership to the voter with the most complete log.
+/// 3. If a voter syncs that entry in a small part of the time that the lag has lasted, it transfers
+///    the leadership to that voter.
 final class SlowLeaderDisk {
 
     private static final Log LOG = Log.of(SlowLeaderDisk.class);
-    /// How many times faster the others must be. On equal disks, a member that begins a new segment
+    /// How many times faster the voter must be. On equal disks, a member that begins a new segment
     /// of its log needs several syncs in the time of one.
     private static final int BETTER = 5;
 
     private final RaftLoop.Timing timing;
-    /// The committed entry for which the disk is waited for.
+    /// The entry for which the disk is waited for.
     private long awaited;
     private int lagTicks;
     /// The index of the empty entry; 0 if none is under way.
@@ -38,7 +40,7 @@ final class SlowLeaderDisk {
         this.timing = timing;
     }
 
-    /// Whether this leader has found that the others have better disks.
+    /// Whether this leader has begun a transfer while it lags, or has found one under way.
     boolean leaving() {
         return leaving;
     }
@@ -46,10 +48,11 @@ final class SlowLeaderDisk {
     /// Called for each tick.
     ///
     /// @param durable index of the newest entry on this member's disk
-    /// @param commit index of the newest committed entry
-    void tick(RaftNode node, long durable, long commit) {
-        if (node.leadingTerm() == 0 || durable >= awaited) {
-            awaited = commit;
+    void tick(RaftNode node, long durable) {
+        Optional<Status.Peer> best = node.leadingTerm() == 0 ? Optional.empty() : best(node);
+        long ahead = best.map(Status.Peer::match).orElse(0L);
+        if (best.isEmpty() || durable >= awaited) {
+            awaited = ahead;
             lagTicks = 0;
             probe = 0;
             leaving = false;
@@ -58,27 +61,34 @@ final class SlowLeaderDisk {
         lagTicks++;
         if (probe == 0) {
             probeIfDue(node);
-        } else if (commit >= probe) {
+        } else if (ahead >= probe) {
             probe = 0;
             if (BETTER * (lagTicks - probeTick) <= lagTicks) {
-                leave(node);
+                leave(node, best.get().id());
             }
         }
     }
 
+    /// The other voter with the most complete log.
+    private static Optional<Status.Peer> best(RaftNode node) {
+        Status status = node.status();
+        return status.peers().stream().filter(peer -> peer.id() != status.id() && !peer.learner())
+                .max(Comparator.comparingLong(Status.Peer::match));
+    }
+
     private void probeIfDue(RaftNode node) {
-        if (lagTicks % timing.electionTicks() == 0
-                && node.propose(List.of(Payload.EMPTY)) instanceof Outcome.Accepted entry) {
+        if (lagTicks % timing.electionTicks() != 0) {
+            return;
+        }
+        if (node.propose(List.of(Payload.EMPTY)) instanceof Outcome.Accepted entry) {
             probe = entry.lastIndex();
             probeTick = lagTicks;
+        } else {
+            leaving = true; // a requested transfer blocks all writes until it times out
         }
     }
 
-    private void leave(RaftNode node) {
-        Status status = node.status();
-        long target = status.peers().stream()
-                .filter(peer -> peer.id() != status.id() && !peer.learner())
-                .max(Comparator.comparingLong(Status.Peer::match)).map(Status.Peer::id).orElse(0L);
+    private void leave(RaftNode node, long target) {
         if (node.transferLeadership(target)) {
             leaving = true;
             LOG.warn("transferring leadership because the log's disk is stalled",

@@ -76,6 +76,39 @@ class RaftLoopTest {
         assertEquals(2, outside.sent(TimeoutNow.class).size());
     }
 
+    /// Member 3 may need entries from the stalled disk, or may reach only member 2. Then nothing is
+    /// committed until 2 leads.
+    @Test
+    void aLeaderWithAStalledDiskTransfersLeadershipToTheOnlyVoterThatKeepsUp() {
+        leadAndApplyFirstEntry();
+        outside.diskWorks = false;
+        propose(1, 1_000 * TICK_NS);
+        receive(AppendResponse.accept(1, 2, 1, 2));
+        stall(ELECTION_TICKS + 1);
+
+        receive(AppendResponse.accept(1, 2, 1, 3));
+        stall(1);
+
+        assertEquals(List.of(new TimeoutNow(2, 1, 1)), outside.sent(TimeoutNow.class));
+    }
+
+    @Test
+    void aLeaderWithAStalledDiskGivesUpARequestedTransferThatFails() {
+        leadAndApplyFirstEntry();
+        receive(AppendResponse.accept(1, 3, 1, 1));
+        outside.diskWorks = false;
+        propose(1, 1_000 * TICK_NS);
+        acknowledgeByBoth(2);
+        loop.tell(new RaftEvent.MoveLeader(3, nowNs + 100 * TICK_NS, Runnable::run, _ -> { }));
+        stall(3 * ELECTION_TICKS);
+        outside.sent.clear();
+
+        forwardFor(1);
+
+        assertTrue(outside.sent(Append.class).stream().anyMatch(one -> !one.entries().isEmpty()),
+                "it takes writes again");
+    }
+
     @Test
     void aLeaderStaysIfAllDisksPauseAndTheOthersGoOnAMomentEarlier() {
         lagBehindTheOthers();
