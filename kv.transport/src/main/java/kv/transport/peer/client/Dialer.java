@@ -110,6 +110,11 @@ public final class Dialer {
         return with(new Route(HttpProxies.SYSTEM::forHttp, route.local()));
     }
 
+    /// Whether connections to a valid URL go through an HTTP proxy.
+    public boolean usesProxy(URI url) {
+        return route.proxies().apply(Url.of(url)).isPresent();
+    }
+
     /// Returns a dialer that connects from this address of the machine.
     public Dialer from(InetAddress local) {
         return with(new Route(route.proxies(), Optional.of(local)));

@@ -83,8 +83,8 @@ final class StreamReader {
             peer.urls().unreachable(url);
             peer.status().deactivate(kind.label(),
                     TlsFailures.reason(failure).orElse(failure.getMessage()));
-            if (failure instanceof ConnectException
-                    && !(failure instanceof ConnectTimeoutException)) {
+            if (failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException)
+                    && !peer.links().dialer().usesProxy(url)) {
                 refused.run();
             }
             retry();

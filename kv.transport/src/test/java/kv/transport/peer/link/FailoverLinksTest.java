@@ -14,6 +14,10 @@ import java.util.List;
 import java.util.Set;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
+import kv.transport.TestPort;
+import kv.transport.peer.client.Dialer;
+import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsSettings;
 import org.junit.jupiter.api.Test;
 
 /// What the links tell about a peer's end, and to whom they send proposals with a term.
@@ -41,6 +45,24 @@ class FailoverLinksTest {
             await("its streams", () -> one.links().member(2).streaming());
 
             one.links().connect(2, List.of(closed.url(), url(counting)));
+            dropConnections(counting);
+
+            assertEquals(Set.of(), one.gone);
+        }
+    }
+
+    /// All members may use that proxy, and would depose their leader when it restarts. The second
+    /// URL is dialed directly, and counts the attempts.
+    @Test
+    void doesNotReportAPeerBecauseTheHttpProxyRefuses() throws IOException {
+        TlsContext tls = TlsContext.forClient(TlsSettings.STANDARD);
+        try (var proxy = TestMember.open(3); var counting = listen();
+                var one = new TestMember(1, TestMember.CLUSTER, "http://127.0.0.1:0",
+                        new Dialer(TestPort.LOOPS, 2_000, () -> tls).through(proxy.url()))) {
+            proxy.stopAccepting();
+
+            one.links().connect(2, List.of(
+                    URI.create("https://127.0.0.1:" + counting.getLocalPort()), url(counting)));
             dropConnections(counting);
 
             assertEquals(Set.of(), one.gone);

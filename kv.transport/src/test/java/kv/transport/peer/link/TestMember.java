@@ -64,14 +64,17 @@ final class TestMember implements PeerEvents, AutoCloseable {
     }
 
     TestMember(long id, long cluster, String address) throws IOException {
+        this(id, cluster, address, new Dialer(TestPort.LOOPS, 2_000));
+    }
+
+    TestMember(long id, long cluster, String address, Dialer dialer) throws IOException {
         this.id = id;
         URI url = URI.create(address);
         listener = Listener.bind(new ListenerConfig("peer", url,
                 UnixTransport.names(url) ? new UnixTransport() : new TcpTransport(),
                 ConnectionLimits.standard()), TestPort.LOOPS, metrics);
         var self = new PeerIdentity(cluster, id, "3.7.1", List.of(listener.url().toString()));
-        links = new NettyPeerLinks(
-                self, TestPort.LOOPS, new Dialer(TestPort.LOOPS, 2_000), this, metrics, 16 << 20);
+        links = new NettyPeerLinks(self, TestPort.LOOPS, dialer, this, metrics, 16 << 20);
         List<HttpHandler> handlers = new ArrayList<>(links.handlers());
         handlers.add(new ProbingHandler(InstantSource.system()));
         http = new HttpProtocol(HttpConfig.standard(AccessControl.none())
