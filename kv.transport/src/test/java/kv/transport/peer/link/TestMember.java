@@ -49,9 +49,11 @@ final class TestMember implements PeerEvents, AutoCloseable {
     final Set<Long> gone = ConcurrentHashMap.newKeySet();
     volatile boolean expelled;
     volatile boolean takes = true;
-    private final Listener listener;
-    private final HttpProtocol http;
+    private final Port port;
     private final NettyPeerLinks links;
+
+    private record Port(Listener listener, HttpProtocol http) {
+    }
 
     /// What the member takes, and has got, as a snapshot.
     static final class Snapshots {
@@ -70,20 +72,21 @@ final class TestMember implements PeerEvents, AutoCloseable {
     TestMember(long id, long cluster, String address, Dialer dialer) throws IOException {
         this.id = id;
         URI url = URI.create(address);
-        listener = Listener.bind(new ListenerConfig("peer", url,
+        Listener listener = Listener.bind(new ListenerConfig("peer", url,
                 UnixTransport.names(url) ? new UnixTransport() : new TcpTransport(),
                 ConnectionLimits.standard()), TestPort.LOOPS, metrics);
         var self = new PeerIdentity(cluster, id, "3.7.1", List.of(listener.url().toString()));
         links = new NettyPeerLinks(self, TestPort.LOOPS, dialer, this, metrics, 16 << 20);
         List<HttpHandler> handlers = new ArrayList<>(links.handlers());
         handlers.add(new ProbingHandler(InstantSource.system()));
-        http = new HttpProtocol(HttpConfig.standard(AccessControl.none())
+        var http = new HttpProtocol(HttpConfig.standard(AccessControl.none())
                 .withTimeouts(60_000, 60_000, 100), handlers, metrics);
         listener.serve(List.of(http));
+        port = new Port(listener, http);
     }
 
     URI url() {
-        return listener.url();
+        return port.listener().url();
     }
 
     NettyPeerLinks links() {
@@ -202,7 +205,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
 
     /// Refuses new connections, and keeps those that are open.
     void stopAccepting() {
-        listener.stopAccepting();
+        port.listener().stopAccepting();
     }
 
     @Override
@@ -213,8 +216,8 @@ final class TestMember implements PeerEvents, AutoCloseable {
     @Override
     public void close() {
         links.close();
-        listener.stopAccepting();
-        http.close();
-        listener.close();
+        port.listener().stopAccepting();
+        port.http().close();
+        port.listener().close();
     }
 }
