@@ -3,8 +3,8 @@
 ///
 /// A proposed write takes this path:
 ///
-/// 1. [RaftLoop] takes a batch from the [ProposalQueue], drops what clients have given up, and
-///    passes the rest to the node.
+/// 1. [ProposalFlow] takes a batch from the [ProposalQueue], drops what clients have given up, and
+///    passes the rest to the node, or at a follower to the leader.
 /// 2. [LogWrites] holds the resulting log write until it is durable.
 /// 3. [WalLoop] appends it to the log and syncs the file (fsync).
 /// 4. When a quorum has the entries on disk, [RaftLoop] passes them on to be applied.
@@ -15,8 +15,8 @@
 /// to them; [RaftView] is for all threads.
 ///
 /// A proposal waits in the `ProposalQueue` until the Raft core takes it: for a leader, a link to
-/// it, the end of a transfer or an earlier change of members. `RaftLoop.offer` is the one way into
-/// the core, and drops what its client has cancelled or whose deadline has passed. So a write that
+/// it, the end of a transfer or an earlier change of members. `ProposalFlow.offer` is the one way
+/// out, and drops what its client has cancelled or whose deadline has passed. So a write that
 /// was given up there never overwrites a later one; one that is already on its way to the leader
 /// may still take effect. The member's own proposals are exempt, and so is the removal of a
 /// cancelled `Lock` or `Campaign`, which has its caller's rights. As in etcd, a call that is
@@ -29,9 +29,15 @@
 /// append that only brings a commit index. The leader never holds that index back, because watchers
 /// and serializable reads at followers would see the delay.
 ///
+/// A follower forwards commands as a [TermProposal] if its connection to the leader allows that.
+/// Those and a leader's own commands are repeated when they are lost with the leader
+/// ([WaitingProposals]). [Succession] starts an election when the leader's process is gone, and
+/// [SlowLeaderDisk] a transfer when its disk is stalled. No lease ends early for that, because the
+/// next leader gives each its full time, whenever it is elected.
+///
 /// A leader that stops first finishes the calls of its clients and then hands over (`HandOver`).
-/// Proposals that followers forward meanwhile wait in `HeldProposals` and go to the next leader,
-/// each once. Among the voters with a current log, the leadership goes to the one that has been
+/// Proposals that followers forward meanwhile wait in `HeldProposals`.
+/// Among the voters with a current log, the leadership goes to the one that has been
 /// connected longest, and to the next one if that fails.
 ///
 /// The log is bounded in memory at each step. A leader sends only a part of its share ahead. A

@@ -19,6 +19,9 @@
 /// so that heartbeats do not wait behind appends. Messages to a member that has not requested a
 /// stream are posted.
 ///
+/// A member declares in each request for a stream whether it takes proposals with a term, which
+/// etcd does not. A queue ends with its stream, so such a proposal never reaches another program.
+///
 /// Queues are bounded by count and bytes. Messages that do not fit are dropped and reported to the
 /// raft core, which repeats what matters, so a slow or dead member does not affect the others. A
 /// member stops reading from a peer while too many of its messages are waiting.

@@ -77,10 +77,11 @@ final class ChartCluster {
         runHooks("pre-install").succeeded();
     }
 
-    void installReleased() throws IOException {
-        next = Release.render(Release.RELEASED_CHART, values);
+    void installReleased(Path chart) throws IOException {
+        next = Release.render(chart, values);
         operation = "install";
         apply();
+        runHooks("pre-install").succeeded();
     }
 
     /// Changes values for the pods that start from now on.

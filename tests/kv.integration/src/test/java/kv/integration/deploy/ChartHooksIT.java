@@ -136,7 +136,7 @@ class ChartHooksIT {
     private void upgradeTheReleasedChart() throws IOException {
         helm().succeed("uninstall", "kvd");
         api.kubectl().succeed("delete", "configmap/kvd-plan");
-        helm().succeed("install", "kvd", Release.RELEASED_CHART, "--set", ChartCluster.VALUES);
+        helm().succeed("install", "kvd", Release.FIRST_CHART, "--set", ChartCluster.VALUES);
         final String uid = get("statefulset/kvd", ".metadata.uid");
         start("upgrade", "--reuse-values");
         finish("shrink");

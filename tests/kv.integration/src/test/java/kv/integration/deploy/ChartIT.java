@@ -86,11 +86,13 @@ class ChartIT {
 
     @Test
     void keepsWhatCannotChangeInTheReleasedStatefulSet() throws IOException {
-        Manifest released = Release.render(Release.RELEASED_CHART, "image=kvd").statefulSet();
         Manifest present = Release.render("image=kvd").statefulSet();
-        for (String part : List.of(
-                "selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates")) {
-            assertEquals(released.at("spec." + part), present.at("spec." + part));
+        for (Path chart : List.of(Release.FIRST_CHART, Release.PREVIOUS_CHART)) {
+            Manifest released = Release.render(chart, "image=kvd").statefulSet();
+            for (String part : List.of(
+                    "selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates")) {
+                assertEquals(released.at("spec." + part), present.at("spec." + part));
+            }
         }
     }
 

@@ -66,16 +66,27 @@ class ChartResizeIT {
         }
     }
 
-    /// The members first run the image in `-Dkvd.released=PATH`, also with the new chart.
     @Test
     @Tag("released")
     @ExtendWith(OwnNetwork.class)
-    void upgradesTheReleasedChart(@TempDir Path directory) throws Throwable {
+    void upgradesTheFirstChart(@TempDir Path directory) throws Throwable {
+        upgrade(Release.FIRST_CHART, directory);
+    }
+
+    @Test
+    @Tag("released")
+    @ExtendWith(OwnNetwork.class)
+    void upgradesThePreviousChart(@TempDir Path directory) throws Throwable {
+        upgrade(Release.PREVIOUS_CHART, directory);
+    }
+
+    /// The members first run the image in `-Dkvd.released=PATH`, also with the new chart.
+    private void upgrade(Path chart, Path directory) throws Throwable {
         try (var machine = new Node(directory)) {
             node = machine;
             node.useImage(Image.released());
             cluster = new ChartCluster(node, directory);
-            cluster.installReleased();
+            cluster.installReleased(chart);
             try (var client = new SteadyWriter(directory.resolve("client"))) {
                 found(client);
                 step("the new chart", () -> {

@@ -20,9 +20,14 @@ import kv.harness.Outcome;
 record Release(List<Manifest> objects) {
 
     static final Path CHART = ContainerSpec.JLINK.resolve("deploy/chart");
-    static final Path RELEASED_CHART =
-            ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/d9b154be");
+    /// The charts of 0.3 and of the previous release.
+    static final Path FIRST_CHART = released("d9b154be");
+    static final Path PREVIOUS_CHART = released("8171441c");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
+
+    private static Path released(String commit) {
+        return ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/" + commit);
+    }
 
     /// @param values as for helm's `--set`
     static Release render(String values, String... flags) throws IOException {
