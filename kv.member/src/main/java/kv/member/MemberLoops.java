@@ -74,8 +74,6 @@ public final class MemberLoops {
     private final Outputs outputs = new Outputs();
     /// Whether this is a replica that has not heard its leader for the longest election timeout.
     private final BooleanSupplier cutOff;
-    /// Whether the member has heard a leader within the shortest election timeout.
-    private final BooleanSupplier justHeard;
 
     /// Callbacks that wake the threads of the loops.
     ///
@@ -139,12 +137,7 @@ public final class MemberLoops {
                 recoveredLog.memberId(), state.cluster()::membership, links, electionNs);
         cutOff = () -> config.cluster().replica()
                 && state.cluster().membership().isLearner(state.id())
-                && silenceNs(world.clock()) > 2 * electionNs;
-        justHeard = () -> silenceNs(world.clock()) < electionNs;
-    }
-
-    private long silenceNs(Clock clock) {
-        return clock.nowNs() - raft.state().contact().latest().atNs();
+                && world.clock().nowNs() - raft.state().contact().latest().atNs() > 2 * electionNs;
     }
 
     private static LogTail tail(MemberState state, MemberEnvironment world) {
@@ -238,8 +231,7 @@ public final class MemberLoops {
         if (view.hasLeader()) {
             return cutOff.getAsBoolean() ? new RaftView(view.term(), 0, view.role()) : view;
         }
-        RaftView last = raft.state().contact().followed();
-        return last.hasLeader() && !last.leads() && justHeard.getAsBoolean() ? last : view;
+        return raft.state().contact().recentlyFollowed().orElse(view);
     }
 
     /// The loop that writes the log.

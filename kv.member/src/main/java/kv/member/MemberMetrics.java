@@ -45,7 +45,7 @@ final class MemberMetrics {
                 "The total number of failed proposals seen.",
                 () -> loops.raft().state().proposalsFailed());
         counter(registry, "kvd_proposals_repeated_total",
-                "The total number of proposals that were lost with a leader and proposed again.",
+                "The total number of proposals that were lost with a leader and queued again.",
                 () -> loops.raft().state().proposalsRepeated());
         counter(registry, "etcd_server_slow_read_indexes_total",
                 "The total number of pending read indexes not in sync with leader's or timed out "

@@ -8,7 +8,7 @@ public final class ConsensusState {
 
     private static final long NOT_ALONE = Long.MIN_VALUE;
 
-    private final LeaderContact contact = new LeaderContact();
+    private final LeaderContact contact;
     private volatile RaftView view = RaftView.UNKNOWN;
     private volatile long commitIndex;
     private volatile long leaderChanges;
@@ -21,8 +21,8 @@ public final class ConsensusState {
     private volatile long aloneUntilNs = NOT_ALONE;
     private boolean elected;
 
-    ConsensusState() {
-        // the initial values of the fields mean that no leader is known
+    ConsensusState(int electionTicks) {
+        contact = new LeaderContact(electionTicks);
     }
 
     /// Term, leader and role.

@@ -1,5 +1,6 @@
 package kv.member.consensus;
 
+import java.util.Optional;
 import kv.raft.model.Message;
 
 /// How recently this member has heard what the cluster has committed: a follower from its leader,
@@ -8,6 +9,8 @@ public final class LeaderContact {
 
     private volatile Heard latest = new Heard(0, 0, 0);
     private volatile RaftView followed = RaftView.UNKNOWN;
+    private volatile int silentTicks;
+    private final int electionTicks;
     private boolean heard;
     private long leaderCommit;
 
@@ -20,8 +23,8 @@ public final class LeaderContact {
     public record Heard(long atNs, long commit, long period) {
     }
 
-    LeaderContact() {
-        // nothing was heard yet
+    LeaderContact(int electionTicks) {
+        this.electionTicks = electionTicks;
     }
 
     /// The last tick with a leader and with messages before it.
@@ -29,9 +32,15 @@ public final class LeaderContact {
         return latest;
     }
 
-    /// The view at that tick.
-    public RaftView followed() {
-        return followed;
+    /// The view at that tick, if this member was a follower and no election timeout has passed.
+    public Optional<RaftView> recentlyFollowed() {
+        return Optional.of(followed)
+                .filter(view -> view.hasLeader() && !view.leads() && silentTicks < electionTicks);
+    }
+
+    /// Called before [#tick] if the tick counts towards the election timeout.
+    void count() {
+        silentTicks = Math.min(silentTicks + 1, electionTicks);
     }
 
     void received(Message message) {
@@ -50,6 +59,7 @@ public final class LeaderContact {
             latest = new Heard(nowNs, Math.max(commit, leaderCommit),
                     latest.period() + (unbroken ? 0 : 1));
             followed = view;
+            silentTicks = 0;
         }
         heard = false;
     }

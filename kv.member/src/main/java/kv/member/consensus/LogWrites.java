@@ -23,6 +23,8 @@ import kv.raft.model.SnapshotMeta;
 /// ```
 final class LogWrites {
 
+    private static final int HANGING_TIMEOUTS = 10;
+
     private final ArrayDeque<Persist> underWay = new ArrayDeque<>();
     private final List<Runnable> received = new ArrayList<>();
     private final ArrayDeque<Receipt> receipts = new ArrayDeque<>();
@@ -149,5 +151,11 @@ final class LogWrites {
     /// Whether the disk has worked on one write for more than a tick.
     boolean stalled() {
         return ticksWithoutProgress > 1;
+    }
+
+    /// Whether one write has lasted so long that the member must no longer wait for it. A leader
+    /// that hears nobody would otherwise keep the others from an election for ever.
+    boolean hangs(int electionTicks) {
+        return ticksWithoutProgress > HANGING_TIMEOUTS * electionTicks;
     }
 }

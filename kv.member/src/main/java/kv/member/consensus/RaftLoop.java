@@ -45,7 +45,7 @@ public final class RaftLoop implements Loop {
     private final LogWrites writes;
     private final CommittedEntries committed;
     private long nextTickNs;
-    private final ConsensusState state = new ConsensusState();
+    private final ConsensusState state;
     private final LeaderTransfers moves;
     private final Succession succession;
     private final LogRetention catchUp;
@@ -83,6 +83,7 @@ public final class RaftLoop implements Loop {
         this.log = log;
         this.timing = timing;
         this.outputs = outputs;
+        this.state = new ConsensusState(timing.electionTicks());
         this.writes = new LogWrites(outputs::write);
         this.committed = new CommittedEntries(
                 outputs, log.initialState().hardState().commit());
@@ -219,10 +220,12 @@ public final class RaftLoop implements Loop {
     /// disk lags is the exception, since it must notice a transfer that fails.
     private void tickNode() {
         writes.tick();
-        if (writes.stalled() && !moves.disk().leaving()) {
+        if (writes.stalled() && !writes.hangs(timing.electionTicks()) && !moves.disk().leaving()) {
             node.tickWithoutTimeouts();
         } else {
             node.tick();
+            state.contact().count();
+            succession.tick();
         }
         moves.disk().tick(node, log.lastIndex());
     }

@@ -29,7 +29,7 @@ final class Succession {
     private final RaftLoop.Timing timing;
     private long term;
     private long nextNs = NEVER;
-    private long endNs;
+    private int ticksLeft;
 
     Succession(RaftNode node, RaftLoop.Timing timing) {
         this.node = node;
@@ -48,13 +48,18 @@ final class Succession {
         long turnNs = timing.tickNs() / TURNS_PER_TICK;
         nextNs = nowNs + turnNs / PARTS_OF_FIRST_WAIT + rank(node.status(), member) * turnNs;
         // Members of etcd grant pre-votes only after their own timeout.
-        endNs = nowNs + 2 * timing.electionTicks() * timing.tickNs();
+        ticksLeft = 2 * timing.electionTicks();
     }
 
     private static long rank(Status status, long gone) {
         NodeIds voters = status.confState().voters();
         return IntStream.range(0, voters.size()).mapToLong(voters::get)
                 .filter(id -> id != gone && Long.compareUnsigned(id, status.id()) < 0).count();
+    }
+
+    /// Called for each tick that counts towards the election timeout.
+    void tick() {
+        ticksLeft = Math.max(ticksLeft - 1, 0);
     }
 
     /// Called with the messages that the member sends.
@@ -72,7 +77,7 @@ final class Succession {
         if (nextNs == NEVER || nowNs - nextNs < 0) {
             return;
         }
-        if (node.leader() != 0 || node.term() != term || nowNs - endNs >= 0) {
+        if (node.leader() != 0 || node.term() != term || ticksLeft == 0) {
             nextNs = NEVER;
             return;
         }

@@ -13,7 +13,7 @@ class LeaderContactTest {
 
     private static final long SILENCE = 10;
 
-    private final LeaderContact contact = new LeaderContact();
+    private final LeaderContact contact = new LeaderContact(10);
 
     private Heard hear(long now, long term, long leaderCommit) {
         contact.received(

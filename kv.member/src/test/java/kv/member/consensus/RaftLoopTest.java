@@ -140,6 +140,39 @@ class RaftLoopTest {
     }
 
     @Test
+    void aLeaderThatHearsNobodyStepsDownAlthoughItsDiskHangs() {
+        leadAndApplyFirstEntry();
+        outside.diskWorks = false;
+        propose(1, 100 * TICK_NS);
+
+        tickInSilence(13 * ELECTION_TICKS);
+
+        assertFalse(loop.view().leads());
+    }
+
+    @Test
+    void aFollowerNamesALeaderThatIsGoneForATimeoutBesidesItsOwnSyncs() {
+        begin(1, 2, 3);
+        receive(new Heartbeat(1, 2, 1, 0, Context.EMPTY));
+        tickInSilence(1);
+        outside.diskWorks = false;
+        receive(new Append(1, 2, 1, EntryId.ZERO,
+                List.of(new Entry(1, 1, EntryKind.NORMAL, Payload.EMPTY)), 0));
+        loop.tell(new RaftEvent.Gone(2));
+
+        tickInSilence(5 * ELECTION_TICKS);
+        assertEquals(2, loop.state().contact().recentlyFollowed().orElseThrow().leader());
+        assertEquals(List.of(), outside.sent(Message.PreVote.class));
+
+        outside.diskWorks = true;
+        outside.report(loop);
+        tickInSilence(1);
+        assertEquals(2, outside.sent(Message.PreVote.class).size());
+        tickInSilence(ELECTION_TICKS);
+        assertTrue(loop.state().contact().recentlyFollowed().isEmpty());
+    }
+
+    @Test
     void aVoterDoesNotCampaignWhileItsVoteIsBeingSynced() {
         begin(1, 2, 3);
         outside.diskWorks = false;
