@@ -44,8 +44,9 @@ final class Meter {
                             + " from disk %.1f KB",
                     cpuMillis, writtenKb, dirtiedKb, readKb, diskReadKb);
             return String.format(Locale.ROOT,
-                    "%,.0f writes/s, p50 %.1f ms, p99 %.1f ms%s; generator %.3f ms",
-                    writes.throughput(), writes.millisAt(50), p99(), costs, ownMillis)
+                    "%,.0f writes/s, p50 %.1f ms, p99 %.1f ms, slowest %.0f ms%s;"
+                            + " generator %.3f ms", writes.throughput(), writes.millisAt(50),
+                    p99(), writes.millisAt(100), costs, ownMillis)
                     + (writes.failure() == null ? "" : "; " + writes.failures()
                             + " failed, the first with: " + writes.failure().getMessage());
         }
