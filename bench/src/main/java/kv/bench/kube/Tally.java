@@ -24,6 +24,12 @@ public final class Tally {
         lastNs = now;
     }
 
+    /// Counts a failed write that was due at this time, and its latency too.
+    public synchronized void failed(Throwable thrown, long dueNs) {
+        latencies.recordValue(System.nanoTime() - dueNs);
+        failed(thrown);
+    }
+
     /// Counts a failed call.
     public synchronized void failed(Throwable thrown) {
         if (failures++ == 0) {

@@ -121,7 +121,7 @@ final class FailoverTrial {
 
                 @Override
                 public void fail(KvException refusal) {
-                    tally.failed(refusal);
+                    tally.failed(refusal, sentNs);
                     done.release();
                 }
             });
