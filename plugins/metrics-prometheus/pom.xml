@@ -20,6 +20,10 @@
       <artifactId>kv.api</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>simpleclient</artifactId>
     </dependency>

@@ -7,9 +7,9 @@ module kv.net {
 
     // None of this is public API.
     exports kv.net to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
-            kv.transport, kv.plugin.api.v2, kv.plugin.protocol.grpc,
+            kv.transport, kv.plugin.api.v2, kv.plugin.metrics.prometheus, kv.plugin.protocol.grpc,
             kv.plugin.proxy.grpc, kv.plugin.proxy.tcp, kv.plugin.auth.oidc, kv.plugin.backup.s3;
     exports kv.net.dns to kv.admin, kv.daemon, kv.member, kv.server, kv.shell,
-            kv.transport, kv.plugin.protocol.grpc,
+            kv.transport, kv.plugin.metrics.prometheus, kv.plugin.protocol.grpc,
             kv.plugin.proxy.grpc, kv.plugin.proxy.tcp;
 }

@@ -8,6 +8,8 @@
 /// own metrics, which are defined next to the code that they measure.
 module kv.plugin.metrics.prometheus {
     requires kv.api;
+    requires kv.net;
+    requires jdk.httpserver;
     // Provides open files and memory for the metrics process_* and os_*.
     requires jdk.management;
     requires simpleclient;

@@ -12,6 +12,7 @@ import kv.api.spi.storage.StorageException;
 import kv.api.text.Secrets;
 import kv.api.text.Terminal;
 import kv.daemon.process.HeapShrinker;
+import kv.daemon.process.JdkHttpLimits;
 import kv.daemon.process.MemoryLock;
 import kv.daemon.process.OldGeneration;
 import kv.daemon.process.ServiceNotifier;
@@ -64,6 +65,7 @@ final class ServerProcess implements Host {
         hook.install();
         System.getProperties().putIfAbsent(CARRIERS,
                 String.valueOf(Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS));
+        JdkHttpLimits.install();
         conversational = terminal
                 && !Flags.logFormat(arguments, environment).equals(Optional.of("json"));
         Logging.installForServer(FIRST_LOG, conversational);

@@ -2,7 +2,7 @@
 /// [SignalExit] terminates the process by the signal that stopped it, and [MemoryLock] keeps it out
 /// of swap. These need functions of the C library that have no Java API; [CLibrary] is the only
 /// class of kvd that calls them. [OldGeneration] keeps the heap small with the serial collector,
-/// and [HeapShrinker] with G1.
+/// and [HeapShrinker] with G1. [JdkHttpLimits] bounds the connections of the metrics port.
 ///
 /// G1 starts with 64 MB, and adds to it while the data grows or collections take more than 1 % of
 /// the time. Half a minute after a load has ended, one concurrent collection returns free heap to

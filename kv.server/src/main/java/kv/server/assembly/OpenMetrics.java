@@ -11,7 +11,6 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Logging;
 import kv.server.plugin.PluginCatalog;
-import kv.server.port.PortAssembler;
 import kv.server.telemetry.BasicMetrics;
 
 /// The metrics of this server.
@@ -42,19 +41,14 @@ record OpenMetrics(Optional<Metrics> plugin, MetricRegistry registry) {
         }
     }
 
-    /// Lets the plugin serve the metrics on an address.
+    /// Serves the metrics on an address without TLS.
     ///
     /// @param also further paths
-    /// @return the bound address; empty if the plugin has no listener for it
+    /// @return the bound address
     /// @throws RefusedStart if the address cannot be used
-    Optional<URI> listen(URI url, List<HttpHandler> also) {
-        if (!PortAssembler.leavesToMetricsPlugin(url)) {
-            return Optional.empty();
-        }
+    URI listen(URI url, List<HttpHandler> also) {
         try {
-            return Optional.of(plugin.orElseThrow().listen(url, also));
-        } catch (UnsupportedOperationException none) {
-            return Optional.empty();
+            return plugin.orElseThrow().listen(url, also);
         } catch (UncheckedIOException e) {
             throw StartFailure.listening("listen-metrics-urls", url, e.getCause());
         }

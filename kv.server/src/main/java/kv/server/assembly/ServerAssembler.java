@@ -45,6 +45,7 @@ import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginUse;
 import kv.server.port.BoundPorts;
 import kv.server.port.NettyNetwork;
+import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
 import kv.server.port.WarmUp;
 import kv.server.telemetry.MemoryReport;
@@ -350,8 +351,8 @@ final class ServerAssembler {
     void serveMetrics() {
         List<URI> taken = new ArrayList<>();
         for (URI url : config.listen().metrics()) {
-            URI bound = metrics.listen(url, paths().besideMetrics())
-                    .orElseGet(() -> serveMetrics(url));
+            URI bound = PortAssembler.leavesToMetricsPlugin(url)
+                    ? metrics.listen(url, paths().besideMetrics()) : serveMetrics(url);
             taken.add(bound);
             plan.listens("metrics", bound, "http");
             LOG.info("serving metrics", "address", bound);

@@ -54,8 +54,8 @@ public record PortAssembler(
         void add(Port port, Piece piece, AutoCloseable part);
     }
 
-    /// Whether a metrics plugin that has an HTTP server of its own serves a metrics URL. Such a
-    /// server knows only plain TCP.
+    /// Whether the metrics plugin serves a metrics URL with an HTTP server of its own, which
+    /// responds also while the event loops are busy. That server knows only plain TCP.
     public static boolean leavesToMetricsPlugin(URI url) {
         return Url.of(url).scheme().equals("http");
     }

@@ -102,6 +102,14 @@ class OpenFilesIT {
         }
     }
 
+    private static boolean responds(URI metrics) {
+        try {
+            return page(metrics.resolve("/livez")).contains("ok");
+        } catch (IOException closedAtOnce) {
+            return false;
+        }
+    }
+
     @Test
     void outlivesIdleConnectionsWhileItsStoreGrowsAndStartsAgain() throws IOException {
         try (Ports ports = new Ports(); Member member = limited()) {
@@ -118,10 +126,11 @@ class OpenFilesIT {
             }
             grow(member);
             assertReadsAll(member);
-            for (String port : List.of("client", "peer", "metrics", "console")) {
+            for (String port : List.of("client", "peer", "console")) {
                 Await.until(port + " is logged", () -> member.log().lines()
                         .anyMatch(line -> line.matches(".*the " + port + " .*is full.*")));
             }
+            Await.until("the metrics port has room again", () -> responds(metrics));
             member.stop();
             assertFalse(member.log().contains("Too many open files"), member.log());
             assertReadsAll(member.start());

@@ -8,6 +8,9 @@ import io.prometheus.client.hotspot.MemoryPoolsExports;
 import io.prometheus.client.hotspot.StandardExports;
 import io.prometheus.client.hotspot.ThreadExports;
 import io.prometheus.client.hotspot.VersionInfoExports;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.metrics.Metrics;
@@ -17,6 +20,7 @@ final class PrometheusMetrics implements Metrics {
 
     private final PrometheusRegistry registry;
     private final MetricsHandler handler;
+    private final List<MetricsListener> listeners = new ArrayList<>();
 
     PrometheusMetrics() {
         var library = new CollectorRegistry(true);
@@ -47,7 +51,17 @@ final class PrometheusMetrics implements Metrics {
     }
 
     @Override
-    public void close() {
-        // The registry has no threads or files.
+    public synchronized URI listen(URI url, List<HttpHandler> also) {
+        List<HttpHandler> all = new ArrayList<>(also);
+        all.add(handler);
+        MetricsListener listener = MetricsListener.open(url, all);
+        listeners.add(listener);
+        return listener.url();
+    }
+
+    @Override
+    public synchronized void close() {
+        listeners.forEach(MetricsListener::close);
+        listeners.clear();
     }
 }
