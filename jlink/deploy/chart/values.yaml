@@ -55,7 +55,8 @@ serviceAccountName: ""
 # Whether the members get its token, which they need to admit service accounts. See docs/issuers.md.
 automountServiceAccountToken: false
 
-# More flags, such as --auto-compaction-retention=1h.
+# More flags. Unless the clients compact, add --auto-compaction-mode=space, which keeps as much
+# history as fits; without compactions, the history grows until writes fail.
 extraArgs: []
 
 podAnnotations: {}

@@ -37,7 +37,8 @@ class UnfinishedChangeTest {
     private static final String COPY = "{\"prefix\":\"/a/\",\"to\":\"/b/\"}";
     private static final String REVERT = "{\"prefix\":\"/a/\",\"from\":2,\"to\":3}";
     private static final String FULL =
-            "The space quota is used up. Reclaim the space on the page Overview.";
+            "The space quota is used up. Reclaim the space on the page Overview."
+                    + " kvd removes old history by itself with --auto-compaction-mode=space.";
     private static final int DELETED_AT = 3;
 
     private String cookie = "a=b";

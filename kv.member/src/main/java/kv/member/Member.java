@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.backup.BackupTarget;
@@ -22,6 +23,7 @@ import kv.member.cluster.Membership;
 import kv.member.cluster.peer.TickAdvance;
 import kv.member.cluster.version.VersionMetric;
 import kv.member.config.BackupConfig;
+import kv.member.config.CompactionConfig;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.log.Log;
@@ -44,6 +46,7 @@ import kv.member.upkeep.Integrity;
 import kv.member.upkeep.PeerHashes;
 import kv.member.upkeep.Quarantine;
 import kv.member.upkeep.StepDown;
+import kv.member.upkeep.space.SpaceMode;
 import kv.member.upkeep.timeline.RevisionSampler;
 import kv.member.upkeep.timeline.TimelineFile;
 import kv.store.memory.Share;
@@ -157,18 +160,28 @@ public final class Member {
         all.add(new StepDown(() -> quarantine.contradicted() && loops.raft().view().leads(),
                 loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
         if (config.compaction().enabled()) {
-            all.add(new AutoCompactor(CompactionSchedule.of(config.compaction()),
-                    new AutoCompactor.Member(() -> loops.leadingTerm() != 0,
-                            () -> state.store().view().revision(), new CompactionProposals(
-                                    context.proposer(), loops::leadingTerm,
-                                    services.gate().audit())),
-                    world.clock(), thread));
+            all.addAll(newCompaction(thread));
         }
         if (config.timing().initialTickAdvance() && !loops.raft().campaignsAtStart()) {
             all.add(new TickAdvance(
                     loops.peers().links(), config.timing().electionTicks(), loops.raft()::tell));
         }
         return List.copyOf(all);
+    }
+
+    private List<Loop> newCompaction(Wakeup thread) {
+        BooleanSupplier leads = () -> loops.leadingTerm() != 0;
+        var space = new SpaceMode(
+                state.store(), services.quota(), services.growth(), services.versions().survey());
+        var compactor = new AutoCompactor(CompactionSchedule.of(config.compaction(),
+                        retention -> space.schedule(retention, leads, sampler)),
+                new AutoCompactor.Member(leads, () -> state.store().view().revision(),
+                        new CompactionProposals(
+                                context.proposer(), loops::leadingTerm, services.gate().audit())),
+                world.clock(), thread);
+        return config.compaction().mode() != CompactionConfig.Mode.SPACE ? List.of(compactor)
+                : List.of(compactor, space.alarm(
+                        loops.engine(), world.files(), config.member().dataDirectory()));
     }
 
     /// Connects to the members in the stored state, or, if there are none yet, to those in the

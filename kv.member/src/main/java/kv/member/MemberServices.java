@@ -48,6 +48,7 @@ import kv.member.cluster.reconfiguration.ReconfigurationRules;
 import kv.member.cluster.reconfiguration.SchemeRule;
 import kv.member.cluster.version.Deviation;
 import kv.member.cluster.version.EtcdVersions;
+import kv.member.cluster.version.Program;
 import kv.member.config.LimitConfig;
 import kv.member.config.ServerConfig;
 import kv.member.consensus.apply.OldestMemberCheck;
@@ -104,6 +105,7 @@ public final class MemberServices {
     private final long timeoutNs;
     private final MemberSurvey survey;
     private final DataGrowth growth;
+    private final Quota quota;
     private final ServiceContext context;
     private final Gate gate;
     private final VersionMonitor versions;
@@ -152,13 +154,13 @@ public final class MemberServices {
         var logins = new Logins(context, passwords, state.tokens());
         MemberWatch watch = watch();
         localCalls = newLocalCalls(logins, watch);
-        Quota quota = newQuota();
+        quota = newQuota();
         guard(Services.none()
-                .with(KvService.class, kv(quota))
+                .with(KvService.class, kv())
                 .with(WatchService.class, watch)
                 .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
                 .with(ClusterService.class, cluster(reconfiguration, rules))
-                .with(MaintenanceService.class, maintenance(quota))
+                .with(MaintenanceService.class, maintenance())
                 .with(AuthService.class, new ReplicatedAuth(context, passwords, logins, survey))
                 .with(HealthService.class, new MemberHealth()));
     }
@@ -297,7 +299,7 @@ public final class MemberServices {
                 new PromotionCounts(world.metrics()));
     }
 
-    private ReplicatedKv kv(Quota quota) {
+    private ReplicatedKv kv() {
         LimitConfig limits = config.limits();
         return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
                 limits.maxRequestBytes(), quota, state.meters()));
@@ -318,7 +320,7 @@ public final class MemberServices {
                 world.clock()));
     }
 
-    private MemberMaintenance maintenance(Quota quota) {
+    private MemberMaintenance maintenance() {
         MvccStore store = state.store();
         return new MemberMaintenance(context,
                 new StatusReport(context, loops.raft(), loops::reportedView, loops.engine(),
@@ -372,6 +374,17 @@ public final class MemberServices {
     /// How far the stored data may grow.
     public DataRoom room() {
         return growth.room();
+    }
+
+    /// The quota that this member reports. While it is behind with a compaction, it tells only its
+    /// limit, or the leader would compact again for history that is already removed.
+    Program.Room reportedQuota() {
+        return growth.replaying() || state.store().compacting()
+                ? new Program.Room(quota.quotaBytes(), 0) : quota.room();
+    }
+
+    Quota quota() {
+        return quota;
     }
 
     DataGrowth growth() {

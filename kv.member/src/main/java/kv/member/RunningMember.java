@@ -53,6 +53,9 @@ public interface RunningMember extends AutoCloseable {
     /// The memory for data that the member reports to the others.
     Program.Room room();
 
+    /// The quota that the member reports to the others.
+    Program.Room quota();
+
     /// The storage version, such as `3.7.0`; `3.5.0` until the cluster version is known.
     String storageVersion();
 

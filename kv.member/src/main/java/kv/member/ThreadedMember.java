@@ -229,6 +229,11 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
+    public Program.Room quota() {
+        return services.reportedQuota();
+    }
+
+    @Override
     public String reportedVersion() {
         PeerVersion own = services.versions().survey().own();
         return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);

@@ -26,6 +26,7 @@
 /// | `backup`, `backup.archive` | the writer of the continuous backup, and its format |
 /// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
 /// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
+/// | `upkeep.space` | compactions that follow the quota and the memory |
 /// | `config`, `log`, `loop` | what all others use |
 ///
 /// Records of the log and the audit pass an `OutputQueue`, which is bounded and counts what it

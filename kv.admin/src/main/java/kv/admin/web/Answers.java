@@ -34,7 +34,8 @@ final class Answers {
     private static final Map<ErrorCode, String> SENTENCES = Map.of(
             ErrorCode.COMPACTED, "A compaction has removed this revision. Choose a newer one.",
             ErrorCode.NO_SPACE, "The space quota is used up. Reclaim the space on the page"
-                    + " Overview.",
+                    + " Overview. kvd removes old history by itself with"
+                    + " --auto-compaction-mode=space.",
             ErrorCode.LEASE_NOT_FOUND, "There is no such lease; it may have expired. Save the"
                     + " value with another lease, or with none.");
 

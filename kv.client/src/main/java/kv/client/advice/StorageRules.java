@@ -76,7 +76,8 @@ final class StorageRules {
                     ? Optional.empty() : Optional.of(new Advice(Level.TIP,
                             "The history has " + Math.round(kept / MANY_REVISIONS)
                                     + " million revisions.",
-                            "Remove it once, or regularly with --auto-compaction-retention.",
+                            "Remove it once, or regularly with --auto-compaction-retention. kvd can"
+                                    + " keep as much as fits, with --auto-compaction-mode=space.",
                             List.of("compact now"), Advice.MAINTENANCE));
         });
     }

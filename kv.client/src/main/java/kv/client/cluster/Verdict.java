@@ -106,7 +106,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     public static Verdict noSpace() {
         return new Verdict(Level.DEGRADED,
                 "The space quota is used up (alarm NOSPACE): writes fail, reads work.",
-                "du --history shows what takes the space. Delete values that are not needed, then"
+                "du --history shows what takes the space; kvd removes old history by itself with"
+                        + " --auto-compaction-mode=space. Delete values that are not needed, then"
                         + " remove the history and clear the alarm:", List.of("reclaim"));
     }
 

@@ -23,7 +23,7 @@ public final class ProgramModel {
     /// Values that completions offer, for flags that also accept other values, or whose values are
     /// checked together with other flags.
     static final Map<String, List<String>> VALUES = Map.of(
-            "auto-compaction-mode", List.of("periodic", "revision"),
+            "auto-compaction-mode", List.of("periodic", "revision", "space"),
             "initial-cluster-state", List.of("new", "existing"),
             "log-format", List.of("json", "console"),
             "log-level", List.of("debug", "info", "warn", "error", "panic", "fatal"),

@@ -5,9 +5,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.cluster.version.Program;
 import kv.member.consensus.apply.Alarms;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
@@ -27,7 +29,8 @@ public final class Quota {
     private final Alarms alarms;
     private final Proposer proposer;
     private final long memberId;
-    private final AtomicBoolean raising = new AtomicBoolean();
+    private final AtomicBoolean proposing = new AtomicBoolean();
+    private final AtomicBoolean raised = new AtomicBoolean();
 
     /// @param quotaBytes maximum size of the data; 0 or less means no limit
     /// @param storedBytes returns the size of the live data in the storage engine. Free space does
@@ -46,6 +49,11 @@ public final class Quota {
     /// The quota in bytes, for the response to `Status`.
     public long quotaBytes() {
         return quotaBytes;
+    }
+
+    /// The quota and the space in use.
+    public Program.Room room() {
+        return new Program.Room(quotaBytes, storedBytes.getAsLong());
     }
 
     /// Checks a client's request.
@@ -75,39 +83,70 @@ public final class Quota {
                 && storedBytes.getAsLong() + costBytes >= quotaBytes;
     }
 
-    /// Proposes to raise the alarm, unless such a proposal is already in progress: many commands
-    /// may exceed the quota before the alarm is applied.
+    /// Whether this member has raised the alarm since the last call.
+    public boolean takeRaised() {
+        return raised.getAndSet(false);
+    }
+
+    /// Proposes to clear the alarm that names this member.
+    ///
+    /// @return false if there is no such alarm, and no proposal that could raise it
+    public boolean disarm() {
+        boolean pending = proposing.get(); // first, because it ends after the alarm has changed
+        boolean active = alarms.active().contains(
+                AlarmMember.newBuilder().setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build());
+        if (active && propose(AlarmRequest.AlarmAction.DEACTIVATE)) {
+            LOG.info("clearing alarm NOSPACE, because the members have room again");
+        }
+        return active || pending;
+    }
+
+    /// Proposes to raise the alarm, unless it is raised.
     ///
     /// @return whether it was proposed
     private boolean raise() {
-        if (alarms.raised(AlarmType.NOSPACE) || !raising.compareAndSet(false, true)) {
+        if (alarms.raised(AlarmType.NOSPACE) || !propose(AlarmRequest.AlarmAction.ACTIVATE)) {
+            return false;
+        }
+        raised.set(true);
+        LOG.warn("raising alarm NOSPACE; writes fail until it is cleared", "quota-bytes",
+                quotaBytes, "in-use-bytes", storedBytes.getAsLong(), "next-step", "see No space in"
+                        + " docs/recovery.md; with --auto-compaction-mode=space, the oldest history"
+                        + " is removed in time, and this alarm ends when there is room");
+        return true;
+    }
+
+    /// Proposes a change of the alarm, unless one is already in progress: many commands may exceed
+    /// the quota before the alarm is applied.
+    private boolean propose(AlarmRequest.AlarmAction action) {
+        if (!proposing.compareAndSet(false, true)) {
             return false;
         }
         AlarmRequest alarm = AlarmRequest.newBuilder()
                 .setMemberID(memberId)
-                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAction(action)
                 .setAlarm(AlarmType.NOSPACE)
                 .build();
         try {
             proposer.proposeInternal(
-                    Runnable::run, InternalRaftRequest.newBuilder().setAlarm(alarm), new Raised());
+                    Runnable::run, InternalRaftRequest.newBuilder().setAlarm(alarm), new Ended());
             return true;
         } catch (KvException busy) {
-            raising.set(false);
+            proposing.set(false);
             return false;
         }
     }
 
-    private final class Raised implements PendingProposal.Waiter {
+    private final class Ended implements PendingProposal.Waiter {
 
         @Override
         public void applied(Object result) {
-            raising.set(false);
+            proposing.set(false);
         }
 
         @Override
         public void refused(KvException refusal) {
-            raising.set(false);
+            proposing.set(false);
         }
     }
 }

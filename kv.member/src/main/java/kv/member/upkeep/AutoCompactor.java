@@ -95,7 +95,7 @@ public final class AutoCompactor implements Loop {
     }
 
     private void rest(long nowNs) {
-        schedule.observe(member.revision().getAsLong());
+        schedule.observe(nowNs, member.revision().getAsLong());
         nextNs = nowNs + schedule.intervalNs();
     }
 

@@ -1,6 +1,7 @@
 package kv.member.upkeep;
 
 import java.time.Duration;
+import java.util.function.Function;
 import kv.member.config.CompactionConfig;
 
 /// Decides when to compact, and up to which revision. Confined to the loop that calls it.
@@ -10,15 +11,18 @@ public interface CompactionSchedule {
 
     /// Creates the configured schedule.
     ///
+    /// @param space creates that of the mode `space` from its retention
     /// @throws IllegalArgumentException if automatic compaction is off
-    static CompactionSchedule of(CompactionConfig config) {
+    static CompactionSchedule of(
+            CompactionConfig config, Function<Duration, CompactionSchedule> space) {
         return switch (config.mode()) {
             case PERIODIC -> new PeriodicSchedule(Duration.ofNanos(config.retention()));
             case REVISION -> new RevisionSchedule(config.retention());
+            case SPACE -> space.apply(Duration.ofNanos(config.retention()));
         };
     }
 
-    /// etcd's name of the mode, part of the log messages: `periodic` or `revision`.
+    /// The name of the mode, part of the log messages.
     String mode();
 
     /// Name of the log field that contains [#retention()].
@@ -39,7 +43,7 @@ public interface CompactionSchedule {
     long dueRevision(long nowNs, long revision);
 
     /// Records the current revision. Called at the start and at each check, also on followers.
-    void observe(long revision);
+    void observe(long nowNs, long revision);
 
     /// Records that a revision has been compacted, by this schedule or by a client.
     void compacted(long nowNs, long revision);

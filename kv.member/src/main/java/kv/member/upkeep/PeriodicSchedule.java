@@ -73,7 +73,7 @@ public final class PeriodicSchedule implements CompactionSchedule {
     }
 
     @Override
-    public void observe(long revision) {
+    public void observe(long nowNs, long revision) {
         samples.add(revision);
         if (samples.size() > periodNs / checkNs + 1) {
             samples.remove();

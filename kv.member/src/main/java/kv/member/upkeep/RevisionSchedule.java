@@ -51,7 +51,7 @@ public final class RevisionSchedule implements CompactionSchedule {
     }
 
     @Override
-    public void observe(long revision) {
+    public void observe(long nowNs, long revision) {
         // not needed: only the current revision counts
     }
 

@@ -1,7 +1,7 @@
 /// What a member does by itself from time to time: compactions and checks for corruption.
 ///
 /// Every member runs an [AutoCompactor], but only the leader proposes compactions. A failed one is
-/// repeated at the next check. The schedules follow etcd's:
+/// repeated at the next check. Mode `space` is in kv.member.upkeep.space; the others follow etcd:
 ///
 /// - [PeriodicSchedule] samples the revision ten times per interval and keeps the samples of one
 ///   period. The first compaction comes after one full period, later ones every period, or every

@@ -189,7 +189,7 @@ final class FlagRules {
         if (mode.isEmpty()) {
             throw refused("undefined auto-compaction-mode");
         }
-        if (!Set.of("periodic", "revision").contains(mode)) {
+        if (!Set.of("periodic", "revision", "space").contains(mode)) {
             throw refused("unknown auto-compaction-mode \"" + mode + "\"");
         }
         if (values.durationNs("compact-hash-check-time") <= 0) {

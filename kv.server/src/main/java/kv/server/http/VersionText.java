@@ -22,16 +22,20 @@ public final class VersionText {
     /// @param joins whether the member is a learner that is going to have itself promoted
     /// @param limits whether the member's room is to limit the cluster
     public static String forPeers(RunningMember member, boolean joins, boolean limits) {
-        return fields(member.reportedVersion(), member) + (limits ? room(member.room()) : "")
+        return fields(member.reportedVersion(), member) + (limits ? room(member) : "")
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
                 + (joins ? ",\"" + RemoteCluster.KVD_JOINS + "\":true" : "")
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
                 + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}";
     }
 
-    private static String room(Program.Room room) {
+    private static String room(RunningMember member) {
+        Program.Room room = member.room();
+        Program.Room quota = member.quota();
         return ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
-                + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes();
+                + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
+                + ",\"" + RemoteCluster.KVD_QUOTA + "\":" + quota.limitBytes()
+                + ",\"" + RemoteCluster.KVD_QUOTA_USED + "\":" + quota.neededBytes();
     }
 
     private static String fields(String version, RunningMember member) {

@@ -28,6 +28,8 @@ record LeaderSettings(JsonObject own) {
                 : compaction.mode() == CompactionConfig.Mode.REVISION
                         ? compaction.retention() + " revisions"
                         : GoDuration.format(Duration.ofNanos(compaction.retention())));
+        own.addProperty("auto-compaction-mode",
+                compaction.mode() == CompactionConfig.Mode.SPACE ? "space" : "not space");
         // The URL may have a secret.
         own.addProperty("backup-url", config.storage().backup().isPresent() ? "set" : "not set");
         own.addProperty("election-timeout", config.timing().electionMs());

@@ -92,6 +92,7 @@ class FlagsTest {
     @CsvSource(delimiter = '|', textBlock = """
             --auth-token-ttl=7 | tokenTtlNs=7000000000
             --auto-compaction-mode=revision --auto-compaction-retention=7 | REVISION, retention=7
+            --auto-compaction-mode=space --auto-compaction-retention=1 | SPACE, retention=3600000000
             --client-cert-allowed-hostname=a.test | hosts=[a.test]
             --client-crl-file=crl | --client-crl-file
             --discovery=http://d.test/token | http://d.test/token

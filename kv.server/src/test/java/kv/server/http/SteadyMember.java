@@ -101,6 +101,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public Program.Room quota() {
+        return new Program.Room(9_000, 3_000);
+    }
+
+    @Override
     public String reportedVersion() {
         return "3.7.1";
     }

@@ -27,6 +27,8 @@ class VersionTextTest {
     void peersAreToldTheRoomIfItIsToLimitThem() {
         assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
                 .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
+        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
+                .contains(",\"kvdQuota\":9000,\"kvdQuotaUsed\":3000,"));
         assertFalse(VersionText.forPeers(SteadyMember.in("normal"), false, false)
                 .contains("kvdData"));
     }

@@ -24,6 +24,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/revision.times    when revisions were made, approximately
 ///   <data-dir>/member/verification      how far the background verification has come
 ///   <data-dir>/member/verdict           that a majority contradicts the data, or it is trusted
+///   <data-dir>/member/nospace.raised    that the member itself has raised the alarm NOSPACE
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
 ///   <data-dir>/member/join.intent       the next step of an unfinished join
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
@@ -194,6 +195,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file which says that a majority contradicts the data, or that an operator trusts it.
     public static Path verdict(Path directory) {
         return directory.resolve("member").resolve("verdict");
+    }
+
+    /// The file which says that the member itself has raised the alarm `NOSPACE`.
+    public static Path ownAlarm(Path directory) {
+        return directory.resolve("member").resolve("nospace.raised");
     }
 
     /// The file with the limits that an operator has set for clients.

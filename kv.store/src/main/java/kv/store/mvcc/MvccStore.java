@@ -317,9 +317,14 @@ public final class MvccStore {
         hashed = condition;
     }
 
+    /// Whether a compaction is unfinished. Any thread.
+    public boolean compacting() {
+        return state.compactor().unfinished();
+    }
+
     /// Whether a compaction is unfinished and hurries, see [#hurryCompactionsWhile]. Any thread.
     public boolean compactionFirst() {
-        return state.compactor().unfinished() && hurry.getAsBoolean();
+        return compacting() && hurry.getAsBoolean();
     }
 
     /// Runs all accepted compactions to their end on this thread, in at most two passes over the

@@ -35,6 +35,10 @@ public final class RemoteCluster {
     public static final String KVD_DATA_LIMIT = "kvdDataLimit";
     /// See [#KVD_DATA_LIMIT].
     public static final String KVD_DATA_NEEDED = "kvdDataNeeded";
+    /// The fields of that response with the two numbers of [Program#quota()].
+    public static final String KVD_QUOTA = "kvdQuota";
+    /// See [#KVD_QUOTA].
+    public static final String KVD_QUOTA_USED = "kvdQuotaUsed";
 
     /// The field of that response with [Program#needsHashes()], which is true without it.
     public static final String KVD_NEEDS_HASHES = "kvdNeedsHashes";
@@ -80,7 +84,9 @@ public final class RemoteCluster {
                     ? OptionalInt.of(json.has(KVD_LEVEL) ? json.get(KVD_LEVEL).getAsInt() : 0)
                     : OptionalInt.empty();
             return Release.parse(json.get("etcdserver").getAsString())
-                    .map(release -> new Program(release, level, room(json),
+                    .map(release -> new Program(release, level,
+                            room(json, KVD_DATA_LIMIT, KVD_DATA_NEEDED),
+                            room(json, KVD_QUOTA, KVD_QUOTA_USED),
                             !json.has(KVD_NEEDS_HASHES)
                                     || json.get(KVD_NEEDS_HASHES).getAsBoolean()));
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
@@ -89,10 +95,10 @@ public final class RemoteCluster {
         }
     }
 
-    private static Optional<Program.Room> room(JsonObject json) {
-        return json.has(KVD_DATA_LIMIT) && json.has(KVD_DATA_NEEDED)
-                ? Optional.of(new Program.Room(json.get(KVD_DATA_LIMIT).getAsLong(),
-                        json.get(KVD_DATA_NEEDED).getAsLong()))
+    private static Optional<Program.Room> room(JsonObject json, String limit, String needed) {
+        return json.has(limit) && json.has(needed)
+                ? Optional.of(new Program.Room(json.get(limit).getAsLong(),
+                        json.get(needed).getAsLong()))
                 : Optional.empty();
     }
 

@@ -12,25 +12,26 @@ import kv.transport.peer.PeerVersion;
 /// @param release the release of etcd that it is, or that kvd reports
 /// @param level the level of kvd, which is 0 if it announces none; empty for etcd
 /// @param room its memory for data; empty for etcd and for releases of kvd without a limit
+/// @param quota its quota; empty for etcd and for kvd up to 0.4.0
 /// @param needsHashes whether it may compare etcd's hashes of compactions: it has no digests, or
 ///     `CompactHashCheck` is on
-public record Program(
-        Release release, OptionalInt level, Optional<Room> room, boolean needsHashes) {
+public record Program(Release release, OptionalInt level, Optional<Room> room,
+        Optional<Room> quota, boolean needsHashes) {
 
     /// The level of this release of kvd. A release that adds a kind of entry or a rule of apply
     /// raises it, and uses the addition only when [Programs#allHave(int)] that level.
     public static final int LEVEL = 1;
 
-    /// The heap that a member has for stored data.
+    /// The heap or the quota that a member has for stored data.
     ///
-    /// @param limitBytes how much it has planned
+    /// @param limitBytes how much it has; negative for a quota without a limit
     /// @param neededBytes how much its data needs now
     public record Room(long limitBytes, long neededBytes) {
     }
 
     /// Creates a program that reports nothing else.
     public Program(Release release, OptionalInt level) {
-        this(release, level, Optional.empty(), true);
+        this(release, level, Optional.empty(), Optional.empty(), true);
     }
 
     /// This release of kvd.

@@ -205,7 +205,8 @@ public final class EngineLoop implements Loop {
         sizes = engine().sizes();
     }
 
-    private void measure() {
+    /// Measures the engine's size now. Called on this loop's thread.
+    public void measure() {
         long beforeBytes = sizes.totalBytes();
         sizes = engine().sizes();
         measuresDue = sizes.totalBytes() < beforeBytes

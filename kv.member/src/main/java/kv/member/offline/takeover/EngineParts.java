@@ -30,6 +30,7 @@ final class EngineParts {
         parts.addAll(DataDirectory.revisionTimes(directory.root()));
         parts.add(DataDirectory.verification(directory.root()));
         parts.add(DataDirectory.verdict(directory.root()));
+        parts.add(DataDirectory.ownAlarm(directory.root()));
         return parts.stream().filter(files::exists).toList();
     }
 

@@ -27,6 +27,7 @@ public final class DataGrowth {
     private final MemberMemory memory;
     private final DataRoom room;
     private volatile boolean replaying = true;
+    private volatile BooleanSupplier urgent = () -> false;
     /// The compactions that the first write after the replay has found; null until then.
     private Future<Void> replayedCompactions;
 
@@ -39,7 +40,8 @@ public final class DataGrowth {
         room = new DataRoom(selfId, name, memory.plan(),
                 () -> store.footprint().neededBytes() + engineBytes());
         long shareBytes = memory.bytes(Share.DATA);
-        store.hurryCompactionsWhile(() -> replaying || room.neededBytes() > shareBytes);
+        store.hurryCompactionsWhile(
+                () -> replaying || room.neededBytes() > shareBytes || urgent.getAsBoolean());
         memory.measure(Share.DATA, () -> store.footprint().usedBytes() + engineBytes());
         metrics.gauge("kvd_data_needed_bytes",
                 "The heap that the stored data needs, including the room to delete it.",
@@ -52,6 +54,21 @@ public final class DataGrowth {
     /// How far the data may grow.
     public DataRoom room() {
         return room;
+    }
+
+    /// Sets one more condition under which compactions come first. It is asked on any thread.
+    public void hurryAlsoWhile(BooleanSupplier condition) {
+        urgent = condition;
+    }
+
+    /// Whether the storage engine keeps its rows in the heap.
+    public boolean rowsInHeap() {
+        return rowsInHeap;
+    }
+
+    /// Whether the member has not yet applied all that was committed before its start.
+    public boolean replaying() {
+        return replaying;
     }
 
     /// Called when the member has applied all that was committed before its start.

@@ -2,6 +2,7 @@ package kv.member.upkeep.timeline;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -157,6 +158,11 @@ public final class RevisionSampler implements Loop {
     public void onClose() {
         timeline.seen(member.revision(), clock.unixMs());
         file.write(timeline.content());
+    }
+
+    /// The newest revision that is known to have at least this age; 0 if there is none. Any thread.
+    public long revisionBefore(Duration age) {
+        return timeline.madeBy(clock.unixMs() - age.toMillis());
     }
 
     /// The answer to clients: the member's time `now`, `spans` of three numbers as in [Span], and

@@ -63,6 +63,12 @@ final class Timeline {
         return true;
     }
 
+    /// The newest revision that is known to be made by a time; 0 if there is none.
+    synchronized long madeBy(long timeMs) {
+        return spans.stream().takeWhile(span -> span.latestMs() <= timeMs)
+                .mapToLong(Span::revision).max().orElse(0);
+    }
+
     /// Notes that all revisions that the cluster had at a time were seen.
     synchronized void completeAt(long timeMs) {
         notBeforeMs = Math.max(notBeforeMs, timeMs);

@@ -50,6 +50,13 @@ class MemberSurveyTest {
     }
 
     @Test
+    void readsTheQuotaOfMembersThatReportOne() {
+        assertEquals(Optional.empty(), RemoteCluster.program(LEVEL_2).orElseThrow().quota());
+        assertEquals(Optional.of(new Program.Room(9, 4)), RemoteCluster.program(
+                LEVEL_2.replace("}", ",\"kvdQuota\":9,\"kvdQuotaUsed\":4}")).orElseThrow().quota());
+    }
+
+    @Test
     void aKvdMemberThatAnnouncesNoLevelHasLevel0() {
         assertEquals(OptionalInt.of(0), level(LEVEL_0));
         assertEquals(OptionalInt.of(2), level(LEVEL_2));

@@ -54,7 +54,7 @@ class DataRoomTest {
     private void report(Optional<Program.Room> reported) {
         Program program =
                 new Program(Release.parse("3.7.1").orElseThrow(), OptionalInt.of(1), reported,
-                        true);
+                        Optional.empty(), true);
         room.update(MEMBERS, new Programs(Map.of(2L, program), true));
     }
 

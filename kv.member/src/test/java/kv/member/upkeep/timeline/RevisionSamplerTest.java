@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kv.member.consensus.LeaderContact.Heard;
@@ -106,6 +107,19 @@ class RevisionSamplerTest implements RevisionSampler.Observed, Clock {
         apply(501, 2);
 
         assertEquals("[2,500000,501000]", lastSpan());
+    }
+
+    @Test
+    void countsTheAgeOfARevisionFromItsLatestTimeAlsoAfterARestart() {
+        apply(200, 5);
+        apply(300, 9);
+        sampler.onClose();
+        second = 350;
+        start(7);
+
+        assertEquals(9, sampler.revisionBefore(Duration.ofSeconds(50)));
+        assertEquals(5, sampler.revisionBefore(Duration.ofSeconds(51)));
+        assertEquals(0, sampler.revisionBefore(Duration.ofSeconds(251)));
     }
 
     @Test

@@ -1,15 +1,16 @@
 package kv.server.flags.text;
 
 import java.math.BigInteger;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import kv.api.text.GoDuration;
 import kv.member.config.CompactionConfig;
 import kv.member.config.RefusedStart;
 
-/// Reads `--auto-compaction-retention` by etcd's rules: a whole number means hours in mode
-/// `periodic` and revisions in mode `revision`. Anything else is a duration; in mode `revision` its
-/// nanoseconds are taken as a number of revisions.
+/// Reads `--auto-compaction-retention` by etcd's rules: a whole number means revisions in mode
+/// `revision`, and otherwise hours. Anything else is a duration; in mode `revision` its nanoseconds
+/// are taken as a number of revisions.
 public final class CompactionRetention {
 
     private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]+");
@@ -18,13 +19,12 @@ public final class CompactionRetention {
     private CompactionRetention() {
     }
 
-    /// @param mode `periodic` or `revision`; the caller has checked it
+    /// @param mode `periodic`, `revision` or `space`; the caller has checked it
     /// @throws RefusedStart with etcd's text if the retention is neither a number nor a duration;
     ///        also if it is negative or more than 292 years, which etcd accepts but cannot execute
     public static CompactionConfig parse(String mode, String text) {
-        boolean periodic = mode.equals("periodic");
-        return new CompactionConfig(
-                periodic ? CompactionConfig.Mode.PERIODIC : CompactionConfig.Mode.REVISION,
+        boolean periodic = !mode.equals("revision");
+        return new CompactionConfig(CompactionConfig.Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
                 text.isEmpty() ? 0 : retention(periodic, text));
     }
 

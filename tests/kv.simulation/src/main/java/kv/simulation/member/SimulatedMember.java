@@ -23,7 +23,9 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.peer.Network;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Loop;
+import kv.member.loop.Periodic;
 import kv.member.storage.IndexSaver;
+import kv.member.upkeep.AutoCompactor;
 import kv.server.flags.Flags;
 import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeap;
@@ -96,13 +98,17 @@ final class SimulatedMember {
         MemberLoops parts = member.loops();
         loops = new ArrayList<>(List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
                 member.services().snapshots(), member.services().leases()));
-        if (unsavedBytes < Long.MAX_VALUE) {
-            member.loopsOfEngineThread().stream().filter(IndexSaver.class::isInstance)
-                    .forEach(loops::add);
-        }
+        member.loopsOfEngineThread().stream().filter(this::runs).forEach(loops::add);
         loops.forEach(Loop::onStart);
         ready = new CompletableFuture<>();
         member.publish(ready);
+    }
+
+    /// Tasks run only if a test needs them, because each one makes the other loops slower.
+    private boolean runs(Loop task) {
+        return task instanceof IndexSaver ? unsavedBytes < Long.MAX_VALUE
+                : config.compaction().enabled()
+                        && (task instanceof AutoCompactor || task instanceof Periodic);
     }
 
     private MemberEnvironment environment(MemberMemory memory, Network network) {

@@ -1,0 +1,53 @@
+package kv.member.upkeep.space;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import kv.member.log.Log;
+import kv.member.service.Quota;
+import kv.store.file.BrokenStore;
+import kv.store.file.DataDirectory;
+import kv.store.file.FileAccess;
+
+/// Clears the alarm `NOSPACE` that this member has raised. An alarm does not tell who has raised
+/// it, so the member notes that in a file, which outlasts a restart. Confined to kvd-engine.
+final class OwnAlarm {
+
+    private static final Log LOG = Log.of(OwnAlarm.class);
+
+    private final Quota quota;
+    private final FileAccess files;
+    private final Path path;
+    private boolean raised;
+
+    OwnAlarm(Quota quota, FileAccess files, Path dataDirectory) {
+        this.quota = quota;
+        this.files = files;
+        path = DataDirectory.ownAlarm(dataDirectory);
+        raised = files.exists(path);
+    }
+
+    /// @param room whether this member has replayed its log, and every member has room
+    void check(boolean room) {
+        if (quota.takeRaised()) {
+            note(true);
+        } else if (raised && room && !quota.disarm()) {
+            note(false);
+        }
+    }
+
+    private void note(boolean now) {
+        try {
+            if (now && !raised) {
+                files.replaceText(path, "");
+            } else if (!now) {
+                files.delete(path);
+            }
+        } catch (BrokenStore | IOException | UncheckedIOException failed) {
+            LOG.warn("could not note whether this member has raised the alarm NOSPACE",
+                    "path", path, "error", failed.getMessage(),
+                    "next-step", "if the alarm stays after a restart, run kvsh alarm disarm");
+        }
+        raised = now;
+    }
+}

@@ -1,0 +1,174 @@
+package kv.simulation.member;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmResponse;
+import kv.api.pb.etcdserverpb.AlarmType;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.service.AwaitedReply;
+import kv.api.service.ClientCall;
+import kv.api.service.KvService;
+import kv.api.service.MaintenanceService;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.mvcc.MvccStore;
+import kv.store.range.RangeParts;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A whole member with `--auto-compaction-mode=space`.
+class SpaceModeTest {
+
+    private static final int PERCENT_BYTES = 4_000;
+    private static final int MAX_TURNS = 50_000;
+
+    private SimulatedMember world = withQuota(100 * PERCENT_BYTES);
+
+    /// Requests get a long timeout, because simulated time passes quickly.
+    private static SimulatedMember withQuota(long quotaBytes) {
+        return new SimulatedMember(1, "--election-timeout", "50000",
+                "--auto-compaction-mode=space", "--quota-backend-bytes=" + quotaBytes);
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        world.start();
+        world.awaitReady();
+    }
+
+    private MvccStore store() {
+        return world.member().state().store();
+    }
+
+    private KvService kv() {
+        return world.services().find(KvService.class).orElseThrow();
+    }
+
+    private boolean alarmed() {
+        return world.member().state().alarms().raised(AlarmType.NOSPACE);
+    }
+
+    private void await(BooleanSupplier condition) {
+        for (int turn = 0; !condition.getAsBoolean(); turn++) {
+            assertTrue(turn < MAX_TURNS, "the member makes no progress");
+            world.turn();
+        }
+    }
+
+    private void rest(int seconds) {
+        long endNs = world.nowNs() + TimeUnit.SECONDS.toNanos(seconds);
+        await(() -> world.nowNs() > endNs);
+    }
+
+    /// Returns the text of the refusal; null if the put was applied.
+    private String put(String key, int valueBytes) {
+        var reply = new AwaitedReply<PutResponse>();
+        try {
+            kv().put(ClientCall.unlimited(), PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setValue(ByteString.copyFrom(new byte[valueBytes])).build(), reply);
+        } catch (KvException refusal) {
+            return refusal.getMessage();
+        }
+        await(reply.future()::isDone);
+        return reply.future().handle((_, failure) -> failure == null ? null : failure.getMessage())
+                .join();
+    }
+
+    private void raiseAsOperator(long memberId) {
+        var reply = new AwaitedReply<AlarmResponse>();
+        world.services().find(MaintenanceService.class).orElseThrow().alarm(ClientCall.unlimited(),
+                AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build(), reply);
+        await(reply.future()::isDone);
+    }
+
+    private void fillWithCurrentValues() {
+        assertNull(put("large", 97 * PERCENT_BYTES));
+        rest(5);
+        assertEquals(ErrorCode.NO_SPACE.text(), put("more", 5 * PERCENT_BYTES));
+        await(this::alarmed);
+        rest(90);
+        assertTrue(alarmed());
+        assertEquals(-1, store().view().compactRevision());
+    }
+
+    private void deleteThem() {
+        var reply = new AwaitedReply<DeleteRangeResponse>();
+        kv().deleteRange(ClientCall.unlimited(), DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("large")).build(), reply);
+        await(reply.future()::isDone);
+    }
+
+    @Test
+    void updatesOfSeveralQuotasAreNotRefused() {
+        for (int i = 0; i < 150; i++) {
+            assertNull(put("k" + i % 10, 2 * PERCENT_BYTES));
+        }
+        assertTrue(store().view().revision() - store().view().compactRevision() > 10);
+    }
+
+    @Test
+    void historyIsAlsoCompactedForTheMemory() throws Exception {
+        world = withQuota(-1);
+        world.start(new MemberMemory(new MemoryPlan(1L << 30, 4 << 20, 1)));
+        world.awaitReady();
+        long limitBytes = world.member().services().room().limitBytes();
+        for (int i = 0; i < 100; i++) {
+            assertNull(put("k", (int) (limitBytes / 40)));
+        }
+        assertTrue(store().view().revision() - store().view().compactRevision() > 10);
+    }
+
+    @Test
+    void theMembersOwnAlarmEndsWhenThereIsRoomAlsoAfterARestart() throws Exception {
+        fillWithCurrentValues();
+        world.loseAndRestorePower();
+        start();
+        assertTrue(alarmed());
+        deleteThem();
+        await(() -> !alarmed());
+        assertNull(put("more", 5 * PERCENT_BYTES));
+    }
+
+    @Test
+    void theAlarmOfAnOperatorStays() {
+        fillWithCurrentValues();
+        deleteThem();
+        await(() -> !alarmed());
+        rest(10);
+        raiseAsOperator(world.member().state().id());
+        rest(90);
+        assertTrue(alarmed());
+    }
+
+    @Test
+    void aSlowResponseHoldsUpACompactionOnlyUntilTheQuotaIsFull() {
+        assertNull(put("k", 30 * PERCENT_BYTES));
+        try (RangeParts response = store().view().parts(RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k")).build(), store().view().revision())) {
+            assertNull(put("k", 42 * PERCENT_BYTES));
+            await(store()::compactionWaits);
+            long patientUntilNs = world.nowNs() + TimeUnit.SECONDS.toNanos(55);
+            rest(2);
+            assertTrue(store().compactionWaits());
+            assertNull(put("other", 25 * PERCENT_BYTES));
+            await(() -> !store().compactionWaits());
+            assertTrue(world.nowNs() < patientUntilNs);
+            assertFalse(response.done());
+        }
+    }
+}
