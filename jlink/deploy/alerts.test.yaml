@@ -141,8 +141,8 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'etcd_mvcc_db_total_size_in_bytes{job="kvd", instance="bad"}', values: 85x60}
-      - {series: 'etcd_mvcc_db_total_size_in_bytes{job="kvd", instance="good"}', values: 75x60}
+      - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd", instance="bad"}', values: 85x60}
+      - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd", instance="good"}', values: 75x60}
       - {series: 'etcd_server_quota_backend_bytes{job="kvd", instance="bad"}', values: 100x60}
       - {series: 'etcd_server_quota_backend_bytes{job="kvd", instance="good"}', values: 100x60}
     alert_rule_test:

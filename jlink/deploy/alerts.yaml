@@ -78,7 +78,7 @@ groups:
 
       - alert: KvdQuotaNearlyFull
         expr: |
-          etcd_mvcc_db_total_size_in_bytes{job="kvd"}
+          etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd"}
             / (etcd_server_quota_backend_bytes > 0) > 0.8
         for: 5m
         labels: {severity: warning}

@@ -12,8 +12,8 @@ import kv.api.KvException;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 
-/// Finds out what the learners are doing, by kvd's own calls. A cluster without learners gets no
-/// call. The caller blocks.
+/// Finds out what the learners are doing, by kvd's own calls, and whether a member that looks full
+/// runs kvd. A cluster without such members gets no call. The caller blocks.
 record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
 
     /// Returns the members, with a [Learning] for each learner of which kvd tells one.
@@ -23,7 +23,12 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
         return members.stream().map(member -> !member.learner() ? member
                 : member.with(member.name().isEmpty()
                         ? leader.flatMap(known -> catchingUp(member, known)) : own(member)))
-                .toList();
+                .map(this::withQuotaRule).toList();
+    }
+
+    private MemberView withQuotaRule(MemberView member) {
+        return !Verdict.isFull(member) ? member
+                : ask(member, "members", _ -> member.countingInUse()).orElse(member);
     }
 
     private Optional<Learning> own(MemberView learner) {

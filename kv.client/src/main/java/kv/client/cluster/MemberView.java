@@ -14,6 +14,8 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 /// @param status the member's status; empty if it did not respond
 /// @param silence the reason why the member did not respond; empty if it did
 /// @param learning what kvd tells about a learner that is joining or a replica
+/// @param countsInUse whether its quota is known to count only the space in use, as that of kvd
+///     does; etcd's counts the whole file
 public record MemberView(
         long id,
         String name,
@@ -21,7 +23,15 @@ public record MemberView(
         List<String> clientUrls,
         Optional<StatusResponse> status,
         Optional<String> silence,
-        Optional<Learning> learning) {
+        Optional<Learning> learning,
+        boolean countsInUse) {
+
+    /// Creates the view of a member whose quota may count its whole file.
+    public MemberView(long id, String name, boolean learner, List<String> clientUrls,
+            Optional<StatusResponse> status, Optional<String> silence,
+            Optional<Learning> learning) {
+        this(id, name, learner, clientUrls, status, silence, learning, false);
+    }
 
     /// Creates the view of a member of which only etcd's calls have told.
     public MemberView(long id, String name, boolean learner, List<String> clientUrls,
@@ -30,7 +40,18 @@ public record MemberView(
     }
 
     MemberView with(Optional<Learning> told) {
-        return new MemberView(id, name, learner, clientUrls, status, silence, told);
+        return new MemberView(id, name, learner, clientUrls, status, silence, told, countsInUse);
+    }
+
+    MemberView countingInUse() {
+        return new MemberView(id, name, learner, clientUrls, status, silence, learning, true);
+    }
+
+    /// The part of its quota that the member has used; 0 if it reports none.
+    double quotaUsed() {
+        return status.filter(told -> told.getDbSizeQuota() > 0)
+                .map(told -> (double) (countsInUse ? told.getDbSizeInUse() : told.getDbSize())
+                        / told.getDbSizeQuota()).orElse(0.0);
     }
 
     /// The member's name, or its id if it has no name.

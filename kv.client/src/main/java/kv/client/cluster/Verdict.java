@@ -194,20 +194,16 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     }
 
     private static void space(ClusterView view, List<Verdict> faults) {
-        for (MemberView member : view.members()) {
-            member.status().filter(Verdict::isFull).ifPresent(status -> faults.add(new Verdict(
-                    Level.CONCERN,
-                    "The cluster works; " + member.shownName() + " has used "
-                            + Math.round(100.0 * status.getDbSize() / status.getDbSizeQuota())
-                            + " % of its space quota.",
-                    "Remove the history and release the space, or raise --quota-backend-bytes.",
-                    noSpace().commands())));
-        }
+        view.members().stream().filter(Verdict::isFull).forEach(member -> faults.add(new Verdict(
+                Level.CONCERN,
+                "The cluster works; " + member.shownName() + " has used "
+                        + Math.round(100 * member.quotaUsed()) + " % of its space quota.",
+                "Remove the history and release the space, or raise --quota-backend-bytes.",
+                noSpace().commands())));
     }
 
-    private static boolean isFull(StatusResponse status) {
-        return status.getDbSizeQuota() > 0
-                && status.getDbSize() > FULL * status.getDbSizeQuota();
+    static boolean isFull(MemberView member) {
+        return member.quotaUsed() > FULL;
     }
 
     private static Verdict healthy(ClusterView view) {

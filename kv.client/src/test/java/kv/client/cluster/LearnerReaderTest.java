@@ -19,6 +19,7 @@ class LearnerReaderTest implements ClientSession {
 
     private static final Map<String, String> RESPONSES = Map.of(
             "m1/kvd/learners?member=1", "{'a':40,'2':0}",
+            "m1/kvd/members?member=1", "{members:[]}",
             "m2/kvd/join?member=2", "{state:'replica',error:'',nextStep:''}",
             "m3/kvd/join?member=3", "{state:'stuck',error:'m7 is down',nextStep:'start it'}",
             "m4/kvd/join?member=4", "{state:'',error:'',nextStep:''}");
@@ -36,6 +37,19 @@ class LearnerReaderTest implements ClientSession {
         return new ClusterView(Optional.empty(), 7, 1, 1, 2, 3,
                 new LearnerReader(this, ClientCall::unlimited).describe(List.of(members), 1),
                 List.of(), new ClusterView.Read(Optional.empty(), 1));
+    }
+
+    @Test
+    void theFilesCountForTheQuotaUnlessTheMemberRunsKvd() {
+        var status = Optional.of(StatusResponse.newBuilder()
+                .setDbSize(120).setDbSizeInUse(70).setDbSizeQuota(100).build());
+        ClusterView view = view(
+                new MemberView(1, "m1", false, List.of("m1"), status, Optional.empty()),
+                new MemberView(2, "m2", false, List.of("m2"), status, Optional.empty()));
+
+        assertEquals(List.of(0.7, 1.2),
+                view.members().stream().map(MemberView::quotaUsed).toList());
+        assertEquals(1, Verdict.faults(view).size());
     }
 
     @Test
