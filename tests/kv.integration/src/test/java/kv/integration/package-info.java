@@ -12,6 +12,9 @@
 ///   through `kill -9`, SIGSTOP, partitions, slow syncs and a full disk.
 /// - `SickPartsIT`: slow, hanging and full disks, broken links and careless clients cost the
 ///   clients of healthy members little, and no more than on etcd 3.7.
+/// - `LeaderKillsIT`: through kills of the leader, no put is lost or applied twice, and none fails
+///   at another member.
+/// - `KubernetesIT`: kube-apiserver serves lists and watches from its cache, also after a failover.
 /// - `DrillIT`: a cluster with a past under etcd moves to kvd and back under load, and all members
 ///   agree after each step.
 /// - `JoinDrillIT`: members join and replace themselves with the same checks, with users and TLS,
