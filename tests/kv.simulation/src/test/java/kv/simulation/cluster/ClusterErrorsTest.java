@@ -32,6 +32,8 @@ class ClusterErrorsTest {
 
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+    private static final MemberAddRequest LEARNER = MemberAddRequest.newBuilder()
+            .addPeerURLs(SimulatedNetwork.url(3)).setIsLearner(true).build();
 
     private final World world = World.of(1);
     private final Cluster cluster = new Cluster(world, Settings.of(1));
@@ -91,8 +93,7 @@ class ClusterErrorsTest {
     @Test
     void aLearnerThatHasNotStartedCannotBePromoted() {
         start();
-        long id = call(ClusterService.class, ClusterService::memberAdd, MemberAddRequest
-                .newBuilder().addPeerURLs(SimulatedNetwork.url(3)).setIsLearner(true).build())
+        long id = call(ClusterService.class, ClusterService::memberAdd, LEARNER)
                 .getMember().getID();
         assertError(ErrorCode.LEARNER_NOT_READY, () -> call(
                 ClusterService.class, ClusterService::memberPromote,
@@ -100,9 +101,19 @@ class ClusterErrorsTest {
     }
 
     @Test
-    void aWriteIsLostWithTheLeader() {
+    void aWriteThatIsLostWithTheLeaderIsRepeated() {
         start();
-        assertLostWrite(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL, leader::retire);
+        loseTheNextProposal(leader::retire);
+        assertTrue(call(KvService.class, KvService::put, PUT).hasHeader());
+        assertEquals(1, follower.running().member().loops().raft().state().proposalsRepeated());
+    }
+
+    @Test
+    void aChangeOfTheMembersIsLostWithTheLeader() {
+        start();
+        loseTheNextProposal(leader::retire);
+        assertError(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL, () -> call(
+                ClusterService.class, ClusterService::memberAdd, LEARNER));
     }
 
     @Test
@@ -118,13 +129,17 @@ class ClusterErrorsTest {
         assertLostWrite(ErrorCode.TIMEOUT, () -> { });
     }
 
-    /// The network loses a write on its way to the leader. Then the fault occurs.
     private void assertLostWrite(ErrorCode expected, Runnable fault) {
+        loseTheNextProposal(fault);
+        assertError(expected, () -> call(KvService.class, KvService::put, PUT));
+    }
+
+    /// The network loses it on its way to the leader. Then the fault occurs.
+    private void loseTheNextProposal(Runnable fault) {
         cluster.network().conditions(new NetworkConditions(1_000, 0, 1_000_000));
         world.timeline().after(TimeUnit.MILLISECONDS.toNanos(50), () -> {
             cluster.network().conditions(NetworkConditions.HEALTHY);
             fault.run();
         });
-        assertError(expected, () -> call(KvService.class, KvService::put, PUT));
     }
 }
