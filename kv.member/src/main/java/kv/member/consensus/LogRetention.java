@@ -3,6 +3,7 @@ package kv.member.consensus;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kv.raft.Status;
 import kv.raft.model.Entry;
 
@@ -12,7 +13,9 @@ import kv.raft.model.Entry;
 /// - Every member keeps a number of entries, because it may become the leader.
 /// - A leader also keeps what another member lacks, or what follows the snapshot that it sends to
 ///   one, while that is smaller than the stored data and one segment. Beyond that, a snapshot is
-///   cheaper. Whether the member responds plays no part: one with a hanging disk does.
+///   cheaper. That holds also for a member that responds, as one with a hanging disk does.
+/// - For a member that neither advances nor responds, that limit is two segments lower. So a small
+///   store keeps nothing for it, as in etcd: a snapshot of such a store takes about a second.
 /// - All this takes at most [#MAX_BYTES], and at most half of the disk space that would otherwise
 ///   be free. So the log shrinks when the member needs the space itself.
 public final class LogRetention {
@@ -27,6 +30,8 @@ public final class LogRetention {
     private final Sizes sizes;
     /// For some indexes, the number of bytes that were written to the log up to that entry.
     private final TreeMap<Long, Long> marks = new TreeMap<>();
+    /// Where the log of each member ended at the previous decision.
+    private Map<Long, Long> ends = Map.of();
     private long writtenBytes;
     private long markedBytes;
 
@@ -64,21 +69,29 @@ public final class LogRetention {
     long keepAfter(RaftEvent.Synced sync, Status status) {
         long index = sync.at().index();
         long base = status.indexes().first() - 1;
-        long cheapFrom = bytesUpTo(index - sizes.catchUpEntries())
-                - sync.storedBytes() - sizes.segmentBytes();
+        long cheapFrom = bytesUpTo(index - sizes.catchUpEntries()) - sync.storedBytes();
         long needed = index;
         for (Status.Peer peer : status.peers()) {
             long end = probableEnd(peer);
             boolean inReach = end >= base && peer.flow() != Status.Flow.REFUSED
                     || peer.flow() == Status.Flow.SNAPSHOT;
-            if (inReach && bytesUpTo(end) >= cheapFrom) {
+            long allowance = isAway(peer) ? -sizes.segmentBytes() : sizes.segmentBytes();
+            if (inReach && bytesUpTo(end) + allowance >= cheapFrom) {
                 needed = Math.min(needed, end);
             }
         }
+        ends = status.peers().stream()
+                .collect(Collectors.toMap(Status.Peer::id, LogRetention::probableEnd));
         long keepAfter = Math.max(needed - sizes.catchUpEntries(),
                 affordableAfter(index, base, sync.freeBytes()));
         forgetBefore(keepAfter);
         return keepAfter;
+    }
+
+    /// Silence alone says little, because each check of the quorum clears that flag.
+    private boolean isAway(Status.Peer peer) {
+        return !peer.recentActive() && peer.flow() != Status.Flow.SNAPSHOT
+                && ends.getOrDefault(peer.id(), -1L) == probableEnd(peer);
     }
 
     /// A new leader has no acknowledgement from a member that is down, such as its predecessor.

@@ -15,8 +15,7 @@ import kv.raft.model.SnapshotMeta;
 import kv.raft.model.SoftState;
 import org.junit.jupiter.api.Test;
 
-/// A leader with one other member, which responds to heartbeats. Each entry has 1 MiB, so a segment
-/// has 64 entries.
+/// A leader with one other member. Each entry has 1 MiB, so a segment has 64 entries.
 class LogRetentionTest {
 
     private static final int MIB = 1 << 20;
@@ -27,6 +26,7 @@ class LogRetentionTest {
             new LogRetention(new LogRetention.Sizes(LEAST, SEGMENT * MIB, 0), 0);
     private long storedBytes;
     private long freeBytes = Long.MAX_VALUE;
+    private boolean responds = true;
     private long base;
     private long last;
 
@@ -46,7 +46,7 @@ class LogRetentionTest {
                 new Status(1, new SoftState(1, SoftState.RoleKind.LEADER), HardState.EMPTY,
                         new Status.Indexes(base + 1, index, index, index), voters,
                         List.of(new Peer(1, index, index + 1, Flow.REPLICATE, true, false),
-                                new Peer(2, match, next, flow, true, false)))));
+                                new Peer(2, match, next, flow, responds, false)))));
         return base;
     }
 
@@ -62,6 +62,22 @@ class LogRetentionTest {
         assertEquals(50 - LEAST, cut(cheap, Flow.REPLICATE, 50, 60));
         assertEquals(cheap + 1 - LEAST, cut(cheap + 1, Flow.REPLICATE, 50, 60));
         assertEquals(cheap + 2 - LEAST, cut(cheap + 2, Flow.REPLICATE, 50, 60), "it is too late");
+    }
+
+    @Test
+    void aSmallStoreKeepsNothingForAMemberThatNeitherAdvancesNorResponds() {
+        responds = false;
+        assertEquals(20 - LEAST, cut(50, Flow.REPLICATE, 20, 50));
+        assertEquals(30 - LEAST, cut(60, Flow.REPLICATE, 30, 60));
+        assertEquals(70 - LEAST, cut(70, Flow.REPLICATE, 30, 70));
+    }
+
+    @Test
+    void aLargeStoreKeepsWhatAMemberMissesDuringARestart() {
+        responds = false;
+        storedBytes = 1_000L * MIB;
+        assertEquals(50 - LEAST, cut(100, Flow.PROBE, 50, 51));
+        assertEquals(50 - LEAST, cut(900, Flow.PROBE, 50, 51));
     }
 
     @Test
