@@ -35,6 +35,7 @@ class RecoveryPageIT {
     private static final String QUORUM = "Force a new cluster";
     private static final String REPLACE = "Replace a member";
     private static final String RESTORE = "Restore from a snapshot";
+    private static final String TRUST = "If the member is the right one";
     private static final String CHANGE = "Change the engine";
 
     @TempDir
@@ -76,6 +77,8 @@ class RecoveryPageIT {
 
             damagedLog();
             damagedEngine();
+            assertTrue(page.replace("http://10.0.0.1:2379", member.clientUrl()).run(TRUST)
+                    .contains("\"contradicted\":false"));
             lostQuorum();
             restore(member.clientUrl());
             page.requireAllRun();
