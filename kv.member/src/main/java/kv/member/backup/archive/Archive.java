@@ -28,6 +28,8 @@ import kv.store.wal.EncodedEntry;
 public final class Archive {
 
     private static final int NAMES_AT_A_TIME = 50_000;
+    private static final Comparator<Moment> PROGRESS =
+            Comparator.comparingLong(Moment::index).thenComparingLong(Moment::timeMs);
 
     private final BackupTarget target;
 
@@ -119,37 +121,38 @@ public final class Archive {
     }
 
     private Optional<Moment> storedMomentAt(History history, long timeMs) throws IOException {
-        List<Piece> logs = history.logs();
-        Optional<Moment> snapshot = history.snapshotAtTime(timeMs).map(Piece::end);
-        if (snapshot.isEmpty() || logs.isEmpty()) {
-            return snapshot;
+        if (history.snapshotAtTime(timeMs).isEmpty()) {
+            return Optional.empty();
         }
-        int at = 0;
-        while (at < logs.size() - 1 && logs.get(at).timeMs() <= timeMs) {
-            at++;
+        Moment ended = history.pieces().map(Piece::end).filter(end -> end.timeMs() <= timeMs)
+                .max(PROGRESS).orElseThrow();
+        List<Moment> known = new ArrayList<>(List.of(ended));
+        for (Piece log : continuing(history, ended, timeMs)) {
+            known.addAll(header(log).moments());
         }
-        for (; at >= 0 && logs.get(at).last() >= snapshot.get().index(); at--) {
-            Optional<Moment> found = header(logs.get(at)).moments().reversed().stream()
-                    .filter(moment -> moment.timeMs() <= timeMs).findFirst();
-            if (found.isPresent()) {
-                return found.get().index() < snapshot.get().index() ? snapshot : found;
-            }
-        }
-        return snapshot;
+        return known.stream().filter(moment -> moment.timeMs() <= timeMs).max(PROGRESS);
     }
 
     /// Finds the moment after that of a time, if writes between the two may have been before the
     /// time. A new leader does not know when the entries of its predecessor were applied.
     public Optional<Moment> untimedAfter(History history, Moment found, long timeMs)
             throws IOException {
-        for (Piece log : history.logs()) {
-            if (log.timeMs() > timeMs && log.last() > found.index()) {
-                return header(log).moments().stream().filter(next -> next.index() > found.index())
-                        .findFirst().filter(next ->
-                                next.sinceMs() < timeMs && next.revision() > found.revision());
+        for (Piece log : continuing(history, found, timeMs)) {
+            Optional<Moment> untimed = header(log).moments().stream()
+                    .filter(next -> next.index() > found.index()).findFirst()
+                    .filter(next -> next.sinceMs() < timeMs && next.revision() > found.revision());
+            if (untimed.isPresent()) {
+                return untimed;
             }
         }
         return Optional.empty();
+    }
+
+    /// The pieces that have the entry after a moment, and end after a time. There are several if a
+    /// deposed leader has stored its last entries late, with later times than its successor.
+    private static List<Piece> continuing(History history, Moment moment, long timeMs) {
+        return history.logs().stream().filter(log -> log.timeMs() > timeMs
+                && log.first() - 1 <= moment.index() && moment.index() < log.last()).toList();
     }
 
     /// Checks that the last piece that was written before an entry is of the same log as those that

@@ -144,6 +144,20 @@ class ArchiveTest {
     }
 
     @Test
+    void aPieceThatADeposedLeaderHasStoredLateHidesNoMoment() throws IOException {
+        samples.log(1, 5);
+        samples.log(6, 9);
+        samples.log(10, 12);
+        samples.snapshot(3);
+        new Samples(archive, "h", samples.origin(), "a", 3000).log(6, 6);
+
+        for (long index = 5; index <= 12; index++) {
+            assertEquals(Optional.of(samples.moment(index)),
+                    archive.momentAt(history(), index * 1000));
+        }
+    }
+
+    @Test
     void refusesARenamedPieceAndALaterFormat() throws IOException {
         Piece one = samples.log(1, 5);
         Piece other = samples.log(6, 9);
