@@ -89,12 +89,13 @@ jdk=$(find_jdk25) || exit 1
 mvnw() { JAVA_HOME=$jdk ./mvnw -B -ntp -Dmaven.compiler.useIncrementalCompilation=false "$@"; }
 
 # run_tests TAGS ARGUMENT...: runs Maven with the tests that match an expression of JUnit tags, and
-# counts them. A test whose program is missing fails.
+# counts them. A test whose program is missing fails. A failure is noted for the summary, and does
+# not keep the tests of later modules from running.
 run_tests() {
     local tags=$1 before=$total status
     shift
     find . -type d -name '*-reports' -path '*/target/*' -prune -exec rm -rf {} +
-    mvnw -fae -Dkvd.ci=true -Dkvd.test.excluded="!($tags)" "$@"
+    mvnw -fae -Dmaven.test.failure.ignore -Dkvd.ci=true -Dkvd.test.excluded="!($tags)" "$@"
     status=$?
     count_reports
     [ "$status" -eq 0 ] || problem "Maven has failed with the tags $tags" || return
