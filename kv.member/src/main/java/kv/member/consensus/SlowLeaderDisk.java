@@ -19,7 +19,8 @@ import kv.raft.model.Payload;
 /// 2. That proves little: all disks may be slow and out of step, or may have paused a moment after
 ///    the others' last sync. So after each election timeout of lag, it proposes an empty entry.
 /// 3. If a voter syncs that entry in a small part of the time that the lag has lasted, it transfers
-///    the leadership to that voter.
+///    the leadership to that voter, unless the lag ends within a third of a timeout. Disks that
+///    have paused together do not continue at the same moment.
 final class SlowLeaderDisk {
 
     private static final Log LOG = Log.of(SlowLeaderDisk.class);
@@ -34,6 +35,8 @@ final class SlowLeaderDisk {
     /// The index of the empty entry; 0 if none is under way.
     private long probe;
     private int probeTick;
+    /// When the transfer is due; 0 if it is not.
+    private int leaveTick;
     private boolean leaving;
 
     SlowLeaderDisk(RaftLoop.Timing timing) {
@@ -55,16 +58,19 @@ final class SlowLeaderDisk {
             awaited = ahead;
             lagTicks = 0;
             probe = 0;
+            leaveTick = 0;
             leaving = false;
             return;
         }
         lagTicks++;
-        if (probe == 0) {
+        if (lagTicks == leaveTick) {
+            leave(node, best.get().id());
+        } else if (probe == 0) {
             probeIfDue(node);
         } else if (ahead >= probe) {
             probe = 0;
             if (BETTER * (lagTicks - probeTick) <= lagTicks) {
-                leave(node, best.get().id());
+                leaveTick = lagTicks + Math.ceilDiv(timing.electionTicks(), 3);
             }
         }
     }

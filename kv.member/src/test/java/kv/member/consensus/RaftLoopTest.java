@@ -55,11 +55,11 @@ class RaftLoopTest {
     @Test
     void aLeaderWithAStalledDiskTransfersLeadershipIfTheOthersCommitQuickly() {
         lagBehindTheOthers();
-        assertEquals(List.of(), outside.sent(TimeoutNow.class));
-
         acknowledgeByBoth(3);
-        stall(1);
+        stall(4);
+        assertEquals(List.of(), outside.sent(TimeoutNow.class), "its disk may continue too");
 
+        stall(1);
         assertEquals(List.of(new TimeoutNow(2, 1, 1)), outside.sent(TimeoutNow.class));
         assertTrue(loop.view().leads(), "it waits for the other to take over");
     }
@@ -71,7 +71,7 @@ class RaftLoopTest {
         stall(2 * ELECTION_TICKS);
 
         acknowledgeByBoth(4);
-        stall(1);
+        stall(5);
 
         assertEquals(2, outside.sent(TimeoutNow.class).size());
     }
@@ -87,7 +87,7 @@ class RaftLoopTest {
         stall(ELECTION_TICKS + 1);
 
         receive(AppendResponse.accept(1, 2, 1, 3));
-        stall(1);
+        stall(5);
 
         assertEquals(List.of(new TimeoutNow(2, 1, 1)), outside.sent(TimeoutNow.class));
     }
@@ -115,7 +115,7 @@ class RaftLoopTest {
         stall(10 * ELECTION_TICKS + 2);
 
         acknowledgeByBoth(3);
-        stall(3);
+        stall(9);
 
         assertEquals(List.of(), outside.sent(TimeoutNow.class));
         assertTrue(loop.view().leads());
