@@ -113,7 +113,7 @@ final class BackupReplay {
         requireNotExpired(point.snapshots().getFirst().last());
         throw SnapshotFailure.because("history " + point.history().id() + " has no readable"
                 + " snapshot before this moment. Next: see kvd backup verify for the moments that"
-                + " can be reached.");
+                + " can be reached; if they are in another history, choose it with --history.");
     }
 
     private void load(Path copy, Piece snapshot, StorageEngine engine) throws IOException {

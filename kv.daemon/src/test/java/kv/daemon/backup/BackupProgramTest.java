@@ -233,7 +233,7 @@ class BackupProgramTest {
         assertHas(run(1, "verify"), newSnapshot.getFileName().toString());
         assertHas(assertRestores(history, 40), newSnapshot.getFileName().toString());
         damage(oldSnapshot);
-        assertHas(restoreFile(1), "no readable snapshot");
+        assertHas(restoreFile(1), "no readable snapshot", "--history");
     }
 
     @Test
