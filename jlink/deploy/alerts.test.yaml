@@ -301,6 +301,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_storage_missing_bytes{job="kvd", instance="bad"}', values: 5000000x60}
+      - {series: 'kvd_storage_missing_bytes{job="kvd", instance="good"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdDiskTooSmall
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: warning}
+            exp_annotations:
+              summary: The storage engine lacks room to free deleted data. Enlarge the disk.
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_log_damaged{job="kvd", instance="bad"}', values: 1x60}
       - {series: 'kvd_log_damaged{job="kvd", instance="good"}', values: 0x60}
     alert_rule_test:

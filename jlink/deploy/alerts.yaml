@@ -175,6 +175,13 @@ groups:
         annotations:
           summary: A majority has other data than this member, so it sends no snapshot. Replace it.
 
+      - alert: KvdDiskTooSmall
+        expr: kvd_storage_missing_bytes{job="kvd"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The storage engine lacks room to free deleted data. Enlarge the disk.
+
       - alert: KvdLogDamaged
         expr: kvd_log_damaged{job="kvd"} == 1
         labels: {severity: warning}

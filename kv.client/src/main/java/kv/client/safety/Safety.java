@@ -10,6 +10,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.api.text.SizeText;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
@@ -68,7 +69,16 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
                     + " not start again.", "Replace it, or save a snapshot if it is the only"
                     + " member.", List.of()));
         }
+        shortage(member, report).ifPresent(found::add);
         return found;
+    }
+
+    private static Optional<Verdict> shortage(String member, JsonObject report) {
+        return Optional.ofNullable(report.get("missingBytes")).map(JsonElement::getAsLong)
+                .filter(missing -> missing > 0).map(missing -> new Verdict(Level.CONCERN,
+                        "The disk of " + member + " lacks " + SizeText.of(missing)
+                                + " for freeing deleted data, so it may fill up.",
+                        "Enlarge the disk, or remove other files from it.", List.of()));
     }
 
     /// Earlier releases lack some fields.

@@ -93,6 +93,17 @@ class SafetyTest {
     }
 
     @Test
+    void aMemberTellsThatItsDiskLacksRoom() {
+        assertEquals(List.of("The disk of m1 lacks 50 MB for freeing deleted data, so it may fill"
+                        + " up."),
+                Stream.of(0, 50_000_000).map(bytes -> JsonParser.parseString(
+                        "{revision: 0, different: [], majority: true, logDamaged: false,"
+                                + " missingBytes: " + bytes + "}").getAsJsonObject())
+                        .flatMap(json -> Safety.findings("m1", json).stream())
+                        .map(Verdict::sentence).toList());
+    }
+
+    @Test
     void damageNamesTheMember() {
         List<List<Verdict>> reports = Stream.of(
                         "{revision: 9, different: [], majority: true, logDamaged: false}",

@@ -81,6 +81,11 @@ final class StartingEngine implements StorageEngine {
     }
 
     @Override
+    public Garbage garbage() {
+        return engine.garbage();
+    }
+
+    @Override
     public Memory memory() {
         return engine.memory();
     }

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageEngine.Garbage;
 import kv.member.config.CorruptionConfig;
 import kv.member.loop.Loop;
 import kv.member.loop.Periodic;
@@ -23,12 +25,15 @@ public final class Integrity {
     private final Quarantine quarantine;
     private final HashWatch hashes;
     private final Optional<FileVerification> files;
+    private final Supplier<Garbage> garbage;
     private final List<Loop> loops = new ArrayList<>();
 
     /// @param leads whether this member leads, and has applied an entry of its term
     /// @param verified the member's files
+    /// @param garbage that of the storage engine, which the report includes
     public Integrity(CorruptionConfig config, Quarantine quarantine, BooleanSupplier leads,
-            FileVerification.Parts verified, MetricRegistry metrics) {
+            FileVerification.Parts verified, Supplier<Garbage> garbage, MetricRegistry metrics) {
+        this.garbage = garbage;
         this.quarantine = quarantine;
         store = quarantine.parts().store();
         peers = quarantine.parts().peers();
@@ -79,6 +84,9 @@ public final class Integrity {
         json.addProperty("contradicted", quarantine.contradicted());
         json.addProperty("trusted", quarantine.trusted());
         json.addProperty("logDamaged", files.flatMap(FileVerification::damage).isPresent());
+        Garbage waiting = garbage.get();
+        json.addProperty("garbageBytes", waiting.bytes());
+        json.addProperty("missingBytes", waiting.missingBytes());
         return json;
     }
 }

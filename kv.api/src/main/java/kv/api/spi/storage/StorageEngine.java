@@ -51,6 +51,13 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// four times the size of values that cannot be compressed.
     Sizes sizes();
 
+    /// The deleted data that still takes disk space, and whether the disk has the room to free it.
+    /// It may be as old as the last sync. Any thread; must not wait for the disk. The default
+    /// reports none.
+    default Garbage garbage() {
+        return Garbage.NONE;
+    }
+
     /// The memory that the engine uses now, for metrics. Any thread; must not wait for the disk.
     /// The default reports none.
     default Memory memory() {
@@ -97,6 +104,16 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// @param inUseBytes the part that contains live rows; an estimate unless the engine has
     ///         [Capability#EXACT_SIZES]
     record Sizes(long totalBytes, long inUseBytes) {
+    }
+
+    /// Deleted data on disk. The server warns while free space is missing.
+    ///
+    /// @param bytes the part of [Sizes#totalBytes] that waits to be freed
+    /// @param missingBytes the free space that the disk lacks for freeing it as usual; 0 if none
+    record Garbage(long bytes, long missingBytes) {
+
+        /// Nothing waits, and nothing is missing.
+        public static final Garbage NONE = new Garbage(0, 0);
     }
 
     /// The memory that an engine uses.

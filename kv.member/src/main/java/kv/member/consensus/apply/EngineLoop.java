@@ -111,6 +111,11 @@ public final class EngineLoop implements Loop {
         return sizes;
     }
 
+    /// The engine's garbage, as old as [#sizes()]. Any thread.
+    public StorageEngine.Garbage garbage() {
+        return meter.garbage().garbage();
+    }
+
     @Override
     public int doWork(long nowNs) {
         long startNs = meter.start();
@@ -209,7 +214,9 @@ public final class EngineLoop implements Loop {
     public void measure() {
         long beforeBytes = sizes.totalBytes();
         sizes = engine().sizes();
-        measuresDue = sizes.totalBytes() < beforeBytes
+        meter.garbage().measured(engine().garbage());
+        // An engine that lacks room continues whenever it gets some.
+        measuresDue = sizes.totalBytes() < beforeBytes || garbage().missingBytes() > 0
                 ? MEASURES_UNTIL_REST : Math.max(measuresDue - 1, 0);
     }
 }

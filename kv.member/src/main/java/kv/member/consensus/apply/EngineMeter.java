@@ -27,6 +27,7 @@ public final class EngineMeter {
     private final Stopwatch commits;
     private final Stopwatch defragmentations;
     private final MetricRegistry.Gauge defragmenting;
+    private final GarbageWatch garbage;
     private long compactionNs = NONE;
 
     /// @param commits measures the turns of kvd-engine that have changed the engine
@@ -36,6 +37,11 @@ public final class EngineMeter {
         this.defragmentations = defragmentations;
         defragmenting = metrics.gauge("etcd_disk_defrag_inflight", "Whether or not defrag is active"
                 + " on the member. 1 means active, 0 means not.", Map.of());
+        garbage = new GarbageWatch(metrics);
+    }
+
+    GarbageWatch garbage() {
+        return garbage;
     }
 
     long start() {

@@ -23,6 +23,7 @@ class EngineLoopTest {
     private static final long HOUR_NS = 3600 * SECOND_NS;
 
     private StorageEngine.Sizes sizes = new StorageEngine.Sizes(9, 9);
+    private StorageEngine.Garbage garbage = StorageEngine.Garbage.NONE;
 
     @Test
     void seesSpaceThatTheEngineReleasesSecondsAfterACompactionAndThenRests() {
@@ -46,6 +47,20 @@ class EngineLoopTest {
         runUntil(loop, 2 * HOUR_NS);
         assertEquals(sizes, loop.sizes());
         assertEquals(Long.MAX_VALUE, loop.nextDeadlineNs());
+    }
+
+    @Test
+    void reportsALackOfRoomUntilItHasBeenOverForAWhileAlsoWithoutWrites() {
+        garbage = new StorageEngine.Garbage(7, 3);
+        EngineLoop loop = compacted();
+        runUntil(loop, 100 * SECOND_NS);
+        assertEquals(garbage, loop.garbage());
+        garbage = new StorageEngine.Garbage(2, 0);
+        runUntil(loop, 110 * SECOND_NS);
+        assertEquals(new StorageEngine.Garbage(2, 3), loop.garbage());
+        runUntil(loop, 200 * SECOND_NS);
+        assertEquals(garbage, loop.garbage());
+        assertTrue(loop.nextDeadlineNs() >= HOUR_NS);
     }
 
     private EngineLoop compacted() {
@@ -77,6 +92,10 @@ class EngineLoopTest {
         StorageEngine heap = new HeapEngine(HeapState.EMPTY);
         return (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {StorageEngine.class}, (_, method, arguments) ->
-                        method.getName().equals("sizes") ? sizes : method.invoke(heap, arguments));
+                        switch (method.getName()) {
+                            case "sizes" -> sizes;
+                            case "garbage" -> garbage;
+                            default -> method.invoke(heap, arguments);
+                        });
     }
 }

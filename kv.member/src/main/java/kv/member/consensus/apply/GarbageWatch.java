@@ -1,0 +1,50 @@
+package kv.member.consensus.apply;
+
+import java.util.Map;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.api.spi.storage.StorageEngine.Garbage;
+import kv.api.text.SizeText;
+import kv.member.log.Log;
+
+/// Tells the operator when the storage engine lacks the room to free deleted data. Measurements
+/// come from `kvd-engine`; any thread may ask.
+final class GarbageWatch {
+
+    /// Free space comes and goes with each file, so a shortage ends only after this many
+    /// measurements without it.
+    static final int MEASURES_UNTIL_OVER = 60;
+
+    private static final Log LOG = Log.of(GarbageWatch.class);
+
+    private volatile Garbage garbage = Garbage.NONE;
+    private int measuresLeft;
+
+    GarbageWatch(MetricRegistry metrics) {
+        metrics.gauge("kvd_storage_garbage_bytes", "Deleted data that still takes disk space.",
+                Map.of(), () -> garbage.bytes());
+        metrics.gauge("kvd_storage_missing_bytes", "The free disk space that the storage engine"
+                + " lacks for freeing deleted data as usual.", Map.of(),
+                () -> garbage.missingBytes());
+    }
+
+    Garbage garbage() {
+        return garbage;
+    }
+
+    void measured(Garbage now) {
+        long missingBytes = now.missingBytes();
+        if (missingBytes > 0) {
+            if (measuresLeft == 0) {
+                LOG.warn("the storage engine lacks room to free deleted data, so the disk may fill"
+                        + " up; enlarge the disk, or remove other files from it",
+                        "missing", SizeText.of(missingBytes), "garbage", SizeText.of(now.bytes()));
+            }
+            measuresLeft = MEASURES_UNTIL_OVER;
+        } else if (measuresLeft > 0 && --measuresLeft == 0) {
+            LOG.info("the storage engine has room to free deleted data again");
+        } else {
+            missingBytes = garbage.missingBytes();
+        }
+        garbage = new Garbage(now.bytes(), missingBytes);
+    }
+}
