@@ -20,6 +20,8 @@
 /// files of an engine. After each crash and each flip the engine is also opened read-only, if its
 /// provider can do that.
 ///
+/// [kv.tck.MixedRows] is a load with which an engine's own tests can check its use of disk space.
+///
 /// An engine that needs settings overrides `engineSettings()`. The properties `kvd.tck.crashes`,
 /// `kvd.tck.images` and `kvd.tck.flips` set the number of rounds. `kvd.seed` repeats the batches,
 /// flips and power failures of a failed test; the moment of a kill depends on the machine too.

@@ -1,108 +1,113 @@
 package kv.plugin.storage.rocksdb;
 
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import kv.plugin.storage.rocksdb.FileMap.Blobs;
+import kv.plugin.storage.rocksdb.FileMap.TableFile;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 
 /// Frees the space of deleted values in blob files that also have live ones, by moving those to new
-/// files, oldest first. One cleaning may run at a time.
+/// files, oldest first. A step is one compaction of a few tables that refer to the oldest files, so
+/// its size does not depend on that of the store. One step may run at a time.
 ///
 /// RocksDB's garbage collection does the moving, but is on only during a step. Left on, it would
-/// move the oldest files in every compaction, even if they have no garbage.
-record BlobCleaning(DataFiles files, Defragmentation defragmentation) {
+/// move the oldest files in every compaction, even if they have no garbage. Its own trigger looks
+/// only at the oldest files, and it knows neither the free space nor a limit in bytes.
+record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) {
 
     /// Number of blob files that are tolerated however small they are. Each one stays open.
     static final int FEW_FILES = 128;
 
-    private static final long SMALL_FILE_BYTES = 256 << 10;
     /// The tolerated share of garbage in all files. If values die at random, each is then written
     /// 1.5 times on average; if they die in order, once.
     private static final double GARBAGE_SHARE = 0.4;
-    private static final long LITTLE_GARBAGE_BYTES = 8L << 20;
-    /// Limits the free space that a step needs, and the time for which other compactions wait.
-    private static final long STEP_BYTES = 64L << 20;
-    /// A step also rewrites the table files, so it takes at least this multiple of their size.
-    private static final int STEP_TABLES = 8;
+    /// The share on a disk that is nearly full, where each value may be written ten times.
+    private static final double TIGHT_SHARE = 0.1;
+    /// A step moves about this part of a small store, so that it is not cleaned too early.
+    private static final int STEPS_PER_STORE = 8;
+
+    /// The values that these tables have in the oldest blob files are moved.
+    ///
+    /// @param share the part of all blob files that counts as the oldest
+    /// @param bytes the most that the step writes
+    record Step(List<TableFile> tables, double share, long bytes) {
+    }
 
     /// Whether there is too much garbage, or there are too many small files.
     boolean due() throws RocksDBException {
-        long tolerated = (long) (GARBAGE_SHARE * (blobBytes() + tableBytes()));
-        return garbageBytes() > Math.max(tolerated, LITTLE_GARBAGE_BYTES)
-                || property("num-blob-files") > FEW_FILES + blobBytes() / SMALL_FILE_BYTES;
+        Scale scale = files.scale();
+        long bytes = files.blobBytes() + files.tableBytes();
+        boolean tight = room.free().getAsLong() < scale.workingBytes();
+        long tolerated = (long) ((tight ? TIGHT_SHARE : GARBAGE_SHARE) * bytes);
+        return files.garbageBytes() > Math.max(tolerated, scale.fileBytes())
+                || files.property("num-blob-files") > FEW_FILES + bytes / scale.smallFileBytes();
     }
 
-    /// Cleans while that is due and the disk has space for it.
-    void runWhileDue() throws RocksDBException {
-        boolean more = true;
-        long newest = newest();
-        while (more && due()) {
-            more = step(newest);
-        }
+    /// By how much the garbage may grow with the present values before a cleaning is due.
+    long growthBytes() throws RocksDBException {
+        long tolerated = (long) (files.liveBlobBytes() * GARBAGE_SHARE / (1 - GARBAGE_SHARE));
+        return Math.max(0, tolerated - files.garbageBytes());
     }
 
-    /// Frees all garbage, as long as the disk has space for that.
-    void runCompletely() throws RocksDBException {
-        boolean more = true;
-        long newest = newest();
-        while (more && garbageBytes() > 0) {
-            more = step(newest);
-        }
+    /// Whether a step would only add files, because a long scan keeps the old ones.
+    boolean futile() throws RocksDBException {
+        return files.heldBytes() > files.scale().stepBytes();
     }
 
-    /// The most bytes that a step writes. It may consist of two compactions.
-    long stepSpaceBytes() throws RocksDBException {
-        return tableBytes() + Math.min(2 * stepBytes(), blobBytes() - garbageBytes());
-    }
-
-    /// Empties the oldest files.
+    /// The largest step for which the disk has spare room, or else the smallest possible one.
     ///
     /// @param newest number of the last file to take, so that a cleaning ends under any load
-    /// @return false if the cleaning cannot continue
-    private boolean step(long newest) throws RocksDBException {
-        List<Path> blobs = files.blobs();
+    /// @return empty if no such file is left
+    Optional<Step> plan(long newest) throws RocksDBException {
+        FileMap map = files.map();
+        Scale scale = files.scale();
+        long mostTables = 2 * scale.fileBytes();
+        long mostLive = Math.min(room.spareBytes() - mostTables, Math.clamp(
+                files.inUseBytes() / STEPS_PER_STORE, scale.fileBytes(), scale.stepBytes()));
         int count = 0;
-        long left = stepBytes();
-        while (left > 0 && count < blobs.size() && DataFiles.number(blobs.get(count)) <= newest) {
-            left -= blobs.get(count++).toFile().length();
+        long live = 0;
+        long all = 0;
+        for (Blobs file : map.blobs()) {
+            // A file that other tables refer to stays after the step. The limit on all bytes keeps
+            // the next steps at these files, so that such copies do not pile up.
+            all += file.bytes();
+            if (file.number() > newest || count > 0
+                    && (live + file.liveBytes() > mostLive || all > 2 * scale.stepBytes())) {
+                break;
+            }
+            live += file.liveBytes();
+            count++;
         }
-        if (count == 0 || defragmentation.cancelled()
-                || !defragmentation.hasSpace(stepSpaceBytes())) {
-            return false;
+        if (count == 0) {
+            return Optional.empty();
         }
-        collect(Math.min(1, (count + 0.5) / blobs.size())); // RocksDB rounds down
-        defragmentation.rewrite(files.db(), files.blobFamily());
-        collect(0);
-        return !files.blobs().contains(blobs.getFirst());
+        List<TableFile> tables = map.neighbours(
+                map.blobs().get(count - 1).number(), mostLive > 0 ? mostTables : 0);
+        double share = Math.min(1, (count + 0.5) / map.blobs().size()); // RocksDB rounds down
+        return Optional.of(
+                new Step(tables, share, live + tables.stream().mapToLong(TableFile::bytes).sum()));
     }
 
-    private void collect(double oldestShare) throws RocksDBException {
-        files.db().setOptions(files.blobFamily(), MutableColumnFamilyOptions.builder()
+    /// Takes a step, if there is one that fits. RocksDB's own compactions pause meanwhile, because
+    /// they would take its tables away, and move values too.
+    void step(long newest) throws RocksDBException {
+        set(true, 0);
+        compactions.await(() -> !files.compacting());
+        Step step = plan(newest).orElse(null);
+        if (step != null && !step.tables().isEmpty() && room.missingFor(step.bytes()) == 0
+                && !compactions.cancelled()) {
+            set(true, step.share());
+            files.rewrite(step.tables().stream().map(table -> table.number() + ".sst").toList(),
+                    step.tables().getFirst().level());
+        }
+        set(false, 0);
+    }
+
+    private void set(boolean paused, double oldestShare) throws RocksDBException {
+        files.db().setOptions(files.family(), MutableColumnFamilyOptions.builder()
+                .setDisableAutoCompactions(paused)
                 .setEnableBlobGarbageCollection(oldestShare > 0)
                 .setBlobGarbageCollectionAgeCutoff(oldestShare).build());
-    }
-
-    private long newest() throws RocksDBException {
-        return files.blobs().stream().mapToLong(DataFiles::number).max().orElse(0);
-    }
-
-    private long stepBytes() throws RocksDBException {
-        return Math.max(STEP_BYTES, STEP_TABLES * tableBytes());
-    }
-
-    private long tableBytes() throws RocksDBException {
-        return property("live-sst-files-size");
-    }
-
-    private long blobBytes() throws RocksDBException {
-        return property("live-blob-file-size");
-    }
-
-    private long garbageBytes() throws RocksDBException {
-        return property("live-blob-file-garbage-size");
-    }
-
-    private long property(String name) throws RocksDBException {
-        return files.db().getLongProperty(files.blobFamily(), "rocksdb." + name);
     }
 }

@@ -1,7 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
-import java.nio.file.Path;
-import kv.api.spi.storage.StorageException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -12,59 +12,38 @@ import org.rocksdb.RocksDBException;
 /// cancelled by any thread. Only one may run at a time.
 final class Defragmentation {
 
-    /// Disk space that must stay free, so that the member's log can create a new segment.
-    private static final long LOG_BYTES = 64L << 20;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int MOST_POLLS = 1000;
 
-    private final Path directory;
     private CompactRangeOptions running;
     private boolean cancelled;
 
-    Defragmentation(Path directory) {
-        this.directory = directory;
+    /// A question to RocksDB.
+    interface Condition {
+        boolean holds() throws RocksDBException;
     }
 
-    /// Whether [#requireSpace] would pass.
-    boolean hasSpace(long fileBytes) {
-        return directory.toFile().getUsableSpace() >= fileBytes + LOG_BYTES;
-    }
-
-    /// Checks that there is enough free space for the new files. This check is necessary
-    /// because RocksDB rejects all writes after a failed compaction, and may delete the old files
-    /// only after all new ones are written.
-    ///
-    /// @throws StorageException if there is not enough space; nothing was changed
-    void requireSpace(long fileBytes) {
-        long free = directory.toFile().getUsableSpace();
-        if (free < fileBytes + LOG_BYTES) {
-            throw new StorageException("RocksDB in " + directory + " was not defragmented and"
-                    + " continues unchanged: it needs " + (fileBytes + LOG_BYTES >> 20)
-                    + " MiB of free space, but only " + (free >> 20)
-                    + " MiB are available", null);
-        }
-    }
-
-    /// Compacts one table. Does nothing after [#cancel()].
+    /// Merges all levels of one table into the last, in steps of [Scale#stepBytes()]. Files that
+    /// overlap no others are only moved. Does nothing after [#cancel()].
     ///
     /// @throws RocksDBException if the compaction fails or is cancelled
     void run(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
-        run(db, family, BottommostLevelCompaction.kSkip);
-    }
-
-    /// Like [#run], and also rewrites the table files that have nothing to be merged with.
-    void rewrite(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
-        run(db, family, BottommostLevelCompaction.kForceOptimized);
-    }
-
-    private void run(RocksDB db, ColumnFamilyHandle family, BottommostLevelCompaction last)
-            throws RocksDBException {
-        CompactRangeOptions options = new CompactRangeOptions()
-                .setExclusiveManualCompaction(false).setBottommostLevelCompaction(last);
+        CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false)
+                .setBottommostLevelCompaction(BottommostLevelCompaction.kSkip);
         try {
             if (begin(options)) {
                 db.compactRange(family, null, null, options);
             }
         } finally {
             end(options);
+        }
+    }
+
+    /// Waits for RocksDB's own work, until [#cancel()] or for ten seconds: it stops working after
+    /// a failure, which only the next write reports.
+    void await(Condition done) throws RocksDBException {
+        for (int poll = 0; poll < MOST_POLLS && !cancelled() && !done.holds(); poll++) {
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 

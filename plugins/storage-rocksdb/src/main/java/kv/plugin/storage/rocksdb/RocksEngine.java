@@ -1,10 +1,8 @@
 package kv.plugin.storage.rocksdb;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.EngineGate;
@@ -38,18 +36,16 @@ final class RocksEngine implements StorageEngine {
     private final ReadOptions cached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final EngineGate gate = new EngineGate("RocksDB");
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
-    private final Defragmentation defragmentation;
-    /// Held during a defragmentation or a cleaning.
-    private final Semaphore rewriting = new Semaphore(1, true);
+    private final Upkeep upkeep;
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
     RocksEngine(
-            Path directory, RocksSettings settings, RocksDB db,
+            DiskRoom room, RocksSettings settings, RocksDB db,
             List<ColumnFamilyHandle> families) {
-        this.defragmentation = new Defragmentation(directory);
         this.settings = settings;
         this.reads = new RocksReads(db, families, new CacheOdds());
+        this.upkeep = new Upkeep(reads, room, this::rewrite);
         for (Table table : Table.values()) {
             familyIds[table.ordinal()] = reads.family(table).getID();
         }
@@ -72,6 +68,7 @@ final class RocksEngine implements StorageEngine {
                     "batch " + batch.sequence() + " cannot follow " + point);
         }
         perform(() -> {
+            upkeep.committing(batch);
             try (org.rocksdb.WriteBatch one = copy(batch)) {
                 reads.db().write(write, one);
             }
@@ -89,31 +86,10 @@ final class RocksEngine implements StorageEngine {
         perform(() -> {
             flush();
             if (!settings.readOnly()) {
-                SmallFiles.merge(reads.db(), reads.family(Table.KEY));
-                cleanIfDue();
+                upkeep.synced();
             }
         });
         return point;
-    }
-
-    private void cleanIfDue() throws RocksDBException {
-        if (cleaning().due() && rewriting.tryAcquire()) {
-            Thread.ofPlatform().name("kvd-rocksdb-clean").daemon().start(this::clean);
-        }
-    }
-
-    private void clean() {
-        try {
-            rewrite(cleaning()::runWhileDue);
-        } catch (StorageException | IllegalStateException e) {
-            // The engine has failed or is closed, which the next call reports.
-        } finally {
-            rewriting.release();
-        }
-    }
-
-    private BlobCleaning cleaning() {
-        return new BlobCleaning(reads.files(), defragmentation);
     }
 
     @Override
@@ -159,19 +135,37 @@ final class RocksEngine implements StorageEngine {
     @Override
     public StorageSnapshot snapshot() {
         enter().unlock();
-        RocksSnapshot snapshot = new RocksSnapshot(point, reads, gate, snapshots::remove);
+        RocksSnapshot snapshot = new RocksSnapshot(point, reads, gate, this::closed);
         snapshots.add(snapshot);
         return snapshot;
     }
 
-    /// The size of the files and memory tables. The size in use is RocksDB's estimate.
+    private void closed(RocksSnapshot snapshot) {
+        if (snapshots.remove(snapshot) && !settings.readOnly()) {
+            upkeep.released();
+        }
+    }
+
+    /// The size of the files and memory tables. The size in use includes deleted rows until their
+    /// deletions are merged with them; see [DeletedBytes].
     @Override
     public Sizes sizes() {
         long memory = property("rocksdb.cur-size-all-mem-tables");
         long total = property("rocksdb.total-sst-files-size")
                 + property("rocksdb.total-blob-file-size") + memory;
-        long inUse = property("rocksdb.estimate-live-data-size") + memory;
-        return new Sizes(total, Math.min(inUse, total));
+        long[] inUse = {memory};
+        perform(() -> {
+            for (ColumnFamilyHandle family : reads.families()) {
+                inUse[0] += family == reads.family(Table.KEY) ? upkeep.files().inUseBytes()
+                        : reads.db().getLongProperty(family, "rocksdb.estimate-live-data-size");
+            }
+        });
+        return new Sizes(total, Math.min(inUse[0], total));
+    }
+
+    @Override
+    public Garbage garbage() {
+        return upkeep.garbage();
     }
 
     @Override
@@ -184,19 +178,7 @@ final class RocksEngine implements StorageEngine {
     @Override
     public void defragment() {
         requireWritable();
-        rewriting.acquireUninterruptibly();
-        try {
-            rewrite(() -> {
-                defragmentation.requireSpace(property("rocksdb.total-sst-files-size"));
-                for (ColumnFamilyHandle family : reads.families()) {
-                    defragmentation.run(reads.db(), family);
-                }
-                defragmentation.requireSpace(cleaning().stepSpaceBytes());
-                cleaning().runCompletely();
-            });
-        } finally {
-            rewriting.release();
-        }
+        rewrite(upkeep::defragment);
     }
 
     /// Like [#perform], for compactions that [#close] may cancel.
@@ -205,7 +187,7 @@ final class RocksEngine implements StorageEngine {
         try {
             compactions.run();
         } catch (RocksDBException e) {
-            if (!defragmentation.cancelled()) {
+            if (!upkeep.cancelled()) {
                 failure = reads.broken(e);
                 throw failure;
             }
@@ -228,7 +210,7 @@ final class RocksEngine implements StorageEngine {
     /// Flushes all changes before closing, so that the next start has nothing to replay.
     @Override
     public void close() {
-        defragmentation.cancel();
+        upkeep.cancel();
         gate.close(this::release);
     }
 
@@ -290,6 +272,9 @@ final class RocksEngine implements StorageEngine {
         } catch (RocksDBException e) {
             failure = reads.broken(e);
             throw failure;
+        } catch (StorageException e) {
+            failure = e;
+            throw e;
         } finally {
             passage.unlock();
         }

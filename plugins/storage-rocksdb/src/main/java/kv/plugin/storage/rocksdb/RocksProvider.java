@@ -49,7 +49,7 @@ public final class RocksProvider implements StorageProvider {
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
-        return open(directory, options, false);
+        return open(directory, options, false, DiskRoom.of(directory));
     }
 
     @Override
@@ -58,13 +58,14 @@ public final class RocksProvider implements StorageProvider {
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
-        return Optional.of(
-                isUnfinished(directory) ? new EmptyEngine() : open(directory, options, true));
+        return Optional.of(isUnfinished(directory) ? new EmptyEngine()
+                : open(directory, options, true, DiskRoom.of(directory)));
     }
 
-    private static StorageEngine open(Path directory, StorageOptions options, boolean readOnly) {
+    static StorageEngine open(
+            Path directory, StorageOptions options, boolean readOnly, DiskRoom room) {
         RocksSettings settings =
-                new RocksSettings(options, readOnly, openFiles(directory, readOnly));
+                new RocksSettings(options, readOnly, openFiles(directory, readOnly), room.scale());
         List<ColumnFamilyHandle> families = new ArrayList<>();
         String path = directory.toString();
         RocksDB db = null;
@@ -72,7 +73,7 @@ public final class RocksProvider implements StorageProvider {
             db = readOnly
                     ? RocksDB.openReadOnly(settings.database(), path, settings.families(), families)
                     : RocksDB.open(settings.database(), path, settings.families(), families);
-            return new RocksEngine(directory, settings, db, families);
+            return new RocksEngine(room, settings, db, families);
         } catch (RocksDBException e) {
             settings.close();
             throw OpenFailure.of(directory, e);

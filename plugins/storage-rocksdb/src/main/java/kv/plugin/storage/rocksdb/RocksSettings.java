@@ -27,6 +27,9 @@ import org.rocksdb.TablePropertiesCollectorFactory;
 final class RocksSettings implements AutoCloseable {
 
     static final int ALL_FILES = -1;
+    static final int BLOCK_BYTES = 8 << 10;
+    /// Smaller values share a block, in which they compress better and are cached.
+    static final int BLOB_BYTES = BLOCK_BYTES / 2;
 
     /// Each shard of the cache of open files has an equal part of the limit, so few files need
     /// few shards.
@@ -34,26 +37,19 @@ final class RocksSettings implements AutoCloseable {
     private static final long LOG_FILE_BYTES = 1L << 20;
     private static final int LOG_FILES = 4;
     private static final int CACHE_SHARD_BITS = 4;
-    private static final int BLOCK_BYTES = 8 << 10;
-    /// As small as the files of flushes. A sync of the member's log may have to wait while the disk
-    /// syncs or discards a whole file.
-    private static final long TABLE_FILE_BYTES = 8L << 20;
-    private static final long LEVEL_BASE_BYTES = 128L << 20;
     private static final long SYNC_EVERY_BYTES = 1L << 20;
     private static final long FILE_BUFFER_BYTES = 128 << 10;
     private static final int BACKGROUND_JOBS = 2;
     /// Number of deletions that trigger a compaction of a table file before its level is full: this
     /// many among [#NEIGHBOURS] consecutive entries. The share [#DELETIONS_SHARE] of all its
-    /// entries also triggers it.
+    /// entries also triggers it. Not for the table `key`, whose rows differ too much in size.
     private static final int DELETIONS = 8 << 10;
     private static final int NEIGHBOURS = 16 << 10;
     private static final double DELETIONS_SHARE = 0.5;
     /// So high that all blocks of a file are looked up, even if few of them are in the cache.
     private static final String UNCACHE_AGGRESSIVENESS = "1000000";
-    /// Smaller values share a block, in which they compress better and are cached.
-    private static final int BLOB_BYTES = BLOCK_BYTES / 2;
     /// Number of flushed files that may wait for a compaction before writes are slowed. They pile
-    /// up during a step of [BlobCleaning], but hardly overlap, and so cost reads little.
+    /// up during the work of [Upkeep], but hardly overlap, and so cost reads little.
     private static final int WAITING_FILES = 64;
 
     private final Cache cache;
@@ -66,7 +62,7 @@ final class RocksSettings implements AutoCloseable {
     private final boolean readOnly;
 
     /// @param openFiles the most files to keep open; [#ALL_FILES] opens and checks every table
-    RocksSettings(StorageOptions options, boolean readOnly, int openFiles) {
+    RocksSettings(StorageOptions options, boolean readOnly, int openFiles, Scale scale) {
         this.readOnly = readOnly;
         cache = new LRUCache(options.cacheBytes(), CACHE_SHARD_BITS);
         database = database(options)
@@ -75,8 +71,8 @@ final class RocksSettings implements AutoCloseable {
                         openFiles == ALL_FILES || openFiles >= FILES_FOR_ALL_SHARDS ? 6 : 2)
                 .setCreateIfMissing(!readOnly)
                 .setCreateMissingColumnFamilies(!readOnly);
-        family = family(options, cache, deletions);
-        keyFamily = withBlobs(family(options, cache, deletions));
+        family = family(options, cache, List.of(deletions), scale);
+        keyFamily = withBlobs(family(options, cache, List.of(), scale), scale);
     }
 
     boolean readOnly() {
@@ -132,14 +128,15 @@ final class RocksSettings implements AutoCloseable {
     }
 
     private static ColumnFamilyOptions family(StorageOptions options, Cache cache,
-            TablePropertiesCollectorFactory deletions) {
+            List<TablePropertiesCollectorFactory> deletions, Scale scale) {
         return compactingDeletions(deletions)
                 // There are two buffers: one is filled while the other is flushed.
                 .setWriteBufferSize(options.writeBufferBytes() / 2)
                 .setMaxWriteBufferNumber(4)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTargetFileSizeBase(TABLE_FILE_BYTES)
-                .setMaxBytesForLevelBase(LEVEL_BASE_BYTES)
+                .setTargetFileSizeBase(scale.fileBytes())
+                .setMaxBytesForLevelBase(scale.levelBytes())
+                .setMaxCompactionBytes(scale.stepBytes())
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(cache)
                         .setBlockSize(BLOCK_BYTES)
@@ -150,10 +147,10 @@ final class RocksSettings implements AutoCloseable {
 
     /// Puts large values into blob files, so that compactions move only references to them. They
     /// are cached by the operating system, compressed, and not by RocksDB.
-    private static ColumnFamilyOptions withBlobs(ColumnFamilyOptions family) {
+    private static ColumnFamilyOptions withBlobs(ColumnFamilyOptions family, Scale scale) {
         return family.setEnableBlobFiles(true)
                 .setMinBlobSize(BLOB_BYTES)
-                .setBlobFileSize(TABLE_FILE_BYTES)
+                .setBlobFileSize(scale.fileBytes())
                 .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
                 // A few deletions may free much space, so they do not wait for further flushes. A
                 // file without deletions overlaps no other, and is moved without being rewritten.
@@ -166,14 +163,14 @@ final class RocksSettings implements AutoCloseable {
     /// compaction of deletions, and the removal of a deleted file's blocks from the cache, without
     /// which the cache would grow with the writes and not with the data.
     private static ColumnFamilyOptions compactingDeletions(
-            TablePropertiesCollectorFactory deletions) {
+            List<TablePropertiesCollectorFactory> deletions) {
         Properties named = new Properties();
         named.setProperty("uncache_aggressiveness", UNCACHE_AGGRESSIVENESS);
         try (DBOptions none = new DBOptions();
                 ColumnFamilyOptions uncaching =
                         ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named);
                 Options carrier = new Options(none, uncaching)) {
-            carrier.setTablePropertiesCollectorFactory(List.of(deletions));
+            carrier.setTablePropertiesCollectorFactory(deletions);
             return new ColumnFamilyOptions(carrier);
         }
     }

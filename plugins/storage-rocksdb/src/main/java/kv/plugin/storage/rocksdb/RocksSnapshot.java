@@ -68,7 +68,6 @@ final class RocksSnapshot implements StorageSnapshot {
 
     @Override
     public void close() {
-        onClose.accept(this);
         Lock passage;
         try {
             passage = gate.enter();
@@ -80,6 +79,7 @@ final class RocksSnapshot implements StorageSnapshot {
         } finally {
             passage.unlock();
         }
+        onClose.accept(this);
     }
 
     /// Releases the snapshot, so that RocksDB can delete the rows that only it needs.

@@ -1,0 +1,110 @@
+package kv.plugin.storage.rocksdb;
+
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import kv.api.spi.storage.Slice;
+import kv.api.spi.storage.Table;
+import kv.api.spi.storage.WriteBatch;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+
+/// Weighs the rows whose deletions may wait in an upper level. Such rows count as in use until the
+/// levels are merged, and RocksDB knows only their number. Commits and syncs come from the engine's
+/// thread; any thread may ask.
+///
+/// A deletion does not say how large its row is, so a random sample of the rows is read before they
+/// are deleted. Nothing is read while the tables are in one level, where no deletion waits.
+final class DeletedBytes implements WriteBatch.Visitor {
+
+    /// Stands for deletions that were not weighed, such as those before the start.
+    private static final long UNKNOWN = 1L << 40;
+    /// A merge is due when this part of the size in use is deleted. So it writes at most this many
+    /// bytes for each deleted one, which is less than RocksDB's own merges of full levels do.
+    private static final int PARTS = 8;
+    /// So many of the largest rows are expected in the sample when a merge is due.
+    private static final int HITS = 32;
+    private static final int LARGE_ROW_BYTES = 1 << 20;
+
+    private final RocksReads reads;
+    private final KeyFiles files;
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final AtomicLong flushed = new AtomicLong();
+    private ReadOptions uncached;
+    private long unflushed = UNKNOWN;
+    private long limitBytes;
+    private int largestBytes;
+
+    DeletedBytes(RocksReads reads, KeyFiles files) {
+        this.reads = reads;
+        this.files = files;
+    }
+
+    /// Called before a batch is committed.
+    void weigh(WriteBatch batch) {
+        if (unflushed < limitBytes) {
+            try (ReadOptions options = new ReadOptions()) {
+                uncached = options.setFillCache(false);
+                batch.forEach(this);
+            }
+        }
+    }
+
+    /// Called after a sync.
+    void synced() throws RocksDBException {
+        flushed.addAndGet(unflushed);
+        unflushed = files.layered() ? 0 : UNKNOWN;
+        limitBytes = limitBytes();
+        // If the large values together hardly matter, a far smaller sample is enough.
+        largestBytes = files.liveBlobBytes() > limitBytes / 4
+                ? LARGE_ROW_BYTES : RocksSettings.BLOB_BYTES;
+    }
+
+    /// The weight of the flushed deletions if a merge is due, otherwise 0.
+    long due() throws RocksDBException {
+        long bytes = flushed.get();
+        return bytes >= limitBytes() ? bytes : 0;
+    }
+
+    /// @param bytes what [#due()] has returned before the merge
+    void merged(long bytes) {
+        flushed.addAndGet(-bytes);
+    }
+
+    private long limitBytes() throws RocksDBException {
+        return files.inUseBytes() / PARTS + files.scale().fileBytes();
+    }
+
+    @Override
+    public void put(Table table, Slice key, Slice value) {
+        // Rows of the table `key` are never overwritten.
+    }
+
+    @Override
+    public void delete(Table table, Slice key) {
+        if (table != Table.KEY || unflushed >= limitBytes) {
+            return;
+        }
+        double oneOf = Math.max(1, (double) limitBytes / HITS / largestBytes);
+        if (random.nextDouble() * oneOf < 1) {
+            long bytes = Math.max(0, valueBytes(key));
+            boolean skipped = largestBytes < LARGE_ROW_BYTES && bytes > largestBytes;
+            // The key is stored with the row, and again with the deletion.
+            unflushed += (long) (oneOf * (2L * key.length() + (skipped ? 0 : bytes)));
+        }
+    }
+
+    @Override
+    public void deleteRange(Table table, Slice from, Slice to) {
+        if (table == Table.KEY) {
+            unflushed = UNKNOWN;
+        }
+    }
+
+    private int valueBytes(Slice key) {
+        try {
+            return files.db().get(files.family(), uncached, key.toBytes(), new byte[0]);
+        } catch (RocksDBException e) {
+            throw reads.broken(e);
+        }
+    }
+}

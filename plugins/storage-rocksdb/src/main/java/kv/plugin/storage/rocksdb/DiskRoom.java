@@ -1,0 +1,28 @@
+package kv.plugin.storage.rocksdb;
+
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+
+/// Decides whether a compaction fits on the disk. It deletes its old files only after the new ones
+/// are written, and RocksDB rejects all writes after one has failed. Any thread.
+///
+/// @param free returns the free bytes of the disk
+record DiskRoom(Scale scale, LongSupplier free) {
+
+    static DiskRoom of(Path directory) {
+        return new DiskRoom(Scale.REAL, directory.toFile()::getUsableSpace);
+    }
+
+    /// The bytes that can be written while the member's log can still create a segment.
+    long spareBytes() {
+        return free.getAsLong() - scale.logBytes();
+    }
+
+    /// The free space that is missing for a step that cannot be smaller; 0 if it fits. Such a step
+    /// may borrow from the room of the log, because the disk fills up without it. It always leaves
+    /// room for two flushes, and as much as it takes.
+    long missingFor(long bytes) {
+        long needed = bytes + Math.min(scale.logBytes(), bytes + 2 * scale.fileBytes());
+        return Math.max(0, needed - free.getAsLong());
+    }
+}

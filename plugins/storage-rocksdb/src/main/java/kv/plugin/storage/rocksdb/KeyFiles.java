@@ -1,0 +1,95 @@
+package kv.plugin.storage.rocksdb;
+
+import java.util.List;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.Status;
+
+/// Measures and rewrites the files of the table `key`, which has nearly all data and the only blob
+/// files. Any thread.
+record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
+
+    private static final int LAST_LEVEL = 6;
+
+    long tableBytes() throws RocksDBException {
+        return property("live-sst-files-size");
+    }
+
+    long blobBytes() throws RocksDBException {
+        return property("live-blob-file-size");
+    }
+
+    /// The bytes of deleted values in blob files.
+    long garbageBytes() throws RocksDBException {
+        return property("live-blob-file-garbage-size");
+    }
+
+    /// If a compaction ends between the two questions, this order makes the result too small rather
+    /// than too large, which could raise an alarm.
+    long liveBlobBytes() throws RocksDBException {
+        long garbage = garbageBytes();
+        return Math.max(0, blobBytes() - garbage);
+    }
+
+    /// Rows are never overwritten, so the tables of all levels count. RocksDB's own estimate leaves
+    /// out each file that overlaps a lower one, with its new rows.
+    long inUseBytes() throws RocksDBException {
+        return tableBytes() + liveBlobBytes();
+    }
+
+    /// The bytes of replaced blob files that running scans keep on the disk.
+    long heldBytes() throws RocksDBException {
+        return property("total-blob-file-size") - blobBytes();
+    }
+
+    boolean hasSnapshots() throws RocksDBException {
+        return property("num-snapshots") > 0;
+    }
+
+    /// Whether flushed files are merged into a level above the last, where deletions can wait.
+    boolean layered() throws RocksDBException {
+        return property("base-level") < LAST_LEVEL;
+    }
+
+    /// The number of flushed files that are not merged into a level yet.
+    int flushed() throws RocksDBException {
+        return Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0"));
+    }
+
+    /// Whether RocksDB has compactions of its own to do.
+    boolean unsettled() throws RocksDBException {
+        return property("compaction-pending") + property("num-running-compactions") > 0;
+    }
+
+    boolean compacting() {
+        return db.getColumnFamilyMetaData(family).levels().stream()
+                .flatMap(level -> level.files().stream()).anyMatch(SstFileMetaData::beingCompacted);
+    }
+
+    FileMap map() throws RocksDBException {
+        return FileMap.parse(db.getProperty(family, "rocksdb.sstables"));
+    }
+
+    /// Rewrites neighbouring table files within their level, on this thread. Does nothing if a
+    /// compaction of RocksDB has taken one of them meanwhile.
+    void rewrite(List<String> names, int level) throws RocksDBException {
+        try (CompactionOptions options = new CompactionOptions()) {
+            options.setCompression(CompressionType.DISABLE_COMPRESSION_OPTION) // the family's own
+                    .setOutputFileSizeLimit(scale.fileBytes());
+            db.compactFiles(options, family, names, level, 0, null);
+        } catch (RocksDBException e) {
+            Status.Code code = e.getStatus() == null ? null : e.getStatus().getCode();
+            if (code != Status.Code.Aborted && code != Status.Code.InvalidArgument) {
+                throw e;
+            }
+        }
+    }
+
+    long property(String name) throws RocksDBException {
+        return db.getLongProperty(family, "rocksdb." + name);
+    }
+}

@@ -1,0 +1,37 @@
+package kv.plugin.storage.rocksdb;
+
+/// The sizes that bound the work on files. All are multiples of the size of a file, so that tests
+/// reach with megabytes what takes a server gigabytes.
+///
+/// @param fileBytes size of a table file and of a blob file
+record Scale(long fileBytes) {
+
+    /// As small as the files of flushes. A sync of the member's log may have to wait while the disk
+    /// syncs or discards a whole file.
+    static final Scale REAL = new Scale(8L << 20);
+
+    /// Tables up to this size are in one level. More get a second one above it.
+    long levelBytes() {
+        return 16 * fileBytes;
+    }
+
+    /// The most that a merge of two levels writes, or a cleaning moves, before it frees files.
+    long stepBytes() {
+        return 8 * fileBytes;
+    }
+
+    /// Files below this size are worth merging, because each may stay open.
+    long smallFileBytes() {
+        return fileBytes / 32;
+    }
+
+    /// A segment of the member's log, which may be on the same disk.
+    long logBytes() {
+        return 8 * fileBytes;
+    }
+
+    /// The free space with which all work proceeds in steps of full size.
+    long workingBytes() {
+        return levelBytes() + logBytes();
+    }
+}

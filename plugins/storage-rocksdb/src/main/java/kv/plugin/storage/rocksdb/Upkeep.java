@@ -1,0 +1,202 @@
+package kv.plugin.storage.rocksdb;
+
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import kv.api.spi.storage.StorageEngine.Garbage;
+import kv.api.spi.storage.StorageException;
+import kv.api.spi.storage.Table;
+import kv.api.spi.storage.WriteBatch;
+import kv.plugin.storage.rocksdb.RocksEngine.NativeCall;
+import kv.plugin.storage.rocksdb.UpkeepThread.Next;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDBException;
+
+/// Gives the space of deleted rows back: in the background when enough has gathered, and all of it
+/// in a defragmentation. Both take the same bounded steps, and only those that fit on the disk.
+final class Upkeep {
+
+    private final RocksReads reads;
+    private final KeyFiles files;
+    private final DiskRoom room;
+    private final Defragmentation compactions = new Defragmentation();
+    private final BlobCleaning cleaning;
+    private final DeletedBytes deleted;
+    private final UpkeepThread thread;
+    /// Held during a defragmentation or a turn.
+    private final Lock working = new ReentrantLock(true);
+    /// The last blob file that the present cleaning takes; 0 before it has begun.
+    private long newest;
+    /// The free space that the steps of this turn have lacked.
+    private long lackedBytes;
+    private volatile Garbage garbage = Garbage.NONE;
+
+    /// @param guard runs a call while the engine is open, and makes its failure that of the engine
+    Upkeep(RocksReads reads, DiskRoom room, Consumer<NativeCall> guard) {
+        this.reads = reads;
+        this.room = room;
+        files = new KeyFiles(reads.db(), reads.family(Table.KEY), room.scale());
+        cleaning = new BlobCleaning(files, room, compactions);
+        deleted = new DeletedBytes(reads, files);
+        thread = new UpkeepThread(woken -> {
+            Next[] next = {Next.REST};
+            guard.accept(() -> alone(() -> next[0] = turn(woken)));
+            return next[0];
+        });
+    }
+
+    KeyFiles files() {
+        return files;
+    }
+
+    Garbage garbage() {
+        return garbage;
+    }
+
+    /// Called by the engine's thread before a commit.
+    void committing(WriteBatch batch) {
+        deleted.weigh(batch);
+    }
+
+    /// Called by the engine's thread after a sync.
+    void synced() throws RocksDBException {
+        deleted.synced();
+        thread.wake();
+    }
+
+    /// Called when a snapshot was released, whose deleted rows can go now. Any thread.
+    void released() {
+        thread.wake();
+    }
+
+    /// Ends all work soon and for good. Any thread.
+    void cancel() {
+        compactions.cancel();
+        thread.stop();
+    }
+
+    boolean cancelled() {
+        return compactions.cancelled();
+    }
+
+    private void alone(NativeCall work) throws RocksDBException {
+        working.lock();
+        try {
+            work.run();
+        } finally {
+            working.unlock();
+        }
+    }
+
+    private Next turn(boolean woken) throws RocksDBException {
+        newest = woken ? 0 : newest;
+        lackedBytes = 0;
+        awaitFlushed();
+        // Asked first, because a compaction that ends during the turn may leave garbage.
+        boolean unsettled = files.unsettled();
+        if (room.missingFor(files.scale().fileBytes()) == 0) {
+            SmallFiles.merge(files);
+        }
+        boolean merged = mergeDeletions();
+        Next next = clean();
+        publish();
+        boolean waits = unsettled || !merged || garbage.missingBytes() > 0;
+        return next == Next.REST && waits ? Next.LATER : next;
+    }
+
+    /// Lets RocksDB merge the flushed deletions, which turns their values into garbage. Steps that
+    /// follow each other at once would keep it from that.
+    private void awaitFlushed() throws RocksDBException {
+        int before = files.flushed();
+        compactions.await(() -> files.flushed() < Math.max(1, before) || !files.unsettled());
+    }
+
+    /// @return false if a merge is due but has to wait
+    private boolean mergeDeletions() throws RocksDBException {
+        long bytes = deleted.due();
+        if (bytes > 0 && files.layered()) {
+            // A snapshot keeps its rows, and its scan would keep a copy of all merged tables.
+            if (files.hasSnapshots() || !fits(mergeBytes(files.tableBytes()))) {
+                return false;
+            }
+            compactions.run(files.db(), files.family());
+        }
+        deleted.merged(bytes);
+        return true;
+    }
+
+    /// A step of a merge may exceed its limit by the file at either end.
+    private long mergeBytes(long tableBytes) {
+        return Math.min(tableBytes, files.scale().stepBytes() + 2 * files.scale().fileBytes());
+    }
+
+    private Next clean() throws RocksDBException {
+        if (!cleaning.due()) {
+            return Next.REST;
+        }
+        newest = newest == 0 ? files.map().newest() : newest;
+        Optional<BlobCleaning.Step> step = cleaning.plan(newest);
+        if (step.isEmpty()) {
+            return Next.REST;
+        }
+        if (!fits(step.get().bytes()) || step.get().tables().isEmpty() || cleaning.futile()) {
+            return Next.LATER;
+        }
+        cleaning.step(newest);
+        return Next.NOW;
+    }
+
+    private boolean fits(long bytes) {
+        long missing = room.missingFor(bytes);
+        lackedBytes = Math.max(lackedBytes, missing);
+        return missing == 0;
+    }
+
+    /// Reports a disk that is too small for the usual garbage, which is long before no step fits.
+    private void publish() throws RocksDBException {
+        long wanted = cleaning.growthBytes()
+                + Math.min(files.scale().workingBytes(), files.inUseBytes());
+        garbage = new Garbage(files.garbageBytes() + Math.max(0, files.heldBytes()),
+                Math.max(lackedBytes, wanted - room.free().getAsLong()));
+    }
+
+    /// Frees all garbage that exists now. The caller keeps the engine open.
+    ///
+    /// @throws StorageException if a step does not fit on the disk; the engine remains usable
+    void defragment() throws RocksDBException {
+        alone(() -> {
+            long tables = files.db().getAggregatedLongProperty("rocksdb.live-sst-files-size");
+            require(mergeBytes(tables));
+            for (ColumnFamilyHandle family : reads.families()) {
+                compactions.run(files.db(), family);
+            }
+            cleanUpTo(files.map().newestWithGarbage());
+            lackedBytes = 0;
+            publish();
+        });
+    }
+
+    private void cleanUpTo(long last) throws RocksDBException {
+        Optional<BlobCleaning.Step> step = cleaning.plan(last);
+        while (step.isPresent() && !cancelled()) {
+            if (cleaning.futile()) {
+                compactions.await(() -> !cleaning.futile());
+            } else {
+                require(step.get().bytes());
+                cleaning.step(last);
+                awaitFlushed();
+            }
+            step = cleaning.plan(last);
+        }
+    }
+
+    private void require(long bytes) {
+        long missing = room.missingFor(bytes);
+        if (missing > 0) {
+            throw new StorageException("RocksDB in " + files.db().getName() + " was not"
+                    + " defragmented completely, and continues: the next step needs "
+                    + Math.ceilDiv(missing, 1 << 20) + " MiB more free space", null);
+        }
+    }
+}

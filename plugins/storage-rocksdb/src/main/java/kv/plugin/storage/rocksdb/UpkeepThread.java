@@ -1,0 +1,67 @@
+package kv.plugin.storage.rocksdb;
+
+import kv.api.spi.storage.StorageException;
+
+/// Runs the turns of [Upkeep] on a thread that exists only while there is work. Any thread.
+final class UpkeepThread {
+
+    private static final long LATER_MS = 500;
+
+    private final Turn turn;
+    private boolean running;
+    private boolean woken;
+    private boolean stopped;
+
+    /// When the next turn is due, unless [#wake()] comes first.
+    enum Next { NOW, LATER, REST }
+
+    /// A bounded piece of work.
+    interface Turn {
+
+        /// @param woken whether [#wake()] was called since the last turn
+        Next take(boolean woken);
+    }
+
+    UpkeepThread(Turn turn) {
+        this.turn = turn;
+    }
+
+    synchronized void wake() {
+        woken = true;
+        notifyAll();
+        if (!running && !stopped) {
+            Thread.ofPlatform().name("kvd-rocksdb-clean").daemon().start(this::run);
+            running = true;
+        }
+    }
+
+    synchronized void stop() {
+        stopped = true;
+        notifyAll();
+    }
+
+    private void run() {
+        try {
+            Next next = Next.NOW;
+            while (continues(next)) {
+                next = turn.take(takeWoken());
+            }
+        } catch (StorageException | IllegalStateException | InterruptedException _) {
+            stop(); // the engine has failed or is closed, which its next call reports
+        }
+    }
+
+    private synchronized boolean continues(Next next) throws InterruptedException {
+        if (next == Next.LATER && !woken && !stopped) {
+            wait(LATER_MS);
+        }
+        running = !stopped && (woken || next != Next.REST);
+        return running;
+    }
+
+    private synchronized boolean takeWoken() {
+        boolean was = woken;
+        woken = false;
+        return was;
+    }
+}

@@ -1,0 +1,87 @@
+package kv.plugin.storage.rocksdb;
+
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+
+/// A directory that the engine takes for a disk of a certain size. A thread notes the most that its
+/// files of rows ever take.
+final class WatchedDisk implements AutoCloseable {
+
+    private static final long POLL_NS = 5_000_000;
+    /// Larger files take longer to write, so they are looked at less often.
+    private static final long NS_PER_BYTE = 5;
+
+    private final Path directory;
+    private final Scale scale;
+    private final AtomicLong peak = new AtomicLong();
+    private volatile long sizeBytes = Long.MAX_VALUE;
+    private volatile boolean closed;
+
+    WatchedDisk(Path directory, Scale scale) throws IOException {
+        this.directory = Files.createDirectories(directory);
+        this.scale = scale;
+        Thread.ofPlatform().daemon().start(() -> {
+            while (!closed) {
+                peak.accumulateAndGet(usedBytes(), Math::max);
+                LockSupport.parkNanos(Math.max(POLL_NS, NS_PER_BYTE * scale.fileBytes()));
+            }
+        });
+    }
+
+    StorageEngine open() {
+        RocksProvider.loadLibrary();
+        return RocksProvider.open(directory,
+                new StorageOptions(8 << 20, Math.max(4 << 20, 2 * scale.fileBytes()), Map.of()),
+                false, new DiskRoom(scale, () -> sizeBytes - usedBytes()));
+    }
+
+    /// Makes the disk so large that this many files fit in addition, and returns its size.
+    long leaveFree(int files) {
+        sizeBytes = usedBytes() + files * scale.fileBytes();
+        peak.set(0);
+        return sizeBytes;
+    }
+
+    long usedBytes() {
+        File[] files = directory.toFile().listFiles(file -> DataFiles.hasRows(file.toPath()));
+        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+    }
+
+    long peakBytes() {
+        return peak.get();
+    }
+
+    /// What this process has written to any file. Linux only.
+    static long writtenBytes() throws IOException {
+        return Files.readAllLines(Path.of("/proc/self/io")).stream()
+                .filter(line -> line.startsWith("wchar: "))
+                .mapToLong(line -> Long.parseLong(line.split(" ")[1])).sum();
+    }
+
+    /// Waits for the minute that the manual promises.
+    static void await(BooleanSupplier condition, Supplier<String> state) {
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            while (!condition.getAsBoolean() && !Thread.interrupted()) {
+                LockSupport.parkNanos(4 * POLL_NS);
+            }
+        }, state);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}
