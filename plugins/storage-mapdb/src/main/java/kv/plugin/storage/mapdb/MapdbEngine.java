@@ -45,6 +45,7 @@ final class MapdbEngine implements StorageEngine {
     private volatile CommitPoint point;
     private volatile StorageException failure;
     private volatile boolean closing;
+    private volatile long freeBytes = Long.MAX_VALUE;
 
     MapdbEngine(Path directory, StorageOptions options, Function<Long, MapStore> store) {
         this.directory = directory;
@@ -78,6 +79,7 @@ final class MapdbEngine implements StorageEngine {
     @Override
     public CommitPoint sync() {
         perform(() -> store.flush());
+        freeBytes = directory.toFile().getUsableSpace();
         return point;
     }
 
@@ -112,6 +114,17 @@ final class MapdbEngine implements StorageEngine {
     public Sizes sizes() {
         enter().unlock();
         return store.sizes();
+    }
+
+    /// A free record is reused only for a value of its size, and only a defragmentation frees the
+    /// others. So room is missing if they are a third of the files, and the copy would not fit.
+    @Override
+    public Garbage garbage() {
+        Sizes sizes = store.sizes();
+        long unused = sizes.totalBytes() - sizes.inUseBytes();
+        boolean much = unused > sizes.inUseBytes() / 2 + journalBytes();
+        return new Garbage(unused,
+                much ? Math.max(0, sizes.inUseBytes() + LOG_BYTES - freeBytes) : 0);
     }
 
     /// Copies the store and then switches to the copy. Only damage, or a failure while switching,

@@ -1,0 +1,104 @@
+package kv.plugin.storage.mapdb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageEngine.Sizes;
+import kv.api.spi.storage.StorageOptions;
+import kv.tck.MixedRows;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The bounds of docs/maintenance.md, under seeded mixes of sizes and lifetimes. `kvd.seed` repeats
+/// one mix.
+class SpaceBoundsTest {
+
+    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int JOURNAL_BYTES = 4 * BUFFER_BYTES;
+    private static final int SLACK_BYTES = 4 << 20;
+    /// The least that MapDB adds to a value.
+    private static final int ROW_BYTES = 32;
+    /// What stays of a deleted row, because the tree keeps its empty nodes.
+    private static final int TRACE_BYTES = 16;
+    /// MapDB rounds a record up to a multiple of this, and splits a long one into pieces.
+    private static final int GRAIN_BYTES = 16;
+    private static final int PIECE_BYTES = 64 << 10;
+    private static final int ROUNDS = 20;
+
+    @TempDir
+    Path place;
+
+    @TestFactory
+    Stream<DynamicTest> holdForASmallStore() {
+        return seeds(1, 1, 8 << 20);
+    }
+
+    @Tag("long")
+    @TestFactory
+    Stream<DynamicTest> holdForLargerStores() {
+        return seeds(2, 4, 48 << 20);
+    }
+
+    private Stream<DynamicTest> seeds(long first, int count, long liveBytes) {
+        Long one = Long.getLong("kvd.seed");
+        return (one == null ? LongStream.range(first, first + count) : LongStream.of(one)).mapToObj(
+                seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, liveBytes)));
+    }
+
+    private void run(long seed, long liveBytes) throws IOException {
+        MixedRows rows = new MixedRows(seed, liveBytes);
+        long[] mostOfEachSize = new long[PIECE_BYTES / GRAIN_BYTES + 1];
+        try (StorageEngine engine = open("store" + seed);
+                StorageEngine fresh = open("fresh" + seed)) {
+            for (int round = 0; round < ROUNDS; round++) {
+                rows.write(engine);
+                note(rows, mostOfEachSize);
+                rows.compact(engine);
+                Sizes sizes = engine.sizes();
+                long slack = SLACK_BYTES + TRACE_BYTES * rows.writtenRows();
+                long most = Arrays.stream(mostOfEachSize).sum();
+                assertTrue(sizes.inUseBytes() <= 1.25 * freshBytes(rows) + slack, sizes::toString);
+                assertTrue(sizes.totalBytes() <= 1.25 * most + slack + JOURNAL_BYTES,
+                        sizes + " for " + most);
+                assertEquals(sizes.totalBytes() - sizes.inUseBytes(), engine.garbage().bytes());
+            }
+            rows.copyTo(fresh);
+            assertTrue(freshBytes(rows) <= fresh.sizes().inUseBytes(), "the bound was too lax");
+            engine.defragment();
+            assertTrue(engine.sizes().totalBytes()
+                    <= fresh.sizes().inUseBytes() + SLACK_BYTES + JOURNAL_BYTES);
+            rows.assertShownBy(engine);
+        }
+    }
+
+    /// Keeps, for each size of a record, the most bytes that such records ever had together.
+    private static void note(MixedRows rows, long[] mostOfEachSize) {
+        long[] now = new long[mostOfEachSize.length];
+        rows.liveSizes().forEach(bytes -> {
+            int rest = bytes % PIECE_BYTES;
+            now[now.length - 1] += bytes - rest;
+            now[rest / GRAIN_BYTES] += rest + ROW_BYTES;
+        });
+        Arrays.setAll(mostOfEachSize, size -> Math.max(mostOfEachSize[size], now[size]));
+    }
+
+    /// At most what the live rows take when they are written freshly.
+    private static long freshBytes(MixedRows rows) {
+        return rows.liveSizes().mapToLong(bytes -> bytes + ROW_BYTES).sum();
+    }
+
+    private StorageEngine open(String name) throws IOException {
+        return new MapdbProvider().open(Files.createDirectory(place.resolve(name)),
+                new StorageOptions(BUFFER_BYTES, BUFFER_BYTES, Map.of()));
+    }
+}
