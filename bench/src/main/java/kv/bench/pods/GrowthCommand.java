@@ -88,7 +88,7 @@ public final class GrowthCommand implements Callable<Integer> {
             Function<Quantity, Measure> row) throws IOException, InterruptedException {
         int pods = Math.toIntExact(Math.round(gigabytes * 1e9 / Inventory.POD_BYTES));
         turn.progress().accept("  " + gigabytes + " GB in " + pods + " pods");
-        Rig rig = stage.enter(turn, new Rig.Size(1, pods, period.seconds()));
+        Rig rig = stage.enter(turn, new Rig.Size(1, pods, PodSizes.EQUAL, period.seconds()));
         Meter.Spent spent = rig.measure(rate, COMPACTIONS * period.seconds());
         for (Quantity quantity : QUANTITIES) {
             turn.readings().add(row.apply(quantity), quantity.value().applyAsDouble(spent));

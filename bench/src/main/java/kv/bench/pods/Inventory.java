@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -29,7 +30,7 @@ final class Inventory {
             + "\"f:resources\":{\"f:limits\":{\"f:cpu\":{},\"f:memory\":{}}}}},";
 
     private final String folder;
-    private final int valueBytes;
+    private final IntUnaryOperator valueBytes;
     private final ByteString text;
     private final long[] revisions;
     private final BitSet busy = new BitSet();
@@ -38,23 +39,23 @@ final class Inventory {
     private final SplittableRandom random = new SplittableRandom();
     private String loss;
 
-    private Inventory(String folder, int count, int valueBytes) {
+    private Inventory(String folder, int count, IntUnaryOperator valueBytes) {
         this.folder = folder;
         this.valueBytes = valueBytes;
-        this.text = ByteString.copyFromUtf8(TEXT.repeat(valueBytes / TEXT.length() + 1))
-                .substring(0, valueBytes - valueBytes / RANDOM_PART);
+        int longest = IntStream.range(0, count).map(valueBytes).max().orElseThrow();
+        this.text = ByteString.copyFromUtf8(TEXT.repeat(longest / TEXT.length() + 1));
         this.revisions = new long[count];
     }
 
-    static Inventory pods(int count) {
+    static Inventory pods(int count, PodSizes sizes) {
         if (count < Writers.COUNT) {
             throw new IllegalArgumentException("at least " + Writers.COUNT + " pods are needed");
         }
-        return new Inventory("/bench/pods", count, POD_BYTES);
+        return new Inventory("/bench/pods", count, sizes::bytes);
     }
 
     static Inventory leases() {
-        return new Inventory("/bench/leases", NODES, LEASE_BYTES);
+        return new Inventory("/bench/leases", NODES, _ -> LEASE_BYTES);
     }
 
     ByteString key(int number) {
@@ -75,10 +76,18 @@ final class Inventory {
 
     /// A put of a new value, of which a fifth is random.
     synchronized RequestOp put(int number) {
-        byte[] noise = new byte[valueBytes / RANDOM_PART];
+        int bytes = valueBytes.applyAsInt(number);
+        byte[] noise = new byte[bytes / RANDOM_PART];
         random.nextBytes(noise);
         return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key(number))
-                .setValue(UnsafeByteOperations.unsafeWrap(noise).concat(text))).build();
+                .setValue(UnsafeByteOperations.unsafeWrap(noise)
+                        .concat(text.substring(0, bytes - noise.length)))).build();
+    }
+
+    /// Whether a listed value has the size of its object, or belongs to none of these.
+    boolean hasItsSize(Skim.Row row) {
+        int number = number(row);
+        return number >= revisions.length || row.valueBytes() == valueBytes.applyAsInt(number);
     }
 
     /// The transaction with which kube-apiserver updates an object.

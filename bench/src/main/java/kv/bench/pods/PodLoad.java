@@ -38,9 +38,9 @@ final class PodLoad {
     private long compactAt;
 
     /// @param periodS seconds between compactions
-    PodLoad(Connections connections, int pods, int periodS) {
+    PodLoad(Connections connections, int pods, PodSizes sizes, int periodS) {
         this.connections = connections;
-        this.pods = Inventory.pods(pods);
+        this.pods = Inventory.pods(pods, sizes);
         this.periodS = periodS;
     }
 
@@ -140,7 +140,7 @@ final class PodLoad {
     /// Lists all pods with their values, and fails unless they are the latest.
     void listPods() throws InterruptedException {
         List<Skim.Row> rows = list(pods, 0, false);
-        if (rows.stream().anyMatch(row -> row.valueBytes() != Inventory.POD_BYTES)) {
+        if (!rows.stream().allMatch(pods::hasItsSize)) {
             throw new IllegalStateException("a list has a value of the wrong size");
         }
         pods.verify(rows);

@@ -37,8 +37,11 @@ public final class PodsCommand implements Callable<Integer> {
             defaultValue = "highest,list,fixed,restart,replace")
     private Set<Group> groups;
 
-    @Option(names = "--pods", description = "Pods of 15 KB.", defaultValue = "150000")
+    @Option(names = "--pods", description = "Number of pods.", defaultValue = "150000")
     private int pods;
+
+    @Option(names = "--sizes", description = PodSizes.HELP, defaultValue = "equal")
+    private PodSizes sizes;
 
     @Option(names = "--rate", description = "Writes a second of the group fixed; restart and"
             + " replace have half. 0 takes four fifths of the peer's highest rate.")
@@ -75,7 +78,7 @@ public final class PodsCommand implements Callable<Integer> {
         if (!learnsRate && !EnumSet.of(Group.HIGHEST, Group.LIST).containsAll(groups)) {
             rate = fixedRate();
         }
-        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, period.seconds());
+        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
         CommandLine command = spec.commandLine();
         Path directory = contest.directory();
         int code;

@@ -23,7 +23,7 @@ record Rig(ServerCluster cluster, Connections connections, PodLoad load, Consume
     /// The size of a cluster.
     ///
     /// @param periodS seconds between compactions
-    record Size(int members, int pods, int periodS) {
+    record Size(int members, int pods, PodSizes sizes, int periodS) {
     }
 
     /// Starts an empty cluster.
@@ -35,7 +35,8 @@ record Rig(ServerCluster cluster, Connections connections, PodLoad load, Consume
         try {
             var connections = new Connections(cluster.endpoints(), certificates.client());
             return new Rig(cluster, connections,
-                    new PodLoad(connections, size.pods(), size.periodS()), turn.progress());
+                    new PodLoad(connections, size.pods(), size.sizes(), size.periodS()),
+                    turn.progress());
         } catch (IOException | RuntimeException failure) {
             cluster.close();
             throw failure;

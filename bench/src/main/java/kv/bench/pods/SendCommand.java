@@ -25,8 +25,11 @@ public final class SendCommand implements Callable<Integer> {
     @Mixin
     private RunningCluster cluster;
 
-    @Option(names = "--pods", description = "Pods of 15 KB.", defaultValue = "150000")
+    @Option(names = "--pods", description = "Number of pods.", defaultValue = "150000")
     private int pods;
+
+    @Option(names = "--sizes", description = PodSizes.HELP, defaultValue = "equal")
+    private PodSizes sizes;
 
     @Option(names = "--rate", description = "Writes a second; 0 for the highest rate.")
     private int rate;
@@ -54,7 +57,7 @@ public final class SendCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         try (var connections = new Connections(cluster.endpoints(), cluster.tls())) {
-            PodLoad load = new PodLoad(connections, pods, period.seconds());
+            PodLoad load = new PodLoad(connections, pods, sizes, period.seconds());
             Meter filling = new Meter(cluster.costs());
             load.fill(out::println);
             out.println(line("filled", filling));

@@ -29,6 +29,8 @@ public final class SoakCommand implements Callable<Integer> {
 
     private static final int SAMPLE_S = 5;
     private static final int SAMPLES_PER_LINE = 12;
+    private static final String IN_USE = "etcd_mvcc_db_total_size_in_use_in_bytes";
+    private static final String ENGINE = "etcd_mvcc_db_total_size_in_bytes";
 
     @Mixin
     private Contest contest;
@@ -39,8 +41,11 @@ public final class SoakCommand implements Callable<Integer> {
     @Option(names = "--minutes", description = "Minutes of load, added to the hours.")
     private double minutes;
 
-    @Option(names = "--pods", description = "Pods of 15 KB.", defaultValue = "150000")
+    @Option(names = "--pods", description = "Number of pods.", defaultValue = "150000")
     private int pods;
+
+    @Option(names = "--sizes", description = PodSizes.HELP, defaultValue = "equal")
+    private PodSizes sizes;
 
     @Option(names = "--rate", description = "Writes a second.", defaultValue = "500")
     private int rate;
@@ -52,16 +57,32 @@ public final class SoakCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     /// What one member uses.
-    private record Usage(ServerProcess member, Quarters memory, Quarters disk, Quarters files) {
+    private record Usage(ServerProcess member, Quarters memory, Quarters disk, Quarters files,
+            Quarters inUse, Quarters engine) {
 
         Usage(ServerProcess member) {
-            this(member, new Quarters(), new Quarters(), new Quarters());
+            this(member, new Quarters(), new Quarters(), new Quarters(), new Quarters(),
+                    new Quarters());
         }
 
         void sample(int quarter) throws IOException, InterruptedException {
             memory.add(quarter, member.costs().rssMegabytes());
             disk.add(quarter, member.diskMegabytes());
             files.add(quarter, member.costs().openFiles());
+            inUse.add(quarter, megabytes(IN_USE));
+            engine.add(quarter, megabytes(ENGINE));
+        }
+
+        double megabytes(String metric) throws InterruptedException {
+            return member.metric(metric).orElse(Double.NaN) / (1 << 20);
+        }
+
+        /// The disk has the log too, so the engine's files are shown apart.
+        String space() throws IOException, InterruptedException {
+            double used = megabytes(IN_USE);
+            double all = megabytes(ENGINE);
+            return String.format(Locale.ROOT, "in use %,.0f MB, engine %,.0f MB (%.2f times),"
+                    + " disk %,.0f MB", used, all, all / used, member.diskMegabytes());
         }
     }
 
@@ -72,7 +93,7 @@ public final class SoakCommand implements Callable<Integer> {
     }
 
     private void run(Contest.Turn turn) throws IOException, InterruptedException {
-        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, period.seconds());
+        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
         try (Rig rig = Rig.start(turn, turn.directory(), size)) {
             rig.fill();
             List<Usage> members = rig.cluster().members().stream().map(Usage::new).toList();
@@ -83,6 +104,8 @@ public final class SoakCommand implements Callable<Integer> {
             turn.progress().accept("  the highest value of each quarter:");
             show(turn, members, "RSS, MB", Usage::memory, Measure.SOAK_RSS);
             show(turn, members, "disk, MB", Usage::disk, Measure.SOAK_DISK);
+            show(turn, members, "engine, MB", Usage::engine);
+            show(turn, members, "in use, MB", Usage::inUse);
             show(turn, members, "open files", Usage::files, Measure.SOAK_FILES);
             rig.load().finish();
             rig.verify();
@@ -106,19 +129,24 @@ public final class SoakCommand implements Callable<Integer> {
             }
             LoadResult writes = rig.load().window();
             all = all.plus(writes);
-            rig.progress().accept(String.format(Locale.ROOT, "    RSS %,.0f MB, disk %,.0f MB, %s",
-                    rig.cluster().largestMegabytes(), rig.cluster().largestDiskMegabytes(),
+            rig.progress().accept(String.format(Locale.ROOT, "    RSS %,.0f MB; m0: %s; %s",
+                    rig.cluster().largestMegabytes(), members.getFirst().space(),
                     meter.per(writes)));
         }
         rig.progress().accept("  quarter " + (number + 1) + ": " + whole.per(all));
     }
 
     private static void show(Contest.Turn turn, List<Usage> members, String title,
-            Function<Usage, Quarters> quantity, Measure measure) {
+            Function<Usage, Quarters> quantity) {
         for (int i = 0; i < members.size(); i++) {
             turn.progress().accept(String.format(
                     Locale.ROOT, "  m%d %-12s %s", i, title, quantity.apply(members.get(i))));
         }
+    }
+
+    private static void show(Contest.Turn turn, List<Usage> members, String title,
+            Function<Usage, Quarters> quantity, Measure measure) {
+        show(turn, members, title, quantity);
         turn.read(measure,
                 members.stream().map(quantity).mapToDouble(Quarters::last).max().orElseThrow());
     }

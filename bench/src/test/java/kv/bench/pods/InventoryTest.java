@@ -3,15 +3,18 @@ package kv.bench.pods;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class InventoryTest {
 
     private static final int POD = 7;
 
-    private final Inventory pods = Inventory.pods(100);
+    private final Inventory pods = Inventory.pods(100, PodSizes.EQUAL);
 
     @Test
     void onlyWhatAnEarlierLoadHasNotLeftIsMissing() {
@@ -42,6 +45,20 @@ class InventoryTest {
         pods.found(POD, 6);
         pods.written(POD, 7);
         assertThrows(IllegalStateException.class, () -> pods.verify(listed(7)));
+    }
+
+    @Test
+    void mixedPodsHaveTheSameAverageAndEachKeepsItsSize() {
+        IntSummaryStatistics sizes =
+                IntStream.range(0, 150_000).map(PodSizes.MIXED::bytes).summaryStatistics();
+        assertEquals(Inventory.POD_BYTES, sizes.getAverage(), 300);
+        assertTrue(sizes.getMin() < 200 && sizes.getMax() > 900_000, sizes::toString);
+        Inventory mixed = Inventory.pods(100, PodSizes.MIXED);
+        for (int pod = 0; pod < 100; pod++) {
+            int bytes = mixed.put(pod).getRequestPut().getValue().size();
+            assertTrue(mixed.hasItsSize(new Skim.Row(mixed.key(pod), 1, bytes)));
+            assertFalse(mixed.hasItsSize(new Skim.Row(mixed.key(pod), 1, bytes + 1)));
+        }
     }
 
     private List<Skim.Row> listed(long revision) {
