@@ -45,7 +45,7 @@
 /// - `kvd-apply`: all changes of keys, leases and members, and the published view.
 /// - `kvd-lease`: the remaining time of each lease, while this member leads.
 /// - `kvd-engine`: all commits, physical deletions and snapshots of the storage engine.
-/// - `kvd-rocksdb-clean`: a cleaning of blob files, while it runs.
+/// - `kvd-rocksdb-clean`: the freeing of RocksDB's disk space, while there is work.
 /// - `kvd-index`: the file of the saved index, while it is written.
 /// - Event loops: connections of clients, framing, short reads, and the watchers of their
 ///   connections.

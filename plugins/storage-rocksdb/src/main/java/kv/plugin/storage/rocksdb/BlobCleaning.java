@@ -31,7 +31,7 @@ record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) 
     ///
     /// @param share the part of all blob files that counts as the oldest
     /// @param bytes the most that the step writes
-    record Step(List<TableFile> tables, double share, long bytes) {
+    record Step(List<TableFile> tables, Blobs oldest, double share, long bytes) {
     }
 
     /// Whether there is too much garbage, or there are too many small files.
@@ -85,23 +85,30 @@ record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) 
         List<TableFile> tables = map.neighbours(
                 map.blobs().get(count - 1).number(), mostLive > 0 ? mostTables : 0);
         double share = Math.min(1, (count + 0.5) / map.blobs().size()); // RocksDB rounds down
-        return Optional.of(
-                new Step(tables, share, live + tables.stream().mapToLong(TableFile::bytes).sum()));
+        return Optional.of(new Step(tables, map.blobs().getFirst(), share,
+                live + tables.stream().mapToLong(TableFile::bytes).sum()));
     }
 
     /// Takes a step, if there is one that fits. RocksDB's own compactions pause meanwhile, because
     /// they would take its tables away, and move values too.
-    void step(long newest) throws RocksDBException {
+    ///
+    /// @return false if it has rewritten tables but moved no value, so that another would not help.
+    ///     RocksDB reads the share as 0 in a process whose locale has a decimal comma.
+    boolean step(long newest) throws RocksDBException {
+        boolean stuck = false;
         set(true, 0);
         compactions.await(() -> !files.compacting());
         Step step = plan(newest).orElse(null);
         if (step != null && !step.tables().isEmpty() && room.missingFor(step.bytes()) == 0
                 && !compactions.cancelled()) {
             set(true, step.share());
-            files.rewrite(step.tables().stream().map(table -> table.number() + ".sst").toList(),
-                    step.tables().getFirst().level());
+            stuck = files.rewrite(
+                    step.tables().stream().map(table -> table.number() + ".sst").toList(),
+                    step.tables().getFirst().level())
+                    && files.map().blobs().contains(step.oldest());
         }
         set(false, 0);
+        return !stuck;
     }
 
     private void set(boolean paused, double oldestShare) throws RocksDBException {

@@ -76,16 +76,20 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
 
     /// Rewrites neighbouring table files within their level, on this thread. Does nothing if a
     /// compaction of RocksDB has taken one of them meanwhile.
-    void rewrite(List<String> names, int level) throws RocksDBException {
+    ///
+    /// @return whether they were rewritten
+    boolean rewrite(List<String> names, int level) throws RocksDBException {
         try (CompactionOptions options = new CompactionOptions()) {
             options.setCompression(CompressionType.DISABLE_COMPRESSION_OPTION) // the family's own
                     .setOutputFileSizeLimit(scale.fileBytes());
             db.compactFiles(options, family, names, level, 0, null);
+            return true;
         } catch (RocksDBException e) {
             Status.Code code = e.getStatus() == null ? null : e.getStatus().getCode();
             if (code != Status.Code.Aborted && code != Status.Code.InvalidArgument) {
                 throw e;
             }
+            return false;
         }
     }
 

@@ -143,8 +143,7 @@ final class Upkeep {
         if (!fits(step.get().bytes()) || step.get().tables().isEmpty() || cleaning.futile()) {
             return Next.LATER;
         }
-        cleaning.step(newest);
-        return Next.NOW;
+        return cleaning.step(newest) ? Next.NOW : Next.REST;
     }
 
     private boolean fits(long bytes) {
@@ -184,7 +183,11 @@ final class Upkeep {
                 compactions.await(() -> !cleaning.futile());
             } else {
                 require(step.get().bytes());
-                cleaning.step(last);
+                if (!cleaning.step(last)) {
+                    throw new StorageException("RocksDB in " + files.db().getName() + " was not"
+                            + " defragmented completely, and continues: it moves no large values;"
+                            + " start the program with LC_ALL=C.UTF-8", null);
+                }
                 awaitFlushed();
             }
             step = cleaning.plan(last);
