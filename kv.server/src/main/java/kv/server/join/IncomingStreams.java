@@ -11,24 +11,23 @@ import kv.transport.peer.PeerIdentity;
 /// entries over the streams that it has requested itself. Any thread.
 final class IncomingStreams {
 
-    private static final String PREFIX = "/raft/stream/";
+    private static final String PREFIX = "/raft/stream";
     /// Far more than a cluster has members; requests with invented ids cannot fill the heap.
     private static final int MAX_MEMBERS = 1_000;
     private static final int MAX_ID_CHARS = 16;
 
     private final Set<String> members = ConcurrentHashMap.newKeySet();
 
-    /// Returns a handler that notes the requests for the streams of a member, and passes all on.
+    /// Makes the handler of streams note the requests for those of a member. Any other handler is
+    /// returned as it is, because the type of the one for snapshots decides how it gets a body.
     HttpHandler watch(HttpHandler link, long memberId) {
+        if (!link.prefixes().contains(PREFIX)) {
+            return link;
+        }
         return new HttpHandler() {
             @Override
             public Set<String> prefixes() {
                 return link.prefixes();
-            }
-
-            @Override
-            public boolean takesOpenBody(String path) {
-                return link.takesOpenBody(path);
             }
 
             @Override
@@ -42,7 +41,7 @@ final class IncomingStreams {
     private void note(HttpExchange exchange, String self) {
         String path = exchange.path();
         String from = path.substring(path.lastIndexOf('/') + 1);
-        if (path.startsWith(PREFIX) && from.length() <= MAX_ID_CHARS && members.size() < MAX_MEMBERS
+        if (from.length() <= MAX_ID_CHARS && members.size() < MAX_MEMBERS
                 && exchange.header(PeerIdentity.RAFT_TO).filter(self::equals).isPresent()) {
             members.add(from);
         }

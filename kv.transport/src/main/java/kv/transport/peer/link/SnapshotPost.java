@@ -87,8 +87,10 @@ final class SnapshotPost {
         try {
             send(url);
             failure = "";
-        } catch (IOException | ExecutionException | TimeoutException failed) {
+        } catch (IOException | ExecutionException failed) {
             failure = String.valueOf(failed.getMessage());
+        } catch (TimeoutException _) {
+            failure = "the receiver has not confirmed the snapshot in time";
         } catch (InterruptedException interrupted) {
             failure = "interrupted";
         } catch (RuntimeException closed) {
