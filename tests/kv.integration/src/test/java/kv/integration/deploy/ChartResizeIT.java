@@ -105,7 +105,8 @@ class ChartResizeIT {
         writer = client;
         startMissing();
         cluster.finish();
-        node.exec(cluster.pod(0), "kvsh user add admin:" + PASSWORD).succeeded();
+        node.exec(cluster.pod(0), "kvsh --command-timeout=1m user add admin:" + PASSWORD)
+                .succeeded();
         ChartCluster.enableUsers(writer.client(cluster.pod(0)));
         writer.start();
     }

@@ -114,7 +114,8 @@ class LostDisksIT {
 
     private void writeAndLoseDisks() throws IOException {
         startAll();
-        node.exec(cluster.pod(0), "kvsh user add admin --no-password").succeeded();
+        node.exec(cluster.pod(0), "kvsh --command-timeout=1m user add admin --no-password")
+                .succeeded();
         ChartCluster.enableUsers(writer.client(cluster.pod(0)));
         writer.start();
         Await.until("writes are older than five seconds", () -> writer
