@@ -36,7 +36,9 @@ class ChartHooksIT {
             {status: {startTime: "%s", failed: 1, conditions: [
               {type: FailureTarget, status: "True"}, {type: Failed, status: "True"}]}}
             """.formatted(NOW);
+    /// Without the first line, kubectl would take the text for JSON.
     private static final String CLAIM = """
+            ---
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-kvd-%d},
               spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
             """;
