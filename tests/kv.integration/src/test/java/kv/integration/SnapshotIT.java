@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Moves data in snapshots from kvd to etcd and back. `-Dkvd.etcd=PATH` selects another etcd than
-/// Debian's.
+/// Debian's, but not 3.6, which starts on no snapshot of version 3.7.
 @Tag("slow")
-@Tag("any-etcd")
+@Tag("newer-etcd")
 class SnapshotIT {
 
     private static final int KEYS = 100;
