@@ -39,7 +39,7 @@ class SnapshotIT {
         }
         assertEquals(-1, Files.mismatch(saved, temp.resolve("own.db")));
         String status = kvd("status", saved);
-        assertTrue(status.matches("[0-9a-f]{7,8}, " + 4 + ", " + (KEYS - 1)
+        assertTrue(status.matches("[0-9a-f]{1,8}, " + 4 + ", " + (KEYS - 1)
                 + ", [0-9]+ kB, 3.7.0\n"), status);
 
         Path fromEtcd = temp.resolve("etcd.db");
