@@ -26,6 +26,8 @@ public final class EngineLoop implements Loop {
     private static final long SIZE_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /// An engine may release space in the background, seconds after a sync and in several steps.
     private static final int MEASURES_UNTIL_REST = 20;
+    /// It may also do so much later, when a reader ends, and an idle member must notice that.
+    private static final long RESTING_SIZE_AGE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private EngineCommitter committer;
     private final SyncPolicy policy;
@@ -106,7 +108,7 @@ public final class EngineLoop implements Loop {
         });
     }
 
-    /// The engine's size on disk, at most half a second old. Any thread.
+    /// The engine's size on disk, at most half a second old, or ten at rest. Any thread.
     public StorageEngine.Sizes sizes() {
         return sizes;
     }
@@ -135,7 +137,7 @@ public final class EngineLoop implements Loop {
         if (nowNs >= syncDueNs) {
             syncByTime();
         }
-        if (measuresDue > 0 && nowNs - sizesNs >= SIZE_AGE_NS) {
+        if (nowNs >= sizesDueNs()) {
             measure();
             sizesNs = nowNs;
         }
@@ -144,8 +146,11 @@ public final class EngineLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        long sizesDueNs = measuresDue == 0 ? Long.MAX_VALUE : sizesNs + SIZE_AGE_NS;
-        return Math.min(committer.nextDeadlineNs(), Math.min(syncDueNs, sizesDueNs));
+        return Math.min(committer.nextDeadlineNs(), Math.min(syncDueNs, sizesDueNs()));
+    }
+
+    private long sizesDueNs() {
+        return sizesNs + (measuresDue == 0 ? RESTING_SIZE_AGE_NS : SIZE_AGE_NS);
     }
 
     /// Called when the member stops. Does not wait for a compaction, because the next start resumes

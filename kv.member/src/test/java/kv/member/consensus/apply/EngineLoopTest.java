@@ -1,7 +1,6 @@
 package kv.member.consensus.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
 import kv.api.spi.metrics.MetricRegistry;
@@ -33,7 +32,7 @@ class EngineLoopTest {
         runUntil(loop, 4 * SECOND_NS);
         assertEquals(sizes, loop.sizes());
         runUntil(loop, 60 * SECOND_NS);
-        assertTrue(loop.nextDeadlineNs() >= HOUR_NS);
+        assertRests(loop);
     }
 
     @Test
@@ -46,7 +45,7 @@ class EngineLoopTest {
         }
         runUntil(loop, 2 * HOUR_NS);
         assertEquals(sizes, loop.sizes());
-        assertEquals(Long.MAX_VALUE, loop.nextDeadlineNs());
+        assertRests(loop);
     }
 
     @Test
@@ -60,7 +59,22 @@ class EngineLoopTest {
         assertEquals(new StorageEngine.Garbage(2, 3), loop.garbage());
         runUntil(loop, 200 * SECOND_NS);
         assertEquals(garbage, loop.garbage());
-        assertTrue(loop.nextDeadlineNs() >= HOUR_NS);
+        assertRests(loop);
+    }
+
+    @Test
+    void seesSpaceThatTheEngineReleasesWhileTheMemberIsIdle() {
+        EngineLoop loop = compacted();
+        runUntil(loop, 2 * HOUR_NS);
+        sizes = new StorageEngine.Sizes(9, 1);
+        runUntil(loop, 2 * HOUR_NS + 10 * SECOND_NS);
+        assertEquals(sizes, loop.sizes());
+    }
+
+    private static void assertRests(EngineLoop loop) {
+        long nowNs = loop.nextDeadlineNs();
+        loop.doWork(nowNs);
+        assertEquals(nowNs + 10 * SECOND_NS, loop.nextDeadlineNs());
     }
 
     private EngineLoop compacted() {

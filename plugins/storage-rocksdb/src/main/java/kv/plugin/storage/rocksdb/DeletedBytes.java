@@ -10,7 +10,7 @@ import org.rocksdb.RocksDBException;
 
 /// Weighs the rows whose deletions may wait in an upper level. Such rows count as in use until the
 /// levels are merged, and RocksDB knows only their number. Commits and syncs come from the engine's
-/// thread; any thread may ask.
+/// thread; the turns of [Upkeep] ask what is due.
 ///
 /// A deletion does not say how large its row is, so a random sample of the rows is read before they
 /// are deleted. Nothing is read while the tables are in one level, where no deletion waits.
@@ -33,6 +33,14 @@ final class DeletedBytes implements WriteBatch.Visitor {
     private long unflushed = UNKNOWN;
     private long limitBytes;
     private int largestBytes;
+    private long dueSince = Long.MAX_VALUE;
+
+    /// Flushed deletions for which a merge is due.
+    ///
+    /// @param sequence RocksDB's number of the last write before it became due. Later deletions do
+    ///     not raise it, or snapshots that overlap each other would put the merge off for ever.
+    record Due(long bytes, long sequence) {
+    }
 
     DeletedBytes(RocksReads reads, KeyFiles files) {
         this.reads = reads;
@@ -49,9 +57,10 @@ final class DeletedBytes implements WriteBatch.Visitor {
         }
     }
 
-    /// Called after a sync.
+    /// Called after the start and after a sync.
     void synced() throws RocksDBException {
-        flushed.addAndGet(unflushed);
+        // The weighing has stopped at the limit, which may be higher by now.
+        flushed.addAndGet(unflushed < limitBytes ? unflushed : UNKNOWN);
         unflushed = files.layered() ? 0 : UNKNOWN;
         limitBytes = limitBytes();
         // If the large values together hardly matter, a far smaller sample is enough.
@@ -59,15 +68,20 @@ final class DeletedBytes implements WriteBatch.Visitor {
                 ? LARGE_ROW_BYTES : RocksSettings.BLOB_BYTES;
     }
 
-    /// The weight of the flushed deletions if a merge is due, otherwise 0.
-    long due() throws RocksDBException {
+    /// The flushed deletions if a merge is due, otherwise null.
+    Due due() throws RocksDBException {
         long bytes = flushed.get();
-        return bytes >= limitBytes() ? bytes : 0;
+        if (bytes < limitBytes()) {
+            return null;
+        }
+        dueSince = Math.min(dueSince, files.db().getLatestSequenceNumber());
+        return new Due(bytes, dueSince);
     }
 
-    /// @param bytes what [#due()] has returned before the merge
-    void merged(long bytes) {
-        flushed.addAndGet(-bytes);
+    /// @param due what [#due()] has returned before the merge
+    void merged(Due due) {
+        flushed.addAndGet(-due.bytes());
+        dueSince = Long.MAX_VALUE;
     }
 
     private long limitBytes() throws RocksDBException {

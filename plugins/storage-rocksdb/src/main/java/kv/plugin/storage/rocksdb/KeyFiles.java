@@ -1,6 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
@@ -8,6 +9,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileMetaData;
 import org.rocksdb.Status;
+import org.rocksdb.TableProperties;
 
 /// Measures and rewrites the files of the table `key`, which has nearly all data and the only blob
 /// files. Any thread.
@@ -48,6 +50,22 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
 
     boolean hasSnapshots() throws RocksDBException {
         return property("num-snapshots") > 0;
+    }
+
+    boolean hasSnapshotBefore(long sequence) throws RocksDBException {
+        return hasSnapshots() && property("oldest-snapshot-sequence") < sequence;
+    }
+
+    /// Has RocksDB remove the deleted rows that a snapshot has kept in the last level. It looks for
+    /// them only when a snapshot is released, and so forgets them in a restart. It then rewrites
+    /// files without deletions too, so it is not asked in vain.
+    void dropKeptRows() throws RocksDBException {
+        Map<String, TableProperties> tables = db.getPropertiesOfAllTables(family);
+        if (db.getColumnFamilyMetaData(family).levels().get(LAST_LEVEL).files().stream()
+                .map(file -> tables.get(file.path() + file.fileName()))
+                .anyMatch(table -> table != null && table.getNumDeletions() > 0)) {
+            db.releaseSnapshot(db.getSnapshot());
+        }
     }
 
     /// Whether flushed files are merged into a level above the last, where deletions can wait.

@@ -52,6 +52,9 @@ final class RocksEngine implements StorageEngine {
         byte[] stored = reads.get(families.getFirst(), read, BatchBytes.POINT_KEY);
         point = stored == null ? CommitPoint.NONE : BatchBytes.decode(stored);
         perform(reads.files()::requireWhole);
+        if (!settings.readOnly()) {
+            perform(upkeep::start);
+        }
     }
 
     @Override

@@ -54,6 +54,12 @@ final class Upkeep {
         return garbage;
     }
 
+    /// Takes up the work that the last run has left, for which an idle member brings no sync.
+    void start() throws RocksDBException {
+        files.dropKeptRows();
+        synced();
+    }
+
     /// Called by the engine's thread before a commit.
     void committing(WriteBatch batch) {
         deleted.weigh(batch);
@@ -114,16 +120,31 @@ final class Upkeep {
 
     /// @return false if a merge is due but has to wait
     private boolean mergeDeletions() throws RocksDBException {
-        long bytes = deleted.due();
-        if (bytes > 0 && files.layered()) {
-            // A snapshot keeps its rows, and its scan would keep a copy of all merged tables.
-            if (files.hasSnapshots() || !fits(mergeBytes(files.tableBytes()))) {
+        DeletedBytes.Due due = deleted.due();
+        if (due == null) {
+            return true;
+        }
+        // Asked first, because a flushed file may be the first that goes to a new upper level.
+        boolean flushed = files.flushed() > 0;
+        if (files.layered()) {
+            if (!mayMerge(due)) {
                 return false;
             }
             compactions.run(files.db(), files.family());
+        } else if (flushed) {
+            return false;
         }
-        deleted.merged(bytes);
+        deleted.merged(due);
         return true;
+    }
+
+    /// An older snapshot keeps the deleted rows. The scan of a newer one keeps a copy of all merged
+    /// tables, which must leave room for the other work.
+    private boolean mayMerge(DeletedBytes.Due due) throws RocksDBException {
+        long tables = files.tableBytes();
+        return fits(mergeBytes(tables)) && !files.hasSnapshotBefore(due.sequence())
+                && (!files.hasSnapshots()
+                        || room.free().getAsLong() >= tables + files.scale().workingBytes());
     }
 
     /// A step of a merge may exceed its limit by the file at either end.

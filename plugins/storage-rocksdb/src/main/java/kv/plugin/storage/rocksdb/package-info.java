@@ -14,7 +14,7 @@
 /// flush.
 ///
 /// RocksDB keeps values from 4 KB on in blob files, so merging its tables moves only references.
-/// Space comes back in two stages, which `Upkeep` looks at after each sync:
+/// Space comes back in two stages, which `Upkeep` looks at after the start and after each sync:
 ///
 /// 1. A deletion is merged with its row, which then no longer counts as in use. Up to 128 MB of
 ///    tables RocksDB does that after each flush. With more, deletions wait in an upper level, until

@@ -104,8 +104,46 @@ class UpkeepTest {
         delete(IntStream.range(0, 12_000).filter(row -> row % 80 == 40));
         engine.close();
         engine = disk.open();
-        engine.sync();
         await(() -> engine.sizes().inUseBytes() < 12_500_000, this::state);
+    }
+
+    /// A member commits its clients' writes between the steps of a compaction, and then syncs.
+    @Test
+    void deletionsAreMergedThoughTheStoreHasGrownSinceTheyWereWeighed() {
+        fillTwoLevels();
+        // Waits for a first merge, so that none is due for the deletions before the start.
+        delete(IntStream.range(0, 12_000).filter(row -> row % 80 == 0));
+        await(() -> engine.sizes().inUseBytes() < 17_300_000, this::state);
+        engine.sync();
+        commitDeletions(IntStream.range(0, 12_000).filter(row -> row % 80 == 40));
+        put(12_000, 12_030, _ -> LARGE);
+        await(() -> engine.sizes().inUseBytes() < 13_500_000, this::state);
+    }
+
+    @Test
+    void snapshotsThatOverlapEachOtherDoNotPutAMergeOff() {
+        fillTwoLevels();
+        StorageSnapshot[] open = {engine.snapshot()};
+        delete(IntStream.range(0, 12_000).filter(row -> row % 40 == 0));
+        await(() -> {
+            try (StorageSnapshot _ = open[0]) {
+                open[0] = engine.snapshot();
+                commitDeletions(IntStream.empty());
+            }
+            return engine.sizes().inUseBytes() < 12_500_000;
+        }, this::state);
+    }
+
+    @Test
+    void rowsThatASnapshotHasKeptInTheLastLevelGoAfterACrash(@TempDir Path copy)
+            throws IOException {
+        put(0, 200, _ -> LARGE);
+        engine.snapshot();
+        delete(IntStream.range(0, 190));
+        engine.defragment();
+        try (WatchedDisk crashed = disk.copyTo(copy); StorageEngine again = crashed.open()) {
+            await(() -> again.sizes().inUseBytes() < 500_000, () -> again.sizes().toString());
+        }
     }
 
     @Test
@@ -168,10 +206,14 @@ class UpkeepTest {
     }
 
     private void delete(IntStream rows) {
+        commitDeletions(rows);
+        engine.sync();
+    }
+
+    private void commitDeletions(IntStream rows) {
         RecordedBatch batch = RecordedBatch.after(engine.lastCommit());
         rows.forEach(row -> batch.delete(Table.KEY, key(row)));
         engine.commit(batch);
-        engine.sync();
     }
 
     private static byte[] key(int row) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -46,6 +47,18 @@ final class WatchedDisk implements AutoCloseable {
         return RocksProvider.open(directory,
                 new StorageOptions(8 << 20, Math.max(4 << 20, 2 * scale.fileBytes()), Map.of()),
                 false, new DiskRoom(scale, () -> sizeBytes - usedBytes()));
+    }
+
+    /// What a crash would leave of an engine at rest.
+    WatchedDisk copyTo(Path other) throws IOException {
+        for (File file : directory.toFile().listFiles()) {
+            try {
+                Files.copy(file.toPath(), other.resolve(file.getName()));
+            } catch (NoSuchFileException _) {
+                // RocksDB deletes replaced files in the background.
+            }
+        }
+        return new WatchedDisk(other, scale);
     }
 
     /// Makes the disk so large that this many files fit in addition, and returns its size.
