@@ -45,8 +45,9 @@ public record MaintenanceArea(OwnMember own) {
     /// The space that a member uses.
     ///
     /// @param quotaBytes omitted before etcd 3.6
+    /// @param quotaUsedBytes what counts for the quota: `usedBytes` with kvd, `bytes` with etcd
     record Space(String id, String name, Optional<Long> bytes, Optional<Long> usedBytes,
-            Optional<Long> quotaBytes) {
+            Optional<Long> quotaBytes, Optional<Long> quotaUsedBytes) {
     }
 
     /// A comparison of hashes.
@@ -110,7 +111,8 @@ public record MaintenanceArea(OwnMember own) {
         return new Space(member.hexId(), member.shownName(),
                 member.status().map(StatusResponse::getDbSize),
                 member.status().map(StatusResponse::getDbSizeInUse),
-                member.status().map(StatusResponse::getDbSizeQuota).filter(quota -> quota > 0));
+                member.status().map(StatusResponse::getDbSizeQuota).filter(quota -> quota > 0),
+                member.quotaUsedBytes());
     }
 
     private static Confirmation confirmCompaction(Visit visit) {

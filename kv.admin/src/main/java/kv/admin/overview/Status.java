@@ -49,8 +49,8 @@ record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<Li
 
     /// What a member says about itself.
     record Report(Optional<String> version, Optional<Long> dbBytes, Optional<Long> dbUsedBytes,
-            Optional<Long> quotaBytes, Optional<Long> raftIndex, Optional<Long> appliedIndex,
-            Optional<List<String>> errors) {
+            Optional<Long> quotaBytes, Optional<Long> quotaUsedBytes, Optional<Long> raftIndex,
+            Optional<Long> appliedIndex, Optional<List<String>> errors) {
     }
 
     /// @param member the name of the member that has raised it

@@ -96,7 +96,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
         Optional<Double> trips = Optional.ofNullable(measured.trips().get(member.hexId()))
                 .filter(_ -> member.silence().isEmpty());
         return new Status.Member(member.hexId(), member.name(), view.role(member),
-                member.clientUrls(), member.silence(), report(member.status()),
+                member.clientUrls(), member.silence(), report(member),
                 view.lag(member).stream().boxed().findFirst(), trips,
                 trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)),
                 calls(member));
@@ -108,11 +108,12 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                         .map(scrape -> new Measurements(scrape).calls());
     }
 
-    private static Status.Report report(Optional<StatusResponse> status) {
+    private static Status.Report report(MemberView member) {
+        Optional<StatusResponse> status = member.status();
         return new Status.Report(status.map(StatusResponse::getVersion),
                 status.map(StatusResponse::getDbSize), status.map(StatusResponse::getDbSizeInUse),
                 status.map(StatusResponse::getDbSizeQuota).filter(quota -> quota > 0),
-                status.map(StatusResponse::getRaftIndex),
+                member.quotaUsedBytes(), status.map(StatusResponse::getRaftIndex),
                 status.map(StatusResponse::getRaftAppliedIndex),
                 status.map(known -> List.copyOf(known.getErrorsList())));
     }

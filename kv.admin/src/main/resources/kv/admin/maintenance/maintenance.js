@@ -6,7 +6,10 @@ import { bytes, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
 import { byName, keepFresh, reporter } from "../cluster/page.js";
 
-/** @typedef {{id: string, name: string, bytes?: number, usedBytes?: number, quotaBytes?: number}} Space */
+/**
+ * @typedef {{id: string, name: string, bytes?: number, usedBytes?: number, quotaBytes?: number,
+ *   quotaUsedBytes?: number}} Space
+ */
 /** @typedef {{name: string, hash?: number, compactRevision?: number, refusal?: string}} Hash */
 
 const RESULTS = /** @type {Record<string, [string, string]>} */ ({
@@ -22,11 +25,12 @@ const apply = reporter(() => refresh());
 
 /** @param {Space} member */
 function quota(member) {
-  if (member.bytes === undefined) return "–";
+  if (member.quotaUsedBytes === undefined) return "–";
   if (!member.quotaBytes) return "not reported";
-  return element("span", {}, Math.round(100 * member.bytes / member.quotaBytes) + " % of " + bytes(member.quotaBytes),
+  const share = member.quotaUsedBytes / member.quotaBytes;
+  return element("span", {}, Math.round(100 * share) + " % of " + bytes(member.quotaBytes),
     element("meter", { min: "0", max: "1", low: "0.7", high: "0.8", optimum: "0",
-      value: String(member.bytes / member.quotaBytes), "aria-label": "used share of the quota" }));
+      value: String(share), "aria-label": "used share of the quota" }));
 }
 
 /** @type {import("../frame/table.js").Column<Space>[]} */

@@ -23,6 +23,7 @@ import { drawHour } from "./hour.js";
  * @property {number} [dbBytes]
  * @property {number} [dbUsedBytes]
  * @property {number} [quotaBytes]
+ * @property {number} [quotaUsedBytes] what counts for the quota
  * @property {number} [appliedIndex]
  * @property {number} [lag]
  * @property {number} [trips] number of probes, whose round-trip times sum up to tripSeconds
@@ -137,7 +138,7 @@ function drawSize(members) {
   say("size", bytes(largest.dbBytes));
   say("size-note", bytes(largest.dbUsedBytes) + " in use"
     + (largest.quotaBytes === undefined ? "" : " of " + bytes(largest.quotaBytes) + " quota"));
-  if (largest.quotaBytes) quota.value = String(Math.min(1, (largest.dbBytes ?? 0) / largest.quotaBytes));
+  if (largest.quotaBytes) quota.value = String(Math.min(1, (largest.quotaUsedBytes ?? 0) / largest.quotaBytes));
 }
 
 /** The mean time of a log sync since the previous status, or since the start. @param {Status} now @param {number} seconds */

@@ -12,9 +12,12 @@ import kv.api.KvException;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 
-/// Finds out what the learners are doing, by kvd's own calls, and whether a member that looks full
-/// runs kvd. A cluster without such members gets no call. The caller blocks.
+/// Finds out what the learners are doing, by kvd's own calls, and whether a member runs kvd if that
+/// changes how full it looks. A cluster without such members gets no call. The caller blocks.
 record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
+
+    /// Shares of a quota are shown in whole percent.
+    private static final double VISIBLE_SHARE = 0.01;
 
     /// Returns the members, with a [Learning] for each learner of which kvd tells one.
     List<MemberView> describe(List<MemberView> members, long leaderId) {
@@ -27,7 +30,8 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
     }
 
     private MemberView withQuotaRule(MemberView member) {
-        return !Verdict.isFull(member) ? member
+        double unused = member.quotaUsed() - member.countingInUse().quotaUsed();
+        return !Verdict.isFull(member) && unused < VISIBLE_SHARE ? member
                 : ask(member, "members", _ -> member.countingInUse()).orElse(member);
     }
 

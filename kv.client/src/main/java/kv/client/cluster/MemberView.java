@@ -47,11 +47,16 @@ public record MemberView(
         return new MemberView(id, name, learner, clientUrls, status, silence, learning, true);
     }
 
+    /// The bytes that count for the member's quota; empty if it did not respond.
+    public Optional<Long> quotaUsedBytes() {
+        return status.map(told -> countsInUse ? told.getDbSizeInUse() : told.getDbSize());
+    }
+
     /// The part of its quota that the member has used; 0 if it reports none.
     double quotaUsed() {
         return status.filter(told -> told.getDbSizeQuota() > 0)
-                .map(told -> (double) (countsInUse ? told.getDbSizeInUse() : told.getDbSize())
-                        / told.getDbSizeQuota()).orElse(0.0);
+                .map(told -> (double) quotaUsedBytes().orElseThrow() / told.getDbSizeQuota())
+                .orElse(0.0);
     }
 
     /// The member's name, or its id if it has no name.

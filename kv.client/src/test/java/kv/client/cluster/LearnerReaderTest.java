@@ -53,6 +53,18 @@ class LearnerReaderTest implements ClientSession {
     }
 
     @Test
+    void unusedSpaceOfKvdDoesNotCountFarBelowTheQuotaEither() {
+        var status = Optional.of(StatusResponse.newBuilder()
+                .setDbSize(50).setDbSizeInUse(30).setDbSizeQuota(100).build());
+        ClusterView view = view(
+                new MemberView(1, "m1", false, List.of("m1"), status, Optional.empty()),
+                new MemberView(2, "m2", false, List.of("m2"), status, Optional.empty()));
+
+        assertEquals(List.of(Optional.of(30L), Optional.of(50L)),
+                view.members().stream().map(MemberView::quotaUsedBytes).toList());
+    }
+
+    @Test
     void eachKindOfLearnerHasItsRole() {
         ClusterView view = view(running(1), running(2), running(3), running(4), running(5),
                 nameless(0xa), nameless(0xb));
