@@ -3,9 +3,10 @@
 # Arguments: the image, the folder with the certificates of Certify.java, and one of:
 #
 # full     Loaded classes and JIT profiles. Three members serve shells that make the calls of
-#          Kubernetes. The cache comes from the first member, which is a follower for one half of
-#          the load and the leader for the other. Most connections have TLS with client
-#          certificates; those to the third member and to one port of the first have none.
+#          Kubernetes. The cache comes from the first member, which is the leader for one half of
+#          the load and a follower for the other, and at last outlives a leader that is killed.
+#          Most connections have TLS with client certificates; those to the third member and to one
+#          port of the first have none.
 # trial    The same steps with a small load and without profiles, for CI.
 # classes  Only the classes of one member, for tests: their servers do not use the C2 compiler.
 #
@@ -63,20 +64,22 @@ is_free() {
     ! grep -qi ":$(printf '%04X' "$1") " /proc/net/tcp /proc/net/tcp6 2>/dev/null
 }
 
-# The peer ports, and the two client ports of the first member.
+# The peer ports, and the two client ports and the metrics port of the first member.
 port=$((20000 + $$ % 10000))
 peers=
-until [ "$(echo "$peers" | wc -w)" -eq 5 ]; do
+until [ "$(echo "$peers" | wc -w)" -eq 6 ]; do
     is_free "$port" && peers="$peers $port"
     port=$((port + 1))
 done
 
 # member NAME PEER-URL JAVA-OPTION FLAG...: starts a member. timeout forwards signals to it, and
-# ends it if it hangs.
+# ends it if it hangs. The file NAME.pid serves the signals that timeout cannot forward.
 member() {
     name=$1 peer=$2 option=$3
     shift 3
-    KVD_JVM_OPTS=$option timeout 600 "$image/bin/kvd" --name "$name" --data-dir "$work/$name" \
+    # shellcheck disable=SC2016
+    KVD_JVM_OPTS=$option timeout 600 sh -c 'echo $$ >"$0" && exec "$@"' "$work/$name.pid" \
+        "$image/bin/kvd" --name "$name" --data-dir "$work/$name" \
         --log-format json --listen-client-urls http://127.0.0.1:0 \
         --advertise-client-urls http://127.0.0.1:0 \
         --peer-cert-file "$keys/own.pem" --peer-key-file "$keys/own.key" \
@@ -93,12 +96,12 @@ await() {
 # shellcheck disable=SC2086
 set -- $peers
 url1=https://127.0.0.1:$1 url2=https://127.0.0.1:$2 url3=http://127.0.0.1:$3
-secure=https://127.0.0.1:$4 client=http://127.0.0.1:$5
+secure=https://127.0.0.1:$4 client=http://127.0.0.1:$5 metrics=http://127.0.0.1:$6
 cluster=m1=$url1
 [ "$training" = classes ] || cluster=$cluster,m2=$url2,m3=$url3
 member m1 "$url1" "-XX:AOTCacheOutput=$work/kvd.aot $compiler" \
     --listen-client-urls "$client,$secure" --cert-file "$keys/own.pem" --key-file "$keys/own.key" \
-    --trusted-ca-file "$keys/ca.pem" --client-cert-auth
+    --trusted-ca-file "$keys/ca.pem" --client-cert-auth --listen-metrics-urls "$metrics"
 first=$!
 if [ "$training" != classes ]; then
     # The other two use only the C1 compiler, to leave more CPU time to the first.
@@ -183,26 +186,37 @@ load() {
     wait "$watcher" 2>/dev/null
 }
 
-# Transfers leadership to or from the first member. Only the leader accepts the request, so it is
-# sent to each member.
-move() {
-    ids=$(HOME="$work" "$image/bin/kvsh" --endpoints "$client" member list -w simple)
-    own=$(echo "$ids" | sed -n 's/^\([0-9a-f]*\), started, m1,.*/\1/p')
-    other=$(echo "$ids" | sed -n 's/^\([0-9a-f]*\), started, m2,.*/\1/p')
-    HOME="$work" "$image/bin/kvsh" --endpoints "$client" move-leader "$other" >/dev/null 2>&1 \
-        || HOME="$work" "$image/bin/kvsh" --endpoints "$second" move-leader "$own" >/dev/null 2>&1 \
-        || HOME="$work" "$image/bin/kvsh" --endpoints "$third" move-leader "$own" >/dev/null 2>&1
+# lead NAME: makes a member the leader. kvsh finds the present one among the endpoints.
+lead() {
+    id=$(HOME="$work" "$image/bin/kvsh" --endpoints "$client" member list -w simple \
+        | sed -n "s/^\([0-9a-f]*\), started, $1,.*/\1/p")
+    HOME="$work" "$image/bin/kvsh" --endpoints "$client,$second,$third" move-leader "$id" \
+        >/dev/null 2>&1
+}
+
+# Kills the second member while it leads. Otherwise a member would load the code of a failover while
+# its clients wait. The pause of the third member makes the first one campaign.
+crash() {
+    kill -STOP "$(cat "$work/m3.pid")"
+    kill -KILL "$(cat "$work/m2.pid")"
+    sleep 0.3
+    kill -CONT "$(cat "$work/m3.pid")"
+    HOME="$work" "$image/bin/kvsh" --endpoints "$client" --command-timeout 60s get key1 \
+        >/dev/null 2>>"$work/load.log"
 }
 if [ "$training" != classes ]; then
+    lead m1
     load load1 "$secure" "$second"
-    move
+    lead m2
     load load2 "$secure" "$client" "$third"
+    crash 2>/dev/null # the shell would report the kill
 else
     load load1 "$client"
 fi
 for path in health version metrics; do
     page "$client/$path"
 done
+page "$metrics/health"
 
 kill "$first"
 wait "$first"
