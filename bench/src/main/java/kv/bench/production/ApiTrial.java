@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 /// turn and kills leaders under it.
 final class ApiTrial {
 
-    private static final Duration BETWEEN_RESTARTS = Duration.ofSeconds(2);
     private static final Duration AFTER_KILL = Duration.ofSeconds(9);
 
     @Option(names = "--kube-apiserver", description = "Path of kube-apiserver 1.34; without it, the"
@@ -34,6 +33,10 @@ final class ApiTrial {
 
     @Option(names = "--rolls", description = "Rolling restarts of all members.", defaultValue = "1")
     private int rolls;
+
+    @Option(names = "--settle", description = "Seconds between the return of a member and the next"
+            + " restart or kill.", defaultValue = "2")
+    private int settleS;
 
     @Option(names = "--api-kills", description = "Failures of the leader under it.",
             defaultValue = "5")
@@ -87,7 +90,7 @@ final class ApiTrial {
             for (ServerProcess member : members) {
                 member.stop();
                 cluster.revive(member);
-                cluster.pause(BETWEEN_RESTARTS);
+                cluster.pause(Duration.ofSeconds(settleS));
             }
             KubeLoad.Window window = load.window();
             site.report(window.writes());
@@ -109,7 +112,7 @@ final class ApiTrial {
                     .pause(AFTER_KILL.toMillis());
             windows.add(load.window());
             cluster.revive(leader);
-            cluster.pause(BETWEEN_RESTARTS);
+            cluster.pause(Duration.ofSeconds(settleS));
         }
         if (kills > 0) {
             FailoverTrial.read(site, windows, List.of(Measure.API_FAILOVER_GAP,
