@@ -21,9 +21,12 @@ public enum DataDirectoryKind {
     /// The directory contains the data of an HTTP proxy.
     PROXY;
 
+    /// Begins the names of the folders that stand in for a missing temporary folder of the system.
+    static final String TEMPORARY = "kvd-tmp";
+
     private static final Log LOG = Log.of(DataDirectoryKind.class);
     private static final Pattern KNOWN =
-            Pattern.compile("member|proxy|lock|etcd-original(\\.[0-9]+)?");
+            Pattern.compile("member|proxy|lock|etcd-original(\\.[0-9]+)?|" + TEMPORARY + "[0-9]*");
 
     /// Finds and logs the kind of the directory.
     ///

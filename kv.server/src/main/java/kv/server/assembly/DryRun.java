@@ -64,18 +64,30 @@ public final class DryRun {
     /// Checks a start with these flags and variables.
     ///
     /// @throws NothingToRun if the arguments are malformed, or ask for help or the version
-    /// @throws IOException if there is no temporary directory
+    /// @throws IOException if neither the temporary directory nor the data directory is writable
     public static void run(List<String> arguments, Map<String, String> environment,
             Findings findings) throws IOException {
         Optional<ServerConfig> config =
                 findings.attempt("flags", () -> read(arguments, environment, findings));
         if (config.isPresent()) {
-            Path scratch = Files.createTempDirectory("kvd-check-");
+            Path scratch = createScratch(config.get().member().dataDirectory());
             try (EventLoops loops = EventLoops.open(1)) {
                 new DryRun(config.get(), findings, scratch, loops).run();
             } finally {
                 FILES.deleteTree(scratch);
             }
+        }
+    }
+
+    /// In a container, often only the data directory is writable. etcd ignores a folder there.
+    private static Path createScratch(Path data) throws IOException {
+        try {
+            return Files.createTempDirectory("kvd-check-");
+        } catch (IOException unusable) {
+            if (!Files.isWritable(data)) {
+                throw unusable;
+            }
+            return Files.createTempDirectory(data, DataDirectoryKind.TEMPORARY);
         }
     }
 

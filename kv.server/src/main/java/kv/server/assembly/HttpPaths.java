@@ -106,7 +106,8 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         member.services(CallOrigin.PROCESS).find(MaintenanceService.class)
                 .ifPresent(maintenance -> handlers.add(new DebugVars(maintenance)));
         if (config.process().debugging()) {
-            handlers.add(new DiagnosticsHandler(Clock.SYSTEM::delay));
+            handlers.add(new DiagnosticsHandler(Clock.SYSTEM::delay,
+                    config.member().dataDirectory().resolve(DataDirectoryKind.TEMPORARY)));
             handlers.add(new LogLevelHandler());
         }
         var access = new AccessControl(

@@ -33,6 +33,8 @@ public final class DiagnosticsHandler implements HttpHandler {
     private static final String PATH = "/debug/pprof";
     private static final long MAX_SECONDS = 600;
     private static final long MAX_BYTES = 64L << 20;
+    /// The recording, its two copies, and a margin.
+    private static final long DISK_BYTES = 4 * MAX_BYTES;
     private static final int PIECE_BYTES = 64 << 10;
     /// Events that may contain passwords. They are removed from the file, because disabling them
     /// has no effect while another recording of this JVM enables them.
@@ -49,10 +51,13 @@ public final class DiagnosticsHandler implements HttpHandler {
             """;
 
     private final LongConsumer pauseMs;
+    private final Path spare;
     private final AtomicBoolean recording = new AtomicBoolean();
 
     /// @param pauseMs waits for a number of milliseconds
-    public DiagnosticsHandler(LongConsumer pauseMs) {
+    /// @param spare is created for recordings if the temporary folder is not writable
+    public DiagnosticsHandler(LongConsumer pauseMs, Path spare) {
+        this.spare = spare;
         this.pauseMs = pauseMs;
     }
 
@@ -102,18 +107,8 @@ public final class DiagnosticsHandler implements HttpHandler {
 
     private void record(HttpExchange exchange, long seconds) {
         LOG.info("flight recording started", "seconds", seconds, "remote", exchange.peer());
-        try (var flight = new Recording(Configuration.getConfiguration("profile"))) {
-            flight.setMaxSize(MAX_BYTES);
-            flight.start();
-            pauseMs.accept(seconds * 1_000);
-            flight.stop();
-            Path file = Files.createTempFile("kvd", ".jfr");
-            try {
-                dumpWithoutSecrets(flight, file);
-                send(exchange, file);
-            } finally {
-                Files.delete(file);
-            }
+        try {
+            record(exchange, seconds, RecordingFolder.prepare(spare, DISK_BYTES));
         } catch (IOException | ParseException | IllegalStateException e) {
             LOG.warn("flight recording failed", "error", e);
             PlainText.error(exchange, 500, "the recording failed: " + e.getMessage());
@@ -122,8 +117,25 @@ public final class DiagnosticsHandler implements HttpHandler {
         }
     }
 
+    private void record(HttpExchange exchange, long seconds, Path folder)
+            throws IOException, ParseException {
+        try (var flight = new Recording(Configuration.getConfiguration("profile"))) {
+            flight.setMaxSize(MAX_BYTES);
+            flight.start();
+            pauseMs.accept(seconds * 1_000);
+            flight.stop();
+            Path file = Files.createTempFile(folder, "kvd", ".jfr");
+            try {
+                dumpWithoutSecrets(flight, file);
+                send(exchange, file);
+            } finally {
+                Files.delete(file);
+            }
+        }
+    }
+
     private static void dumpWithoutSecrets(Recording flight, Path file) throws IOException {
-        Path whole = Files.createTempFile("kvd", ".jfr");
+        Path whole = Files.createTempFile(file.getParent(), "kvd", ".jfr");
         try {
             flight.dump(whole);
             try (var events = new RecordingFile(whole)) {

@@ -33,7 +33,7 @@ class DiagnosticsHandlerTest {
             WITH_SECRETS.forEach(event -> operators.enable(event).with("period", "everyChunk"));
             operators.start();
             new DiagnosticsHandler(_ -> assertThrows(NumberFormatException.class,
-                    () -> Integer.parseInt("s3cret"))).handle(profile);
+                    () -> Integer.parseInt("s3cret")), directory).handle(profile);
             profile.ended();
         }
         Set<String> events = RecordingFile

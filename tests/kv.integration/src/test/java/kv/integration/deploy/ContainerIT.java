@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import kv.harness.Certificate;
 import kv.harness.Certificate.Algorithm;
+import kv.harness.Member;
 import kv.integration.program.OwnNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +38,24 @@ class ContainerIT {
                     ContainerSpec.of("kvd").mounting("/var/lib/kvd", volume));
             node.awaitProbe(server, server.address(), "2379", "/readyz");
             assertTrue(Files.exists(volume.resolve("default.etcd/member")));
+        }
+    }
+
+    @Test
+    void checksAndRecordsWithoutATemporaryFolder(@TempDir Path directory) throws IOException {
+        try (var node = new Node(directory); var etcd = Member.etcd(directory.resolve("etcd"))) {
+            etcd.start().stop();
+            Set<String> before = Set.of(etcd.directory().toFile().list());
+            ContainerSpec spec = ContainerSpec.of("kvd").mounting("/data", etcd.directory());
+            node.run(spec.running("kvd check --data-dir /data")).succeeded();
+            assertEquals(before, Set.of(etcd.directory().toFile().list()));
+
+            var server = node.startOnHost(spec.running("kvd --data-dir /data --enable-pprof"));
+            node.awaitProbe(server, "127.0.0.1", "2379", "/readyz");
+            URI url = URI.create("http://127.0.0.1:2379/debug/pprof/profile?seconds=0");
+            try (InputStream profile = url.toURL().openStream()) {
+                assertTrue(new String(profile.readAllBytes()).startsWith("FLR"));
+            }
         }
     }
 
