@@ -63,7 +63,7 @@ provide() {
     path=${!variable:-$(command -v "$program")}
     if [ -z "$path" ] && command -v micromamba >/dev/null; then
         path=$work/$package/bin/$program
-        micromamba create -q -y -p "$work/$package" -c conda-forge "$package" \
+        [ -x "$path" ] || micromamba create -q -y -p "$work/$package" -c conda-forge "$package" \
             >"$work/conda.log" 2>&1 || tail -n 20 "$work/conda.log" >&2
     fi
     [ -x "$path" ] || problem "$program is missing: set $variable to its path, or install" \

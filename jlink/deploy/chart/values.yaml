@@ -7,7 +7,10 @@ members: 3
 # Members without a vote, behind the service NAME-replica: at most 16.
 replicas: 0
 # With "new", the installation founds a cluster. With "existing", empty volumes only ever join.
+# Helm and Flux end the founding by themselves. With other tools, set "existing" once all are ready.
 clusterState: new
+# Lets an upgrade restart voters while another is down, which can cost the quorum. Clear it again.
+allowUnreadyVoters: false
 clusterDomain: cluster.local
 
 # The memory of each member. Of 512Mi, keys may take 132 MB; of 2Gi, 522 MB. See "Sizing" in
@@ -59,7 +62,36 @@ automountServiceAccountToken: false
 # history as fits; without compactions, the history grows until writes fail.
 extraArgs: []
 
+# For the members and their restore, in Kubernetes' formats. The init containers run first.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+extraInitContainers: []
+
+# For all pods and the chart's containers. null omits an entry, so that the platform can assign it.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  # Otherwise each start would open the data directory to the group.
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+
+# For the Prometheus Operator, which may select monitors by their labels.
+podMonitor:
+  enabled: false
+  labels: {}
+
+podLabels: {}
 podAnnotations: {}
+priorityClassName: ""
+# A constraint without a labelSelector spreads the voters, and separately the replicas.
+topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 # Empty: members prefer different nodes.

@@ -1,7 +1,21 @@
 #!/bin/bash
-# What the pods run: `member FLAG...`, `await_founders` or `shrink`. The KVD_* variables come from
-# the ConfigMaps, which a container reads at each start. Kubernetes would expand two dollar signs.
+# What the pods run: `member`, `restore`, `prepare` or `await_founders`. The KVD_* variables come
+# from the ConfigMaps, which a container reads at each start. Kubernetes would expand two dollar
+# signs.
 set -eu
+
+# holds NUMBER: whether the marker has not yet withdrawn what the revision with this number permits.
+holds() { [ "$1" = always ] || [ "$1" -gt "${KVD_FOUNDED-0}" ]; }
+
+# permitted ACTION END: logs and returns whether the permission of the ConfigMap holds.
+permitted() {
+    if ! holds "$KVD_PERMIT"; then
+        echo "$1 has ended, as the ConfigMap $RELEASE-founded records: an empty volume only joins"
+        return 1
+    fi
+    echo "$1 is permitted: an empty volume starts a new cluster." \
+        "Helm ends that when all voters are ready; with other tools, $2 then"
+}
 
 # ready URL: whether the member with this client URL has a quorum. Needs no credentials.
 ready() {
@@ -49,25 +63,41 @@ run() {
 }
 
 member() {
-    local size=$KVD_MEMBERS removed=/var/lib/kvd/removed data='' wal='' flag
+    local size=$KVD_MEMBERS keep=${KVD_KEEP_MEMBERS-} data='' wal='' flag
+    local removed=/var/lib/kvd/removed force=/var/lib/kvd/force-new-cluster
     for flag in "$@"; do
         case $flag in
             -h | --help | --version) exec kvd "$@" ;; # these end with 0 too
-            --replica) size=$KVD_REPLICAS ;;
+            --replica) size=$KVD_REPLICAS keep=${KVD_KEEP_REPLICAS-} ;;
             --data-dir=*) data=${flag#*=} ;;
             --wal-dir=*) wal=${flag#*=} ;;
         esac
     done
-    if [ "${POD_NAME##*-}" -ge "$size" ]; then
-        echo "$POD_NAME does not join, because the chart's values ask for only $size such pods"
+    if [ -e "$force" ]; then
+        rm "$force" # a later start would remove the other members again
+        [ -d "$data/member" ] || { echo "$POD_NAME has no data to force a cluster from"; exit 1; }
+        unset "${!ETCD_JOIN@}"
+        set -- "$@" --force-new-cluster
+    elif [ "${POD_NAME##*-}" -ge "$size" ] || [ "${POD_NAME##*-}" -ge "${keep:=$size}" ]; then
+        echo "$POD_NAME does not join: the values ask for $size such pods, and the last hook for" \
+            "${keep:-$size}. To keep this pod, upgrade with hooks to a size that includes it"
         unset "${!ETCD_JOIN@}"
     elif [ -e "$removed" ]; then
         discard
-    elif [[ ,${KVD_FOUNDERS-} == *",$POD_NAME="* ]]; then
+    elif [[ ,${KVD_PERMIT_FOUNDERS-} == *",$POD_NAME="* ]] \
+            && permitted founding "set clusterState=existing"; then
         unset "${!ETCD_JOIN@}"
-        export ETCD_INITIAL_CLUSTER=$KVD_FOUNDERS ETCD_INITIAL_CLUSTER_STATE=new
+        export ETCD_INITIAL_CLUSTER=$KVD_PERMIT_FOUNDERS ETCD_INITIAL_CLUSTER_STATE=new
     fi
     run "$@"
+}
+
+# restore TOKEN ARGUMENT...
+restore() {
+    if [ "${KVD_PERMIT_RESTORE-}" = "$1" ] \
+            && permitted restoring "clear backup.restore and set clusterState=existing"; then
+        exec kvd backup restore "${@:2}"
+    fi
 }
 
 await_founders() {
@@ -119,13 +149,39 @@ require_ready() {
     done
 }
 
-# shrink NAME MEMBERS REPLICAS: runs before an upgrade, so the variables have the former sizes. An
-# upgrade that takes no pod away must not need the cluster, because it may be meant to mend it.
-shrink() {
-    local former
+# survey COUNT: of that many voters, sets $serving to the last that is ready, and $blocker to one
+# before it that is not. Kubernetes replaces pods from the last to the first and waits for each, but
+# does not look ahead. So it would stop $serving while $blocker is down.
+survey() {
+    local urls url down=''
+    IFS=, read -ra urls <<<"$ETCD_JOIN"
+    serving='' blocker=''
+    for url in "${urls[@]:0:$1}"; do
+        if ready "$url"; then serving=$url blocker=$down; else down=$url; fi
+    done
+}
+
+# prepare MEMBERS REPLICAS RESTORES OVERRIDES: runs before a change, so the variables have the
+# former sizes. A change that takes no pod away needs no quorum, because it may be meant to mend it.
+prepare() {
+    local former serving blocker
     IFS=, read -ra former <<<"${ETCD_INITIAL_CLUSTER-}"
-    [ "${#former[@]}" -le "$2" ] || remove_surplus "$1" "$2" require_ready
-    [ "${KVD_REPLICAS-0}" -le "$3" ] || remove_surplus "$1-replica" "$3" true
+    [ "${#former[@]}" != 0 ] || return 0
+    survey "${#former[@]}"
+    # An election makes all voters unready for a moment.
+    if [ -z "$serving" ] || [ -n "$blocker" ]; then sleep 5 && survey "${#former[@]}"; fi
+    if [ -n "$blocker" ] && ! holds "$4"; then
+        echo "refused: $blocker is not ready, so a restart of $serving could cost the quorum." \
+            "Mend that voter first, or upgrade with allowUnreadyVoters=true" >&2
+        exit 1
+    elif [ -z "$serving" ]; then
+        echo "No voter is ready. Kubernetes then gives changed values to one pod only. If the" \
+            "others need them, run after this Job: kubectl delete pod --namespace $NAMESPACE" \
+            "--selector app.kubernetes.io/instance=$RELEASE,app.kubernetes.io/name=kvd"
+        ! holds "$3" || return 0 # the restored cluster has none of the former members
+    fi
+    [ "${#former[@]}" -le "$1" ] || remove_surplus "$RELEASE" "$1" require_ready
+    [ "${KVD_REPLICAS-0}" -le "$2" ] || remove_surplus "$RELEASE-replica" "$2" true
 }
 
 "$@"

@@ -21,6 +21,10 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 
+{{- define "kvd.podLabels" -}}
+{{ merge (include "kvd.labels" . | fromYaml) (.Values.podLabels | default dict) | toYaml }}
+{{- end }}
+
 {{/* The domain of the members' names. */}}
 {{- define "kvd.domain" -}}
 {{ include "kvd.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}

@@ -1,3 +1,4 @@
+{{- $founding := include "kvd.founding" . | fromJson -}}
 # These are not in the pods' template, so that a change of the size restarts no member.
 apiVersion: v1
 kind: ConfigMap
@@ -9,6 +10,10 @@ data:
   ETCD_JOIN: {{ include "kvd.endpoints" . }}
   ETCD_JOIN_REPLACE: "true"
   ETCD_INITIAL_CLUSTER: {{ include "kvd.initialCluster" . }}
-  # Only the plan of hooks.yaml lets a member found a cluster.
   ETCD_INITIAL_CLUSTER_STATE: existing
   ETCD_INITIAL_CLUSTER_TOKEN: {{ include "kvd.token" . }}
+  # What an empty volume may do besides joining, until the marker {{ .Release.Name }}-founded
+  # has reached this number.
+  KVD_PERMIT: {{ quote $founding.permit }}
+  KVD_PERMIT_FOUNDERS: {{ quote $founding.founders }}
+  KVD_PERMIT_RESTORE: {{ quote $founding.restore }}

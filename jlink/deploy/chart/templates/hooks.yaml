@@ -1,7 +1,7 @@
 {{- /*
-The plan is a ConfigMap that hooks write before Helm changes anything else. Its sizes keep a pod
-that is about to go from joining again. It may also let empty volumes found or restore the cluster,
-until a Job has seen all members serve and the next hook replaces it. It outlives the release.
+Hooks check, remove members, and write two markers, which only withdraw what the ordinary ConfigMap
+permits. The markers outlive the release. A rollback runs the stored hooks of its target, so those
+must be right in any later state of the cluster.
 */}}
 {{- define "kvd.hook" -}}
 name: {{ .root.Release.Name }}-{{ .name }}
@@ -9,7 +9,8 @@ labels: {{- include "kvd.labels" .root | nindent 2 }}
 annotations:
   helm.sh/hook: {{ .events }}
   helm.sh/hook-weight: {{ quote .weight }}
-  helm.sh/hook-delete-policy: before-hook-creation{{ if ne .name "plan" }},hook-succeeded{{ end }}
+  helm.sh/hook-delete-policy: before-hook-creation{{ if .args }},hook-succeeded
+  helm.sh/hook-output-log-policy: hook-succeeded,hook-failed{{ end }}
 {{- end }}
 
 {{- define "kvd.job" -}}
@@ -22,7 +23,8 @@ spec:
   template:
     {{- with .root }}
     metadata:
-      labels: {{- include "kvd.labels" (dict "Release" .Release "suffix" "-hook") | nindent 8 }}
+      labels: {{- include "kvd.podLabels"
+          (dict "Values" .Values "Release" .Release "suffix" "-hook") | nindent 8 }}
     spec:
       {{- include "kvd.pod" . | nindent 6 }}
       restartPolicy: Never
@@ -35,7 +37,10 @@ spec:
           args: {{ toJson $.args }}
           envFrom:
             - configMapRef: {name: {{ quote .Release.Name }}, optional: true}
+            - configMapRef: {name: {{ .Release.Name }}-founded, optional: true}
           env:
+            - {name: RELEASE, value: {{ quote .Release.Name }}}
+            - {name: NAMESPACE, value: {{ quote .Release.Namespace }}}
             - {name: ETCD_JOIN, value: {{ include "kvd.endpoints" . | quote }}}
             {{- include "kvd.joinVariables" . | nindent 12 }}
           resources:
@@ -45,80 +50,46 @@ spec:
     {{- end }}
 {{- end }}
 
-{{- $name := .Release.Name }}
-{{- $members := int .Values.members }}
-{{- $plan := (lookup "v1" "ConfigMap" .Release.Namespace (print $name "-plan")).data
-    | default dict }}
-{{- $kept := list }}
-{{- range until 7 }}
-{{- if lookup "v1" "PersistentVolumeClaim" $.Release.Namespace (printf "data-%s-%d" $name .) }}
-{{- $kept = append $kept . }}
-{{- end }}
-{{- end }}
-{{- $ended := and $plan (not $plan.KVD_FOUNDERS) (not $plan.KVD_RESTORE) }}
-{{- if and .Release.IsInstall $ended (has $members $kept) (gt (int $plan.KVD_MEMBERS) $members) }}
-{{- fail (printf "the kept volumes are of %s members: install that many, and shrink afterwards"
-    $plan.KVD_MEMBERS) }}
-{{- end }}
-
-{{- $restore := and (.Values.backup).restore (include "kvd.token" .) | default "" }}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
-{{- $restored := $plan.KVD_RESTORED }}
-{{- if and $running (not $plan) }}
-  {{- /* An earlier chart has installed the cluster, or the plan was deleted. */}}
-  {{- $restored =
-      ((lookup "v1" "ConfigMap" .Release.Namespace $name).data).ETCD_INITIAL_CLUSTER_TOKEN }}
-{{- end }}
-{{- $once := dict }}
-{{- if $restore }}
-  {{- if or (not $kept) (ne $restore ($restored | default "")) }}
-    {{- if and $running (ne $restore ($plan.KVD_RESTORE | default "")) }}
-      {{- fail (print "to keep the present data, clear backup.restore; to replace them, first"
-          " delete the StatefulSets and their volumes") }}
-    {{- else if and $running (ne (int $plan.KVD_MEMBERS) $members) }}
-      {{- /* Pods with another list of members would restore a second cluster. */}}
-      {{- fail (printf "a restore has not ended: upgrade with members=%s first"
-          $plan.KVD_MEMBERS) }}
-    {{- end }}
-    {{- $once = dict "KVD_RESTORE" $restore }}
-  {{- end }}
-{{- else if eq .Values.clusterState "new" }}
-  {{- if .Release.IsUpgrade }}
-    {{- /* An installation that has failed goes on. */}}
-    {{- $once = pick $plan "KVD_FOUNDERS" }}
-  {{- else if or (not $kept) (and (not $ended) (eq (toJson $kept) (toJson (until $members)))) }}
-    {{- /* Beside kept volumes, new ones could be a quorum of a second cluster. */}}
-    {{- $once = dict "KVD_FOUNDERS" (include "kvd.initialCluster" .) }}
-  {{- end }}
-{{- end }}
-{{- $before := "pre-install,pre-upgrade" }}
+{{- $founding := include "kvd.founding" . | fromJson }}
+{{- $permits := ne $founding.permit "0" }}
+{{- $before := "pre-install,pre-upgrade,pre-rollback" }}
 {{- $after := "post-install,post-upgrade" }}
 ---
-apiVersion: v1
-kind: ConfigMap
-metadata: {{- include "kvd.hook" (dict "root" . "name" "plan" "weight" 0
-    "events" (print (ternary $before $after (empty $once)) ",pre-rollback")) | nindent 2 }}
-data:
-  {{- include "kvd.sizes" . | nindent 2 }}
-  KVD_RESTORED: {{ quote $restore }}
-{{- if or $running (not $once.KVD_RESTORE) }}
----
-# Its time is less than Helm's, so that it removes nobody after Helm has given up.
-{{ include "kvd.job" (dict "root" . "name" "shrink" "events" "pre-upgrade,pre-rollback" "weight" 1
-    "seconds" 240 "args" (list "shrink" $name (toString $members)
-    (toString (int .Values.replicas)))) }}
-{{- end }}
-{{- if $once }}
----
-# Last, for tools that apply hooks like other objects.
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- include "kvd.hook" (dict "root" . "name" "plan" "events" $before "weight" 0)
     | nindent 2 }}
 data:
+  # Keeps a pod that is about to go from joining again.
+  KVD_KEEP_MEMBERS: {{ int .Values.members | quote }}
+  KVD_KEEP_REPLICAS: {{ int .Values.replicas | quote }}
+  # For the chart of 0.4.0, and for an installation that finds the volumes of this one.
   {{- include "kvd.sizes" . | nindent 2 }}
-  {{- toYaml $once | nindent 2 }}
+  KVD_RESTORED: {{ and (.Values.backup).restore (include "kvd.token" .) | default "" | quote }}
+  KVD_BEGUN: {{ quote $founding.permit }}
+---
+{{- /* Both exceptions have the revision's number, so a later rollback does not inherit them. */}}
+{{- $restores := ternary "0" $founding.number (empty $founding.restore) }}
+{{- $overrides := ternary "0" (ternary $founding.number "always" $founding.online)
+    (empty .Values.allowUnreadyVoters) }}
+# Its time is less than Helm's, so that it removes nobody after Helm has given up. Before an
+# installation it shows that the image runs, unless a parent chart may have yet to create secrets.
+{{ include "kvd.job" (dict "root" . "name" "shrink" "weight" 1 "seconds" 240
+    "events" (ternary $before "pre-upgrade,pre-rollback" .Chart.IsRoot)
+    "args" (list "prepare" (toString (int .Values.members)) (toString (int .Values.replicas))
+    $restores $overrides)) }}
+{{- if and $founding.online $permits }}
 ---
 {{ include "kvd.job" (dict "root" . "name" "founded" "events" $after "weight" -1
     "seconds" 86400 "args" (list "await_founders")) }}
+{{- end }}
+{{- /* kubectl applies hooks at once, which would end a founding before it has begun. */}}
+{{- if or $founding.online (not $permits) }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- include "kvd.hook" (dict "root" . "name" "founded" "weight" 0
+    "events" (ternary $after $before $founding.online)) | nindent 2 }}
+data:
+  KVD_FOUNDED: {{ quote $founding.number }}
 {{- end }}

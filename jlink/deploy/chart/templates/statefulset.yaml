@@ -22,7 +22,7 @@ spec:
     matchLabels: {{- include "kvd.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "kvd.labels" . | nindent 8 }}
+      labels: {{- include "kvd.podLabels" . | nindent 8 }}
       annotations: {{- toYaml .Values.podAnnotations | nindent 8 }}
     spec:
       {{- include "kvd.pod" . | nindent 6 }}
@@ -39,17 +39,21 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "kvd.selector" . | nindent 20 }}
         {{- end }}
-      {{- if and $backup.restore (not $suffix) }}
+      {{- $own := dict "labelSelector" (dict "matchLabels" (include "kvd.selector" . | fromYaml)) }}
+      topologySpreadConstraints:
+        {{- range .Values.topologySpreadConstraints }}
+        - {{ ternary . (merge (deepCopy .) $own) (hasKey . "labelSelector") | toJson }}
+        {{- end }}
       initContainers:
+        {{- range .Values.extraInitContainers }}
+        - {{ toJson . }}
+        {{- end }}
+        {{- if and $backup.restore (not $suffix) }}
         - name: restore
           {{- include "kvd.container" . | nindent 10 }}
-          # Only while the plan has this restore.
-          command:
-            - sh
-            - -c
-            - '[ "$KVD_RESTORE" != "$0" ] || exec kvd backup restore "$@"'
-            - {{ include "kvd.token" . }}
           args:
+            - restore
+            - {{ include "kvd.token" . }}
             - {{ required "a restore needs backup.url" $backup.url | quote }}
             - --once
             - --name=$(POD_NAME)
@@ -68,15 +72,10 @@ spec:
             {{- range splitList " " $backup.restore | compact }}
             - {{ quote . }}
             {{- end }}
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef: {fieldPath: metadata.name}
-      {{- end }}
+        {{- end }}
       containers:
         - name: kvd
           {{- include "kvd.container" . | nindent 10 }}
-          {{- include "kvd.script" . | nindent 10 }}
           args:
             - member
             - --name=$(POD_NAME)
@@ -113,18 +112,6 @@ spec:
             {{- range .Values.extraArgs }}
             - {{ quote . }}
             {{- end }}
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef: {fieldPath: metadata.name}
-            {{- include "kvd.joinVariables" . | nindent 12 }}
-            {{- if .Values.tls.clientSecret }}
-            # For kvsh and etcdctl in the container.
-            - {name: ETCDCTL_ENDPOINTS, value: "https://{{ $host }}:2379"}
-            - {name: ETCDCTL_CERT, value: /etc/kvd/client/tls.crt}
-            - {name: ETCDCTL_KEY, value: /etc/kvd/client/tls.key}
-            - {name: ETCDCTL_CACERT, value: /etc/kvd/client/ca.crt}
-            {{- end }}
           ports:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}
@@ -147,6 +134,10 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 3
       volumes:
+        - {name: tmp, emptyDir: {}}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
         {{- include "kvd.joinVolumes" . | nindent 8 }}
         {{- with .Values.tls.peerSecret }}
         - name: peer-tls

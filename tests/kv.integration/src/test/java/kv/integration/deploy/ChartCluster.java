@@ -1,17 +1,24 @@
 package kv.integration.deploy;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kv.api.pb.authpb.Permission;
 import kv.api.pb.authpb.UserAddOptions;
 import kv.api.pb.etcdserverpb.AuthEnableRequest;
@@ -26,155 +33,195 @@ import kv.harness.Await;
 import kv.harness.Certificate;
 import kv.harness.Certificate.Algorithm;
 import kv.harness.Command;
+import kv.harness.ExternalProgram;
 import kv.harness.Outcome;
 import kv.harness.Rpc;
+import kv.harness.Running;
 
-/// The pods and hooks of the chart with TLS, run as helm and Kubernetes do it. The templates are
-/// rendered without a cluster; `ChartHooksIT` tests what they look up.
-final class ChartCluster {
+/// Kubernetes for the chart: a [ControlPlane], a [Kubelet], the secrets `client`, `peer` and
+/// `admin`, and a writer behind the service. Tests act through helm and kubectl. One thread.
+final class ChartCluster implements AutoCloseable {
 
     static final String VALUES = "image=kvd,memory=512Mi,tls.clientSecret=client,"
             + "tls.peerSecret=peer";
+    /// Commands that further values must follow.
+    static final String INSTALL = "helm install kvd jlink/deploy/chart --set " + VALUES + ",";
+    static final String UPGRADE = "helm upgrade kvd jlink/deploy/chart --reuse-values --set ";
+    static final String PASSWORD = "secret";
     private static final String MEMBERS = "DNS:*.kvd-peers.default.svc.cluster.local,"
             + "DNS:*.kvd-replica-peers.default.svc.cluster.local";
-    private static final Pattern RESTORABLE = Pattern.compile("(?m)^kvd_backup_revision [1-9]");
-    private static final int SCRAPE_PERIOD_MS = 100;
+    private static final int WRITES_PER_STEP = 20;
 
     private final Node node;
-    private final Path directory;
-    private final Map<String, Node.Container> pods = new HashMap<>();
-    private String values = VALUES;
-    /// The objects that Kubernetes has, and those whose hooks run.
-    private Release release;
-    private Release next;
-    private Map<String, String> plan = Map.of();
-    private String operation;
+    private final ControlPlane api;
+    private final SteadyWriter writer;
+    private final Kubelet kubelet;
 
-    /// Creates the secrets in the folders `client`, `peer` and `admin`.
-    ChartCluster(Node node, Path directory) throws IOException {
-        this.node = node;
-        this.directory = directory;
-        Certificate clients = createSecret("client", "DNS:kvd.default.svc," + MEMBERS);
-        createSecret("peer", MEMBERS);
-        clients.issue("admin.crt", "/CN=admin", "DNS:admin");
-        Command.script("mkdir admin; mv client/admin.crt admin/tls.crt; mv client/admin.key"
-                + " admin/tls.key").in(directory).succeed();
+    ChartCluster(Path directory) throws IOException, GeneralSecurityException {
+        node = new Node(directory);
+        api = new ControlPlane(directory);
+        var clients = Certificate.authority(directory.resolve("client/ca.crt"), Algorithm.EC);
+        var peers = Certificate.authority(directory.resolve("peer/ca.crt"), Algorithm.EC);
+        issue("client", clients, "tls", "DNS:kvd.default.svc," + MEMBERS);
+        issue("admin", clients, "admin", "DNS:admin");
+        issue("peer", peers, "tls", MEMBERS);
+        writer = new SteadyWriter(directory.resolve("client"));
+        kubelet = new Kubelet(api, node, directory.resolve("volumes"), writer);
     }
 
-    private Certificate createSecret(String name, String hosts) throws IOException {
-        Certificate authority =
-                Certificate.authority(directory.resolve(name).resolve("ca.crt"), Algorithm.EC);
-        authority.issue("tls.crt", "/CN=tls", hosts);
-        return authority;
-    }
-
-    /// Does what `helm install` does before pods start.
-    void install(String changed) throws IOException {
-        values += "," + changed;
-        next = Release.render(values);
-        apply();
-        operation = "install";
-        runHooks("pre-install").succeeded();
-    }
-
-    void installReleased(Path chart) throws IOException {
-        next = Release.render(chart, values);
-        operation = "install";
-        apply();
-        runHooks("pre-install").succeeded();
-    }
-
-    /// Changes values for the pods that start from now on.
-    void upgrade(String changed) throws IOException {
-        prepare(changed).succeeded();
-        apply();
-    }
-
-    /// Runs the hooks before an upgrade, and returns how the last one has ended.
-    Outcome prepare(String changed) throws IOException {
-        values += "," + changed;
-        next = Release.render(values, "--is-upgrade");
-        operation = "upgrade";
-        return runHooks("pre-upgrade");
-    }
-
-    void apply() {
-        release = next;
-    }
-
-    /// Runs the hooks after an installation or upgrade.
-    void finish() throws IOException {
-        runHooks("post-" + operation).succeeded();
-    }
-
-    private Outcome runHooks(String event) throws IOException {
-        var outcome = new Outcome(0, "", "");
-        for (Manifest hook : next.hooks(event)) {
-            outcome.succeeded();
-            if (hook.text("kind").equals("Job")) {
-                outcome = node.run(release.spec(hook, container(hook), "hook", plan, directory));
-            } else {
-                plan = hook.map("data");
-            }
+    /// Call it before the test moves to its own network, from where it cannot be skipped.
+    static void requirePrograms() {
+        for (String name : List.of("helm", "kubectl", "kube-apiserver", ControlPlane.MANAGER)) {
+            ExternalProgram.require(name, "Kubernetes and Helm, which Debian lacks: conda-forge");
         }
-        return outcome;
     }
 
-    private static Manifest container(Manifest owner) {
-        return owner.list("spec.template.spec.containers").getFirst();
+    private void issue(String secret, Certificate authority, String user, String hosts)
+            throws IOException {
+        Certificate own = authority.issue(user + ".crt", "/CN=" + user, hosts);
+        createSecret(secret, Map.of("ca.crt", Files.readString(authority.file()),
+                "tls.crt", Files.readString(own.file()), "tls.key", Files.readString(own.key())));
     }
 
-    /// The pods that the StatefulSets ask for.
-    List<String> wanted() {
-        return release.pods();
+    void createSecret(String name, Map<String, String> data) {
+        api.send("POST", "secrets", Map.of("metadata", Map.of("name", name), "stringData", data));
     }
 
-    List<String> surplus() {
-        return pods.keySet().stream().filter(name -> !wanted().contains(name)).toList();
+    Node node() {
+        return node;
     }
 
-    Node.Container pod(int ordinal) {
-        return pod("kvd-" + ordinal);
+    Kubelet kubelet() {
+        return kubelet;
     }
 
-    /// @return null if there is none
-    Node.Container pod(String name) {
-        return pods.get(name);
+    SteadyWriter writer() {
+        return writer;
     }
 
-    String start(int ordinal) throws IOException {
-        return start("kvd-" + ordinal);
+    Pod pod(int ordinal) {
+        return kubelet.pod("kvd-" + ordinal);
     }
 
-    /// Runs the init containers of a pod, starts its member, and returns what the former printed.
-    String start(String name) throws IOException {
-        Manifest set = release.owner(name);
-        StringBuilder printed = new StringBuilder();
-        for (Manifest container : set.list("spec.template.spec.initContainers")) {
-            printed.append(
-                    node.run(release.spec(set, container, name, plan, directory)).succeeded());
+    /// The client of a voter that is ready.
+    Rpc client(int ordinal) {
+        return writer.client(pod(ordinal).container());
+    }
+
+    Command shell(String line) {
+        return api.shell(line);
+    }
+
+    String succeed(String line) throws IOException {
+        Outcome end = shell(line).run();
+        assertEquals(0, end.exitCode(), () -> line + "\n" + end.output() + kubelet.describe());
+        return end.output();
+    }
+
+    void requireRefusal(String line, String reason) throws IOException {
+        Outcome end = shell(line).run();
+        assertNotEquals(0, end.exitCode(), line);
+        assertTrue(end.output().contains(reason), () -> end.output() + kubelet.describe());
+    }
+
+    /// Ends the Job that waits for the members, in place of a long timeout.
+    void failFounding(Running helm) throws IOException {
+        succeed("kubectl wait job/kvd-founded --for create; kubectl patch job/kvd-founded"
+                + " --patch '{\"spec\": {\"activeDeadlineSeconds\": 1}}'");
+        assertNotEquals(0, helm.awaitEnd(), helm::log);
+        succeed("kubectl delete job/kvd-founded");
+    }
+
+    /// Deletes a pod, whose successor finds no node until the kubelet releases it.
+    void takeDown(String name) throws IOException {
+        kubelet.hold(name);
+        succeed("kubectl delete pod " + name);
+    }
+
+    /// Runs a command under writes, and waits for the members. Prints how long that took, and the
+    /// longest time without an acknowledged write.
+    void step(String name, String line, int voters, int replicas) throws IOException {
+        long from = System.nanoTime();
+        succeed(line);
+        awaitMembers(voters, replicas);
+        long tookMs = Duration.ofNanos(System.nanoTime() - from).toMillis();
+        awaitWrites();
+        System.out.printf("%s: %d ms, longest gap %d ms%n", name, tookMs,
+                writer.longestGap(from).toMillis());
+    }
+
+    private void awaitWrites() throws IOException {
+        int enough = writer.acknowledged().size() + WRITES_PER_STEP;
+        await("writes are acknowledged", () -> writer.acknowledged().size() >= enough);
+    }
+
+    /// Waits until all pods are up to date and ready, and requires that they are the only members.
+    void awaitMembers(int voters, int replicas) throws IOException {
+        await("the pods are ready", () ->
+                api.get("statefulsets").list("items").stream().allMatch(ChartCluster::settled)
+                && kubelet.ready().size() == voters + replicas);
+        List<Member> members = members();
+        assertEquals(voters + replicas, members.size(), members::toString);
+        assertEquals(replicas, members.stream().filter(Member::getIsLearner).count());
+    }
+
+    private static boolean settled(Manifest set) {
+        return set.number("metadata.generation") == set.number("status.observedGeneration")
+                && Stream.of("status.replicas", "status.readyReplicas", "status.updatedReplicas")
+                        .allMatch(count -> set.number(count) == set.number("spec.replicas"));
+    }
+
+    /// Waits until the present pod of a voter has logged a text.
+    void awaitLine(int ordinal, String text) throws IOException {
+        await("kvd-" + ordinal + " logs " + text, () -> {
+            Pod pod = pod(ordinal);
+            return pod != null && !pod.deleted() && pod.log().contains(text);
+        });
+    }
+
+    void await(String what, Await.Question condition) throws IOException {
+        try {
+            Await.until(what, () -> {
+                Await.pause(Kubelet.POLL_MS);
+                return condition.ask();
+            });
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + kubelet.describe(), e);
         }
-        pods.put(name, node.start(release.host(name),
-                release.spec(set, container(set), name, plan, directory)));
-        return printed.toString();
     }
 
-    /// Starts any container with the name of a pod.
-    void start(int ordinal, ContainerSpec spec) throws IOException {
-        pods.put("kvd-" + ordinal, node.start(release.host("kvd-" + ordinal), spec));
+    /// Deletes the volume of the only voter, which must then neither found nor restore a cluster.
+    void requireEmptyVolumeWaits() throws IOException {
+        succeed("kubectl delete pvc/data-kvd-0 pod/kvd-0");
+        awaitLine(0, "the join waits");
+        assertFalse(pod(0).log().contains("is permitted"), pod(0)::log);
     }
 
-    void delete(String name) {
-        node.stop(pods.remove(name));
+    /// Ends the writes, and requires the acknowledged ones at each member that is ready.
+    void requireAllWrites() {
+        writer.stop();
+        assertFalse(kubelet.ready().isEmpty());
+        for (Pod pod : kubelet.ready()) {
+            Set<String> lost = new HashSet<>(writer.acknowledged());
+            lost.removeAll(writer.keys(pod.container()));
+            assertEquals(Set.of(), lost, pod.container().host());
+        }
+        System.out.printf("%d of %d writes acknowledged, none lost%n",
+                writer.acknowledged().size(), writer.sent());
     }
 
-    void loseVolume(int ordinal) throws IOException {
-        Command.of("rm", "-r", directory.resolve("data-kvd-" + ordinal)).succeed();
+    /// Turns authentication on, and starts the writer.
+    void startWritesAsUser() throws IOException {
+        node.exec(pod(0).container(), "kvsh --command-timeout=1m user add admin:" + PASSWORD)
+                .succeeded();
+        enableUsers(client(0));
+        writer.start();
+        awaitWrites();
     }
 
     /// The client is the user `tls` by its certificate, and may only use the writer's keys. The
     /// user `admin`, which must exist, gets the role `root`.
-    static void enableUsers(Rpc client) {
+    private static void enableUsers(Rpc client) {
         for (String name : List.of("root", "tls")) {
             change(client, "UserAdd", AuthUserAddRequest.newBuilder().setName(name)
                     .setOptions(UserAddOptions.newBuilder().setNoPassword(true)));
@@ -196,52 +243,22 @@ final class ChartCluster {
         client.unary("etcdserverpb.Auth/" + method, request.build(), Empty.getDefaultInstance());
     }
 
-    static List<Member> members(Rpc client) {
-        return client.unary("etcdserverpb.Cluster/MemberList",
+    List<Member> members() {
+        return client(0).unary("etcdserverpb.Cluster/MemberList",
                 MemberListRequest.newBuilder().setLinearizable(true).build(),
                 MemberListResponse.getDefaultInstance()).getMembersList();
     }
 
-    void killAll() {
-        pods.values().forEach(node::kill);
+    /// The group of the first match, which must exist.
+    static String find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().findFirst()
+                .orElseThrow(() -> new AssertionError("no " + pattern + " in\n" + text)).group(1);
     }
 
-    /// Waits until a member reports a restorable revision. The pods must be ready.
-    void awaitBackup() throws IOException {
-        Await.until("the backup has a snapshot", () -> {
-            for (Node.Container pod : pods.values()) {
-                if (pod.process().runs() && RESTORABLE.matcher(metrics(pod)).find()) {
-                    return true;
-                }
-            }
-            Await.pause(SCRAPE_PERIOD_MS);
-            return false;
-        });
-    }
-
-    private static String metrics(Node.Container pod) throws IOException {
-        URI url = URI.create("http://" + pod.address() + ":2381/metrics");
-        try (InputStream page = url.toURL().openStream()) {
-            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+    @Override
+    public void close() {
+        try (api; node; writer) {
+            kubelet.close();
         }
-    }
-
-    Node.Container awaitReady(int ordinal) throws IOException {
-        return awaitReady("kvd-" + ordinal);
-    }
-
-    /// Waits until the pod passes all its probes.
-    Node.Container awaitReady(String name) throws IOException {
-        await(name, "startupProbe");
-        await(name, "readinessProbe");
-        await(name, "livenessProbe");
-        return pod(name);
-    }
-
-    void await(String name, String probe) throws IOException {
-        Manifest request = release.container().at(probe + ".httpGet");
-        node.awaitProbe(pod(name), pod(name).address(),
-                release.container().named("ports", request.text("port")).text("containerPort"),
-                request.text("path"));
     }
 }

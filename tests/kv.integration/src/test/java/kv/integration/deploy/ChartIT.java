@@ -1,33 +1,32 @@
 package kv.integration.deploy;
 
+import static kv.integration.deploy.ChartCluster.find;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import kv.harness.Await;
+import kv.harness.Command;
 import kv.harness.ExternalProgram;
 import kv.harness.Outcome;
-import kv.integration.program.OwnNetwork;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Checks the Helm chart, and runs the commands that it renders.
+/// Checks what the Helm chart renders without a cluster, as it does for Argo CD and kustomize.
 @Tag("helm")
 class ChartIT {
-
-    private static final int WRITES_PER_STEP = 100;
 
     @BeforeAll
     static void requireHelm() {
@@ -70,6 +69,10 @@ class ChartIT {
         assertEquals(selector, release.object("Service", "kvd-peers").map("spec.selector"));
         assertEquals(selector,
                 release.object("PodDisruptionBudget", "kvd").map("spec.selector.matchLabels"));
+        assertEquals("kvd-peers", release.statefulSet().text("spec.serviceName"));
+        assertEquals("None", release.object("Service", "kvd-peers").text("spec.clusterIP"));
+        assertEquals("true",
+                release.object("Service", "kvd-peers").text("spec.publishNotReadyAddresses"));
         assertFalse(release.objects().toString().contains("https"));
     }
 
@@ -96,18 +99,26 @@ class ChartIT {
         }
     }
 
-    @Test
-    void onlyAnInstallationFounds() throws IOException {
-        Release install = Release.render("image=kvd");
-        assertTrue(founds(install.hooks("pre-install")));
-        assertFalse(founds(install.hooks("post-install")));
-        assertFalse(founds(install.hooks("pre-rollback")));
-        assertFalse(founds(Release.render("image=kvd", "--is-upgrade").objects()));
-        assertFalse(founds(Release.render("image=kvd,clusterState=existing").objects()));
-    }
+    /// Argo CD compares no hooks, kustomize refuses two objects with one name, and kubectl would
+    /// apply the marker at once.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            clusterState=new                              | false | 1
+            clusterState=new                              | true  | 0
+            clusterState=existing                         | false | 0
+            backup.url=s3://b,backup.restore=--to-index 5 | false | 1
+            """)
+    void permitsInAnOrdinaryObject(String values, boolean upgrade, int permit) throws IOException {
+        Release release = Release.render("image=kvd," + values, "--is-upgrade=" + upgrade);
+        List<String> names = release.objects().stream()
+                .map(object -> object.text("kind") + "/" + object.text("metadata.name")).toList();
 
-    private static boolean founds(List<Manifest> objects) {
-        return objects.stream().anyMatch(object -> object.at("data.KVD_FOUNDERS").value() != null);
+        assertEquals(names.stream().distinct().toList(), names);
+        assertFalse(release.object("ConfigMap", "kvd").has("metadata.annotations"));
+        assertEquals(permit, release.object("ConfigMap", "kvd").number("data.KVD_PERMIT"));
+        assertEquals(permit == 0, names.contains("ConfigMap/kvd-founded"));
+        assertTrue(release.object("Job", "kvd-shrink").map("metadata.annotations")
+                .get("helm.sh/hook").contains("pre-rollback"));
     }
 
     @Test
@@ -153,70 +164,54 @@ class ChartIT {
                         .statefulSet().at("spec.template"));
     }
 
-    /// With `-Dkvd.chart.server=PATH`, that etcd runs in kvd's place.
     @Test
-    @Tag("long")
-    @ExtendWith(OwnNetwork.class)
-    void losesNoWriteWhenPodsAreReplaced(@TempDir Path directory) throws IOException {
-        try (var node = new Node(directory)) {
-            String server = System.getProperty("kvd.chart.server", "kvd");
-            if (!server.equals("kvd")) {
-                node.replaceServer(Path.of(server));
-            }
-            var cluster = new ChartCluster(node, directory);
-            cluster.install("members=3");
-            try (var writer = new SteadyWriter(directory.resolve("client"))) {
-                startOneByOne(cluster, writer);
-                writer.start();
-                awaitWrites(writer);
-                long from = System.nanoTime();
-                restartInTurn(node, cluster, writer);
-                writer.stop();
-                System.out.printf("%s: longest gap %d ms; %d of %d writes acknowledged%n", server,
-                        writer.longestGap(from).toMillis(), writer.acknowledged().size(),
-                        writer.sent());
-                if (server.equals("kvd")) { // etcd cannot join by itself
-                    cluster.delete("kvd-2");
-                    cluster.loseVolume(2);
-                    cluster.start(2);
-                    writer.add(cluster.awaitReady(2));
-                }
-                for (int ordinal = 0; ordinal < 3; ordinal++) {
-                    Set<String> lost = new HashSet<>(writer.acknowledged());
-                    lost.removeAll(writer.keys(cluster.pod(ordinal)));
-                    assertEquals(Set.of(), lost);
-                }
-            }
+    void leavesChoicesToThePlatform() throws IOException {
+        Release release = Release.render("image=kvd,podSecurityContext.runAsUser=null,"
+                + "podSecurityContext.runAsGroup=null,podSecurityContext.fsGroup=null,"
+                + "securityContext=null,priorityClassName=high,podLabels.team=a,extraEnv[0].name=A,"
+                + "topologySpreadConstraints[0].topologyKey=zone,podMonitor.enabled=true");
+        for (Manifest owner : List.of(release.statefulSet(), release.object("Job", "kvd-shrink"))) {
+            Manifest pod = owner.at("spec.template");
+            assertEquals(Set.of("runAsNonRoot", "fsGroupChangePolicy", "seccompProfile"),
+                    pod.map("spec.securityContext").keySet());
+            assertEquals(Map.of(), pod.list("spec.containers").getFirst().map("securityContext"));
+            assertEquals("high", pod.text("spec.priorityClassName"));
+            assertEquals("a", pod.text("metadata.labels.team"));
+        }
+        assertEquals("A", release.container().list("env").getLast().text("name"));
+        assertEquals("/tmp", release.container().named("volumeMounts", "tmp").text("mountPath"));
+        assertEquals(release.statefulSet().at("spec.selector"), release.statefulSet()
+                .list("spec.template.spec.topologySpreadConstraints").getFirst()
+                .at("labelSelector"));
+        assertEquals("2381", release.container().named("ports", release.object("PodMonitor", "kvd")
+                .list("spec.podMetricsEndpoints").getFirst().text("port")).text("containerPort"));
+    }
+
+    /// `--reuse-values` replaces the chart's defaults with those of the installed chart.
+    @Test
+    void rendersTheSamePodsWithTheValuesOfReleasedCharts(@TempDir Path copy) throws IOException {
+        Command.of("cp", "-rT", Release.CHART, copy).succeed();
+        Manifest present = Release.render("image=kvd").statefulSet();
+        for (Path chart : List.of(Release.FIRST_CHART, Release.PREVIOUS_CHART)) {
+            Command.of("cp", chart.resolve("values.yaml"), copy).succeed();
+            assertEquals(present, Release.render(copy, "image=kvd").statefulSet());
         }
     }
 
-    /// The first pod finds no other name, and the last one finds a running cluster.
-    private static void startOneByOne(ChartCluster cluster, SteadyWriter writer)
-            throws IOException {
-        cluster.start(2);
-        cluster.await("kvd-2", "startupProbe");
-        cluster.await("kvd-2", "livenessProbe");
-        cluster.start(0);
-        writer.add(cluster.awaitReady(0));
-        writer.add(cluster.awaitReady(2));
-        cluster.start(1);
-        writer.add(cluster.awaitReady(1));
-        cluster.finish();
-    }
+    @Test
+    void theManualsPluginIsThereBeforeTheRestore(@TempDir Path directory) throws IOException {
+        Path values = Files.writeString(directory.resolve("values.yaml"),
+                find("(?s)## Add a storage plugin.*?```yaml(.*?)```", Files.readString(
+                        ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md"))));
+        Release release = Release.render(
+                "image=kvd,backup.url=s3://b,backup.restore=--to-index 5", "--values=" + values);
 
-    private static void restartInTurn(Node node, ChartCluster cluster, SteadyWriter writer)
-            throws IOException {
-        for (int ordinal = 2; ordinal >= 0; ordinal--) {
-            writer.remove(cluster.pod(ordinal));
-            node.stop(cluster.pod(ordinal));
-            cluster.start(ordinal);
-            writer.add(cluster.awaitReady(ordinal));
+        assertEquals("plugins", release.initContainers().getFirst().text("name"));
+        assertTrue(release.statefulSet().named("spec.template.spec.volumes", "plugins")
+                .has("emptyDir"));
+        for (Manifest user : List.of(release.initContainers().getLast(), release.container())) {
+            assertTrue(user.texts("args").contains(
+                    "--plugin-dir=" + user.named("volumeMounts", "plugins").text("mountPath")));
         }
-        awaitWrites(writer);
-    }
-
-    private static void awaitWrites(SteadyWriter writer) throws IOException {
-        int enough = writer.acknowledged().size() + WRITES_PER_STEP;
-        Await.until("writes are acknowledged", () -> writer.acknowledged().size() >= enough);
     }
 }

@@ -36,6 +36,10 @@ record ContainerSpec(String user, String folder, Map<String, String> environment
                 List.of(new Gson().fromJson(last.get("CMD"), String[].class)), Map.of());
     }
 
+    ContainerSpec as(String other) {
+        return new ContainerSpec(other, folder, environment, command, volumes);
+    }
+
     ContainerSpec running(List<String> other) {
         return new ContainerSpec(user, folder, environment, other, volumes);
     }

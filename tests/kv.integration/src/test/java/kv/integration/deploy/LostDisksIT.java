@@ -1,5 +1,8 @@
 package kv.integration.deploy;
 
+import static kv.integration.deploy.ChartCluster.INSTALL;
+import static kv.integration.deploy.ChartCluster.UPGRADE;
+import static kv.integration.deploy.ChartCluster.find;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,11 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kv.harness.Await;
 import kv.harness.ExternalProgram;
+import kv.harness.Running;
 import kv.integration.program.OwnNetwork;
 import kv.integration.program.PageCommands;
 import kv.integration.program.S3Server;
@@ -31,10 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The chart's three members, with TLS, users and an encrypted backup in a real S3 server, lose
 /// all disks under load, and start empty. That one disaster is mended twice: with the commands of
-/// docs/recovery.md, and with those of docs/kubernetes.md.
+/// docs/recovery.md, and with those of docs/kubernetes.md. A rollback then returns to the restore.
 @Tag("long")
 @Tag("alone")
 @Tag("helm")
+@Tag("kubernetes")
 @Tag("s3")
 class LostDisksIT {
 
@@ -46,119 +52,109 @@ class LostDisksIT {
     private static final List<Integer> MEMBERS = List.of(0, 1, 2);
     private static final long PROMISED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int PROMISED_WRITES = 50;
+    private static final Pattern RESTORABLE = Pattern.compile("(?m)^kvd_backup_revision [1-9]");
 
     private Path directory;
-    private Node node;
     private S3Server s3;
     private ChartCluster cluster;
     private SteadyWriter writer;
     /// The keys that were written more than five seconds before the disaster.
     private Set<String> promised;
+    private Set<String> restoredKeys;
+    private int sentBeforeRestore;
 
     @BeforeAll
     static void requirePrograms() {
-        ChartIT.requireHelm();
+        ChartCluster.requirePrograms();
         ExternalProgram.require("weed", "seaweedfs, which Debian lacks: conda-forge");
     }
 
     @Test
     @ExtendWith(OwnNetwork.class)
-    void theManualAndTheChartBringTheWritesBack(@TempDir Path temp) throws IOException {
+    void theManualAndTheChartBringTheWritesBack(@TempDir Path temp) throws Exception {
         directory = temp;
-        try (var machine = new Node(temp);
+        try (var started = new ChartCluster(temp);
                 var server = new S3Server(temp.resolve("s3"), Node.ADDRESS)) {
-            node = machine;
+            cluster = started;
+            writer = cluster.writer();
             s3 = server;
             install();
-            try (var client = new SteadyWriter(temp.resolve("client"))) {
-                writer = client;
-                writeAndLoseDisks();
-                for (int ordinal : MEMBERS) {
-                    cluster.start(ordinal);
-                    cluster.pod(ordinal).process().awaitLine("the join waits");
-                }
-                String setting = followChartPage();
-                List<ContainerSpec> restored = followBackupPage();
-                Set<String> keys = restoreWithChart(setting);
-                for (int ordinal : MEMBERS) {
-                    cluster.start(ordinal, restored.get(ordinal));
-                }
-                assertEquals(keys, requireRestored(MEMBERS));
-            }
+            writeAndLoseDisks();
+            String upgrade = followChartPage();
+            List<ContainerSpec> restored = followBackupPage();
+            restoreWithChart(upgrade);
+            rollBackToTheRestore();
+            cluster.succeed("kubectl delete statefulset/kvd --cascade=foreground");
+            requireRestoredByHand(restored);
         }
     }
 
     private void install() throws IOException {
-        cluster = new ChartCluster(node, directory);
-        Files.writeString(Files.createDirectory(directory.resolve("key")).resolve("key"),
-                Base64.getEncoder().encodeToString("the 32 bytes of a key for a test".getBytes()));
-        Path credentials = Files.createDirectory(directory.resolve("aws"));
-        for (Map.Entry<String, String> variable : s3.environment().entrySet()) {
-            Files.writeString(credentials.resolve(variable.getKey()), variable.getValue());
-        }
-        cluster.install("join.certSecret=admin,backup.keySecret=key,backup.credentialsSecret=aws,"
-                + "backup.url=" + URL);
+        String key =
+                Base64.getEncoder().encodeToString("the 32 bytes of a key for a test".getBytes());
+        Files.writeString(Files.createDirectory(directory.resolve("key")).resolve("key"), key);
+        cluster.createSecret("key", Map.of("key", key));
+        cluster.createSecret("aws", s3.environment());
         s3.awaitBucket();
+        cluster.succeed(INSTALL + "join.certSecret=admin,backup.keySecret=key,"
+                + "backup.credentialsSecret=aws,backup.url='" + URL + "'");
+        cluster.awaitMembers(3, 0);
+        cluster.await("the backup has a snapshot", this::restorable);
     }
 
-    private void startAll() throws IOException {
-        for (int ordinal : MEMBERS) {
-            cluster.start(ordinal);
+    private boolean restorable() throws IOException {
+        for (Pod pod : cluster.kubelet().ready()) {
+            URI url = URI.create("http://" + pod.container().address() + ":2381/metrics");
+            try (InputStream page = url.toURL().openStream()) {
+                if (RESTORABLE.matcher(new String(page.readAllBytes())).find()) {
+                    return true;
+                }
+            }
         }
-        for (int ordinal : MEMBERS) {
-            writer.add(cluster.awaitReady(ordinal));
-        }
-        cluster.finish();
-        cluster.awaitBackup();
+        return false;
     }
 
     private void writeAndLoseDisks() throws IOException {
-        startAll();
-        node.exec(cluster.pod(0), "kvsh --command-timeout=1m user add admin --no-password")
-                .succeeded();
-        ChartCluster.enableUsers(writer.client(cluster.pod(0)));
-        writer.start();
+        cluster.startWritesAsUser();
         Await.until("writes are older than five seconds", () -> writer
                 .acknowledgedBefore(System.nanoTime() - PROMISED_NS).size() >= PROMISED_WRITES);
+        cluster.succeed("kubectl delete pvc --all --wait=false"); // they go with their pods
         promised = writer.acknowledgedBefore(System.nanoTime() - PROMISED_NS);
-        cluster.killAll();
-        writer.abandon();
+        MEMBERS.forEach(ordinal -> cluster.pod(ordinal).crash());
         for (int ordinal : MEMBERS) {
-            cluster.loseVolume(ordinal);
+            cluster.awaitLine(ordinal, "the join waits");
         }
     }
 
-    /// Does what kubectl would do. The deleted volumes are kept for the other page.
-    ///
-    /// @return the setting for helm
+    /// @return the last command, which restores
     private String followChartPage() throws IOException {
         try (var page = new PageCommands("docs/kubernetes.md", directory)) {
-            String list = node.run(cluster.pod(0).spec().with(Map.of("URL", URL))
+            String list = cluster.node().run(cluster.pod(0).container().spec()
+                    .with(Map.of("URL", URL))
                     .runningInShell(find("kubectl exec kvd-0 -- (.*)", page.take(CHART))))
                     .succeeded();
             assertEquals(1, list.split("founded empty").length - 1, list);
             page.replace(SHOWN_HISTORY, find("history (\\S+)", list))
                     .replace(SHOWN_INDEX, find("  to .* index (\\d+)", list));
-            find("kubectl delete (statefulset,pvc) ", page.take(CHART));
-            cluster.killAll();
-            for (int ordinal : MEMBERS) {
-                Files.move(directory.resolve("data-kvd-" + ordinal),
-                        directory.resolve("old-data-kvd-" + ordinal));
-            }
-            String setting = find("--reuse-values +--set '(.*)'", page.take(CHART));
-            page.requireAllRun();
-            return setting;
+            String deletion = page.take(CHART);
+            String upgrade = page.take(CHART);
+            page.requireAllRun(CHART);
+            cluster.requireRefusal(upgrade, "to keep the present data, clear backup.restore");
+            cluster.succeed(deletion);
+            return upgrade;
         }
     }
 
+    /// Uses the folders of the deleted volumes, which the node still has.
+    ///
     /// @return the members, whose start is the last command of the page
     private List<ContainerSpec> followBackupPage() throws IOException {
         List<ContainerSpec> members = new ArrayList<>();
         String history = "";
         String index = "";
         for (int ordinal : MEMBERS) {
-            ContainerSpec pod = cluster.pod(ordinal).spec();
-            Path volume = directory.resolve("old-data-kvd-" + ordinal);
+            ContainerSpec pod = cluster.pod(ordinal).container().spec();
+            Path volume = pod.volumes().get("/var/lib/kvd");
             try (PageCommands page = backupPage(pod, volume)) {
                 boolean first = ordinal == 0;
                 String list = first ? page.run(MANUAL) : page.take(MANUAL);
@@ -172,8 +168,7 @@ class LostDisksIT {
                     page.take(MANUAL);
                     page.replace(SHOWN_INDEX, index).run(MANUAL);
                 }
-                members.add(withUsualFlags(pod).mounting("/var/lib/kvd", volume)
-                        .runningInShell(page.take(MANUAL)));
+                members.add(withUsualFlags(pod).runningInShell(page.take(MANUAL)));
             }
         }
         return members;
@@ -197,48 +192,62 @@ class LostDisksIT {
                         .collect(Collectors.joining(" "))));
     }
 
-    /// The third pod starts when the others have written a new history, and then loses its volume.
-    ///
-    /// @return the restored keys
-    private Set<String> restoreWithChart(String setting) throws IOException {
-        cluster.upgrade(setting);
-        for (int ordinal : List.of(0, 1)) {
-            assertEquals(find("--to-index (\\d+)", setting),
-                    find("restored index (\\d+)", cluster.start(ordinal)));
+    /// Helm fails because the third pod has no node. That pod starts when the others have written
+    /// a new history, and a second upgrade ends the restore.
+    private void restoreWithChart(String upgrade) throws IOException {
+        sentBeforeRestore = writer.sent();
+        cluster.kubelet().hold("kvd-2");
+        try (Running helm = cluster.shell("exec " + upgrade).start()) {
+            cluster.awaitLine(0, "restored index " + find("--to-index (\\d+)", upgrade));
+            cluster.failFounding(helm);
         }
-        Set<String> keys = requireRestored(List.of(0, 1));
-        cluster.awaitBackup();
-        find("(nothing is restored)", cluster.start(2));
-        assertEquals(keys, requireRestored(List.of(2)));
-
-        cluster.finish();
-        node.kill(cluster.pod(2));
-        cluster.loseVolume(2);
-        assertEquals("", cluster.start(2));
-        assertEquals(keys, requireRestored(List.of(2)));
-        cluster.killAll();
-        return keys;
+        cluster.requireRefusal(upgrade + " --set members=5", "a restore has not ended");
+        cluster.await("the new cluster has a backup", this::restorable);
+        cluster.kubelet().release("kvd-2");
+        cluster.awaitLine(2, "nothing is restored");
+        cluster.succeed(upgrade);
+        cluster.awaitMembers(3, 0);
+        restoredKeys = oldKeys(cluster.pod(0).container());
+        assertTrue(restoredKeys.containsAll(promised), restoredKeys + " lacks some of " + promised);
+        // The backup need not have the writes of the last seconds.
+        writer.acknowledged().removeIf(key -> isOld(key) && !restoredKeys.contains(key));
     }
 
-    /// Requires the same keys at these members, the promised ones among them, and the users.
-    private Set<String> requireRestored(List<Integer> ordinals) throws IOException {
-        Set<Set<String>> found = new HashSet<>();
-        for (int ordinal : ordinals) {
-            Node.Container member = cluster.awaitReady(ordinal);
+    /// The rollback must remove members, and must not permit the restore again.
+    private void rollBackToTheRestore() throws IOException {
+        cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
+        cluster.step("a rollback to the restore", "helm rollback kvd 2", 3, 0);
+        cluster.step("a lost volume", "kubectl delete pvc/data-kvd-2 pod/kvd-2", 3, 0);
+        cluster.awaitLine(2, "restoring has ended");
+        cluster.requireAllWrites();
+        MEMBERS.forEach(ordinal -> requireRestored(cluster.pod(ordinal).container()));
+    }
+
+    private void requireRestoredByHand(List<ContainerSpec> restored) throws IOException {
+        List<Node.Container> members = new ArrayList<>();
+        for (int ordinal : MEMBERS) {
+            members.add(cluster.node()
+                    .start(cluster.pod(ordinal).container().host(), restored.get(ordinal)));
+        }
+        for (Node.Container member : members) {
+            cluster.node().awaitProbe(member, member.address(), "2381", "/readyz");
             writer.add(member);
-            found.add(writer.keys(member));
-            assertEquals(Status.Code.PERMISSION_DENIED, assertThrows(StatusRuntimeException.class,
-                    () -> writer.client(member).put("other", "")).getStatus().getCode());
+            requireRestored(member);
         }
-        assertEquals(1, found.size());
-        Set<String> keys = found.iterator().next();
-        assertTrue(keys.containsAll(promised), keys + " lacks some of " + promised);
-        return keys;
     }
 
-    /// The group of the first match, which must exist.
-    private static String find(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().findFirst()
-                .orElseThrow(() -> new AssertionError("no " + pattern + " in\n" + text)).group(1);
+    /// Requires the restored keys and the users.
+    private void requireRestored(Node.Container member) {
+        assertEquals(restoredKeys, oldKeys(member));
+        assertEquals(Status.Code.PERMISSION_DENIED, assertThrows(StatusRuntimeException.class,
+                () -> writer.client(member).put("other", "")).getStatus().getCode());
+    }
+
+    private Set<String> oldKeys(Node.Container member) {
+        return writer.keys(member).stream().filter(this::isOld).collect(Collectors.toSet());
+    }
+
+    private boolean isOld(String key) {
+        return Integer.parseInt(key.substring("key/".length())) < sentBeforeRestore;
     }
 }

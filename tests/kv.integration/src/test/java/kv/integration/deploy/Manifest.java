@@ -29,6 +29,15 @@ record Manifest(Object value) {
         return new Manifest(part);
     }
 
+    boolean has(String path) {
+        return at(path).value != null;
+    }
+
+    /// @return 0 if the part is missing, as Kubernetes means it
+    int number(String path) {
+        return has(path) ? Integer.parseInt(text(path)) : 0;
+    }
+
     String text(String path) {
         return at(path).value.toString();
     }
@@ -44,7 +53,9 @@ record Manifest(Object value) {
 
     Map<String, String> map(String path) {
         Map<String, String> texts = new LinkedHashMap<>();
-        ((Map<?, ?>) at(path).value).forEach((key, item) -> texts.put("" + key, "" + item));
+        if (at(path).value instanceof Map<?, ?> map) {
+            map.forEach((key, item) -> texts.put("" + key, "" + item));
+        }
         return texts;
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import kv.harness.Await;
 import kv.harness.Command;
 import kv.harness.Image;
@@ -20,7 +21,7 @@ import kv.integration.program.OwnNetwork;
 
 /// Runs containers, in a test with [OwnNetwork]. Each is as restricted as a manifest can make it:
 /// only its volumes are writable, and it has no `/tmp`, no entry in `/etc/passwd` and no
-/// capabilities. This machine's `/usr` stands in for Debian's. Used by one thread.
+/// capabilities. This machine's `/usr` stands in for Debian's. Any thread.
 final class Node implements AutoCloseable {
 
     /// The address of the node and of its name server.
@@ -58,8 +59,7 @@ final class Node implements AutoCloseable {
     private final Path directory;
     private final Path root;
     private final NameServer names;
-    private final List<Container> containers = new ArrayList<>();
-    private Image image = Image.BUILT;
+    private final List<Container> containers = new CopyOnWriteArrayList<>();
 
     /// A container that was started.
     record Container(String host, String address, ContainerSpec spec, Running process) {
@@ -85,34 +85,27 @@ final class Node implements AutoCloseable {
         names = new NameServer(InetAddress.ofLiteral(ADDRESS));
     }
 
-    /// Puts another program in the place of `kvd`.
-    void replaceServer(Path program) throws IOException {
-        Files.delete(root.resolve("commands/kvd"));
-        Files.copy(program, root.resolve("commands/kvd"));
-    }
-
-    /// Changes the image of the containers that start from now on.
-    void useImage(Image other) {
-        image = other;
-    }
-
     /// Starts a container with a new address, which its name then has.
     Container start(String host, ContainerSpec spec) throws IOException {
+        return start(host, spec, Image.BUILT);
+    }
+
+    synchronized Container start(String host, ContainerSpec spec, Image image) throws IOException {
         int number = containers.size() + 2;
         String address = "10.0.0." + number;
         names.add(host, InetAddress.ofLiteral(address));
-        return start(host, address, spec,
+        return start(host, address, spec, image,
                 List.of("unshare", "--net", "sh", "-ec", CONNECT, "sh", "" + number));
     }
 
     /// Starts a container in the network of the node.
-    Container startOnHost(ContainerSpec spec) throws IOException {
-        return start("node", ADDRESS, spec, List.of());
+    synchronized Container startOnHost(ContainerSpec spec) throws IOException {
+        return start("node", ADDRESS, spec, Image.BUILT, List.of());
     }
 
-    private Container start(String host, String address, ContainerSpec spec, List<String> network)
-            throws IOException {
-        containers.add(new Container(host, address, spec, command(network, spec).start()));
+    private Container start(String host, String address, ContainerSpec spec, Image image,
+            List<String> network) throws IOException {
+        containers.add(new Container(host, address, spec, command(network, spec, image).start()));
         return containers.getLast();
     }
 
@@ -134,16 +127,17 @@ final class Node implements AutoCloseable {
 
     /// Runs a container to its end, in the network of the node.
     Outcome run(ContainerSpec spec) throws IOException {
-        return command(List.of(), spec).run();
+        return command(List.of(), spec, Image.BUILT).run();
     }
 
     /// Runs a command with the network, variables and volumes of a container.
     Outcome exec(Container container, String line) throws IOException {
         return command(List.of("nsenter", "--target", "" + container.process().pid(), "--net"),
-                container.spec().running(line)).run();
+                container.spec().running(line), Image.BUILT).run();
     }
 
-    private Command command(List<String> network, ContainerSpec spec) throws IOException {
+    private Command command(List<String> network, ContainerSpec spec, Image image)
+            throws IOException {
         List<String> command = new ArrayList<>(network);
         command.addAll(List.of("unshare", "--mount", "sh", "-ec", MOUNT, "sh", root.toString(),
                 image.home().toString()));
@@ -173,14 +167,14 @@ final class Node implements AutoCloseable {
     void awaitProbe(Container container, String host, String port, String path)
             throws IOException {
         var url = URI.create("http://" + host + ":" + port + path).toURL();
-        container.process().await(url + " passes", () -> passes(url));
+        container.process().await(url + " passes", () -> passes(url, PROBE_LIMIT_MS));
     }
 
-    private static boolean passes(URL url) {
+    static boolean passes(URL url, int limitMs) {
         try {
             URLConnection connection = url.openConnection();
-            connection.setConnectTimeout(PROBE_LIMIT_MS);
-            connection.setReadTimeout(PROBE_LIMIT_MS);
+            connection.setConnectTimeout(limitMs);
+            connection.setReadTimeout(limitMs);
             connection.getInputStream().close();
             return true;
         } catch (IOException _) {

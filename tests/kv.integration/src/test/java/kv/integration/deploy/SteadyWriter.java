@@ -8,11 +8,11 @@ import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,7 +33,7 @@ final class SteadyWriter implements AutoCloseable {
 
     private final ChannelCredentials credentials;
     private final Map<String, Rpc> ready = new ConcurrentHashMap<>();
-    private final List<Rpc> clients = new ArrayList<>();
+    private final List<Rpc> clients = new CopyOnWriteArrayList<>();
     /// The time of the response, by key.
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
@@ -47,12 +47,11 @@ final class SteadyWriter implements AutoCloseable {
                 .build();
     }
 
-    /// Adds a member when it is connected.
+    /// Sends writes to this member too. Any thread.
     void add(Node.Container member) {
         var client = new Rpc(Grpc.newChannelBuilderForAddress(member.address(), 2379, credentials)
                 .overrideAuthority("kvd.default.svc").build(), LIMIT_S);
         clients.add(client);
-        keys(client);
         ready.put(member.host(), client);
     }
 
@@ -67,6 +66,9 @@ final class SteadyWriter implements AutoCloseable {
 
     private void send() {
         List<Rpc> members = List.copyOf(ready.values());
+        if (members.isEmpty()) {
+            return;
+        }
         Rpc member = members.get(sent % members.size());
         String key = "key/" + sent++;
         calls.execute(() -> {
@@ -84,13 +86,6 @@ final class SteadyWriter implements AutoCloseable {
     /// Sends no further writes, and waits for the responses.
     void stop() {
         clock.close();
-        calls.close();
-    }
-
-    /// Sends no further writes, and gives up those to members that are gone.
-    void abandon() {
-        clock.close();
-        clients.forEach(Rpc::close);
         calls.close();
     }
 
@@ -128,19 +123,18 @@ final class SteadyWriter implements AutoCloseable {
 
     /// The keys that a member has.
     Set<String> keys(Node.Container member) {
-        return keys(client(member));
-    }
-
-    private static Set<String> keys(Rpc member) {
         RangeRequest all = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("key/"))
                 .setRangeEnd(ByteString.copyFromUtf8("key0")).build();
-        return member.unary("etcdserverpb.KV/Range", all, RangeResponse.getDefaultInstance())
+        return client(member)
+                .unary("etcdserverpb.KV/Range", all, RangeResponse.getDefaultInstance())
                 .getKvsList().stream().map(pair -> pair.getKey().toStringUtf8())
                 .collect(Collectors.toSet());
     }
 
     @Override
     public void close() {
-        abandon();
+        clock.close();
+        clients.forEach(Rpc::close);
+        calls.close();
     }
 }

@@ -37,6 +37,9 @@ public final class OwnNetwork implements InvocationInterceptor {
 
     /// @param arguments the class, the method and the directory
     static void main(String[] arguments) throws IOException, ClassNotFoundException {
+        // A test whose setup fails halfway has nothing that it could close.
+        Runtime.getRuntime().addShutdownHook(new Thread(() ->
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         Command.of("ip", "link", "set", "lo", "up").succeed();
         Class<?> type = Class.forName(arguments[0]);
         ReflectionSupport.invokeMethod(

@@ -1,0 +1,111 @@
+package kv.integration.deploy;
+
+import static kv.integration.deploy.ChartCluster.INSTALL;
+import static kv.integration.deploy.ChartCluster.UPGRADE;
+import static kv.integration.deploy.ChartCluster.find;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import kv.harness.Running;
+import kv.integration.program.OwnNetwork;
+import kv.integration.program.PageCommands;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// When an empty volume founds a cluster, with Helm and with kubectl. A single member is the hard
+/// case, because no other one contradicts it.
+@Tag("long")
+@Tag("helm")
+@Tag("kubernetes")
+class ChartFoundingIT {
+
+    private static final String KUBECTL = "With kubectl or kustomize";
+    private static final String DELETE_ALL = "helm uninstall kvd; kubectl delete pvc --all";
+
+    private ChartCluster cluster;
+
+    @BeforeAll
+    static void requirePrograms() {
+        ChartCluster.requirePrograms();
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void foundsOnlyOnce(@TempDir Path directory) throws Exception {
+        try (var started = new ChartCluster(directory)) {
+            cluster = started;
+            mendFailedInstallation();
+            continueKeptVolumes();
+            cluster.succeed(DELETE_ALL);
+            rollBackToTheFounding();
+            cluster.succeed(DELETE_ALL + "; kubectl delete configmap kvd-founded");
+            applyRenderings(directory);
+        }
+    }
+
+    private void mendFailedInstallation() throws IOException {
+        cluster.requireRefusal(INSTALL + "image=mistyped --timeout 2s", "pre-install");
+        failAfterPodsStart(UPGRADE + "image=kvd");
+        String mend = UPGRADE + "'extraArgs={--log-level=info}'";
+        try (Running helm = cluster.shell("exec " + mend).start()) {
+            String advice = find("(kubectl delete pod .*name=kvd)", helm.awaitLine("No voter is"));
+            cluster.awaitLine(2, "start-up plan");
+            cluster.succeed(advice);
+            assertEquals(0, helm.awaitEnd(), helm::log);
+        }
+        cluster.awaitMembers(3, 0);
+    }
+
+    private void failAfterPodsStart(String command) throws IOException {
+        try (Running helm = cluster.shell("exec " + command + ",'extraArgs={--wrong}'").start()) {
+            cluster.awaitLine(0, "-wrong");
+            cluster.failFounding(helm);
+        }
+    }
+
+    private void continueKeptVolumes() throws IOException {
+        cluster.client(0).put("kept", "yes");
+        cluster.succeed("helm uninstall kvd; kubectl delete pod --all;"
+                + " kubectl delete pvc/data-kvd-2");
+        cluster.requireRefusal(INSTALL + "members=1", "the kept volumes are of 3 members");
+        cluster.succeed(INSTALL + "members=3");
+        cluster.awaitMembers(3, 0);
+        assertEquals("yes", cluster.client(2).get("kept"));
+        assertFalse(cluster.pod(2).log().contains("founding is permitted"));
+    }
+
+    /// The first installation fails and is uninstalled, as Flux does before it tries again.
+    private void rollBackToTheFounding() throws IOException {
+        failAfterPodsStart(INSTALL + "members=1");
+        cluster.succeed("helm uninstall kvd; kubectl delete pod --all");
+        cluster.succeed(INSTALL + "members=1");
+        cluster.awaitLine(0, "founding is permitted");
+        cluster.requireEmptyVolumeWaits();
+        cluster.succeed(UPGRADE + "clusterState=new");
+        cluster.requireEmptyVolumeWaits();
+        cluster.succeed("helm rollback kvd 1");
+        cluster.requireEmptyVolumeWaits();
+    }
+
+    private void applyRenderings(Path directory) throws IOException {
+        try (var page = new PageCommands("docs/kubernetes.md", directory)) {
+            page.replace("--values values.yaml", "--set " + ChartCluster.VALUES
+                    + ",members=1,podSecurityContext.runAsUser=54321,clusterState=$STATE");
+            cluster.succeed("STATE=new; " + page.take(KUBECTL));
+            cluster.awaitMembers(1, 0);
+            String change = String.join("\n", page.take(KUBECTL), page.take(KUBECTL),
+                    page.take(KUBECTL), page.take(KUBECTL));
+            page.requireAllRun(KUBECTL);
+            for (String state : List.of("existing", "new")) {
+                cluster.succeed("STATE=" + state + "; " + change);
+                cluster.requireEmptyVolumeWaits();
+            }
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package kv.integration.deploy;
+
+import static kv.integration.deploy.ChartCluster.INSTALL;
+import static kv.integration.deploy.ChartCluster.UPGRADE;
+import static kv.integration.deploy.ChartCluster.find;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import kv.api.pb.etcdserverpb.Member;
+import kv.harness.Await;
+import kv.integration.program.OwnNetwork;
+import kv.integration.program.PageCommands;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The life of the chart's cluster under Kubernetes' controllers, with writes, TLS and users.
+@Tag("long")
+@Tag("helm")
+@Tag("kubernetes")
+class ChartLifeIT {
+
+    private static final String QUORUM = "Recover from a lost quorum";
+
+    private ChartCluster cluster;
+
+    @BeforeAll
+    static void requirePrograms() {
+        ChartCluster.requirePrograms();
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void losesNoWrite(@TempDir Path directory) throws Exception {
+        try (var started = new ChartCluster(directory)) {
+            cluster = started;
+            cluster.createSecret("login", Map.of("password", ChartCluster.PASSWORD + "\n"));
+            cluster.succeed(INSTALL + "join.user=admin,join.passwordSecret=login");
+            cluster.awaitMembers(3, 0);
+            cluster.startWritesAsUser();
+            cluster.step("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
+            cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
+            cluster.step("5 to 3", UPGRADE + "members=3", 3, 0);
+            cluster.step("a rollback to 5", "helm rollback kvd 2", 5, 0);
+            shrinkWhileVotersAreDown();
+            cluster.step("a restart in turn", UPGRADE + "podLabels.changed=once", 3, 0);
+            cluster.step("a replica", UPGRADE + "replicas=1", 3, 1);
+            cluster.step("no replica", UPGRADE + "replicas=0", 3, 0);
+            rollBackMistypedFlag();
+            upgradeWhileVoterIsDown();
+            cluster.requireAllWrites();
+            recoverFromOneVolume(directory);
+        }
+    }
+
+    private void shrinkWhileVotersAreDown() throws IOException {
+        long fourth = cluster.members().stream().filter(member -> member.getName().equals("kvd-3"))
+                .findAny().orElseThrow().getID();
+        cluster.takeDown("kvd-2");
+        cluster.requireRefusal(UPGRADE + "members=3", "is to stay and is not ready");
+        cluster.kubelet().release("kvd-2");
+        cluster.awaitMembers(5, 0);
+
+        cluster.takeDown("kvd-3");
+        String removals = cluster.succeed("helm rollback kvd 1");
+        assertEquals(Long.toHexString(fourth), find("Member +(\\w+) removed", removals));
+        cluster.awaitMembers(3, 0);
+    }
+
+    /// The rollback must pass, although the upgrade has left a voter that is not ready.
+    private void rollBackMistypedFlag() throws IOException {
+        Pod last = cluster.pod(2);
+        Pod next = cluster.pod(1);
+        cluster.requireRefusal(UPGRADE + "'extraArgs={--mistyped}' --rollback-on-failure"
+                + " --timeout " + 30 * Await.PATIENCE + "s", "has been rolled back");
+        cluster.awaitMembers(3, 0);
+        assertTrue(last.deleted());
+        assertFalse(next.deleted());
+    }
+
+    private void upgradeWhileVoterIsDown() throws IOException {
+        Pod last = cluster.pod(2);
+        cluster.takeDown("kvd-0");
+        cluster.requireRefusal(UPGRADE + "podLabels.changed=twice", "refused: https://kvd-0.");
+        cluster.succeed(UPGRADE + "allowUnreadyVoters=true");
+        String overridden = find("REVISION: (\\d+)", cluster.succeed("helm status kvd"));
+        cluster.requireRefusal("helm rollback kvd " + overridden, "refused: https://kvd-0.");
+        assertFalse(last.deleted());
+    }
+
+    private void recoverFromOneVolume(Path directory) throws IOException {
+        try (var page = new PageCommands("docs/kubernetes.md", directory)) {
+            cluster.succeed(page.take(QUORUM));
+            cluster.kubelet().release("kvd-0");
+            cluster.awaitLine(0, "the join waits");
+            cluster.node().exec(cluster.pod(1).container(),
+                    find("kubectl exec kvd-1 -- (.*)", page.take(QUORUM))).succeeded();
+            cluster.succeed(page.take(QUORUM));
+            page.requireAllRun(QUORUM);
+        }
+        cluster.awaitMembers(3, 0);
+        List<Member> members = cluster.members();
+        cluster.succeed("kubectl delete pod/kvd-1"); // must not force a cluster again
+        cluster.awaitMembers(3, 0);
+        assertEquals(members, cluster.members());
+        cluster.requireAllWrites();
+    }
+}

@@ -1,0 +1,60 @@
+package kv.integration.deploy;
+
+import static kv.integration.deploy.ChartCluster.UPGRADE;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import kv.integration.program.OwnNetwork;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Upgrades installations of the released charts under writes, with TLS and users. Their members
+/// run the image in `-Dkvd.released=PATH`.
+@Tag("long")
+@Tag("helm")
+@Tag("released")
+class ChartUpgradeIT {
+
+    @BeforeAll
+    static void requirePrograms() {
+        ChartCluster.requirePrograms();
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void upgradesTheFirstChart(@TempDir Path directory) throws Exception {
+        try (var cluster = new ChartCluster(directory)) {
+            install(cluster, Release.FIRST_CHART, "members=1");
+            cluster.awaitMembers(1, 0);
+            cluster.startWritesAsUser();
+            cluster.step("the new chart", UPGRADE + "join.certSecret=admin", 1, 0);
+            cluster.requireAllWrites();
+            cluster.requireEmptyVolumeWaits();
+        }
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void upgradesThePreviousChartAndRollsBack(@TempDir Path directory) throws Exception {
+        try (var cluster = new ChartCluster(directory)) {
+            install(cluster, Release.PREVIOUS_CHART, "join.certSecret=admin");
+            cluster.awaitMembers(3, 0);
+            cluster.startWritesAsUser();
+            cluster.step("the new chart and image", UPGRADE + "image=kvd", 3, 0);
+            cluster.step("a lost volume", "kubectl delete pvc/data-kvd-0 pod/kvd-0", 3, 0);
+            cluster.step("the way back", "helm rollback kvd 1", 3, 0);
+            cluster.step("the new chart, and 3 to 1", UPGRADE + "image=kvd,members=1", 1, 0);
+            cluster.requireAllWrites();
+            cluster.requireEmptyVolumeWaits(); // although clusterState is still new
+        }
+    }
+
+    private static void install(ChartCluster cluster, Path chart, String values)
+            throws IOException {
+        cluster.shell("helm install kvd \"$1\" --set \"$2\"")
+                .succeed(chart, ChartCluster.VALUES + ",image=released," + values);
+    }
+}

@@ -1,0 +1,95 @@
+package kv.integration.deploy;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.ToNumberPolicy;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import kv.harness.Certificate;
+import kv.harness.Command;
+import kv.harness.Member;
+import kv.harness.Running;
+import kv.integration.program.KubeApiServer;
+
+/// A kube-apiserver and a kube-controller-manager, in a test with its own network. The namespace
+/// `default` admits only restricted pods. Any thread.
+final class ControlPlane implements AutoCloseable {
+
+    static final String MANAGER = "kube-controller-manager";
+    private static final URI URL = URI.create("https://127.0.0.1:6443");
+    private static final Gson JSON =
+            new GsonBuilder().setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE).create();
+
+    private final Member store;
+    private final KubeApiServer api;
+    private final SSLContext tls;
+    private final HttpClient http;
+    private final Running controllers;
+
+    ControlPlane(Path directory) throws IOException, GeneralSecurityException {
+        store = Member.kvd(directory.resolve("store")).launch("--unsafe-no-fsync");
+        api = new KubeApiServer(directory.resolve("api"), URL, URL.toString(), store.clientUrl(),
+                "--disable-admission-plugins=ServiceAccount");
+        tls = new Certificate(api.authority().resolveSibling("server.crt"),
+                Certificate.Algorithm.RSA).context();
+        http = HttpClient.newBuilder().sslContext(tls).build();
+        api.awaitReady();
+        controllers = Command.of(MANAGER).unset(".*").start("--kubeconfig=" + api.config(),
+                "--secure-port=0", "--leader-elect=false",
+                "--controllers=statefulset,job,garbagecollector,pvc-protection,disruption");
+        api.kubectl().succeed(
+                "label", "namespace/default", "pod-security.kubernetes.io/enforce=restricted");
+    }
+
+    /// The key and the certificate of the server.
+    SSLContext tls() {
+        return tls;
+    }
+
+    /// A command line of an administrator, in the root of the repository.
+    Command shell(String line) {
+        return Command.script(line).unset("(?i).*_proxy").set("KUBECONFIG", api.config())
+                .set("HOME", api.config().getParent()).in(ContainerSpec.JLINK.getParent())
+                .within(Duration.ofMinutes(6));
+    }
+
+    /// @param path below the namespace, such as `pods/kvd-0`
+    /// @return without a value if there is no such object
+    Manifest get(String path) {
+        return send("GET", path, Map.of());
+    }
+
+    /// @return without a value if the object is gone, or was replaced
+    Manifest send(String method, String path, Map<String, ?> body) {
+        String group = path.startsWith("statefulsets") ? "/apis/apps" : "/api";
+        HttpResponse<String> response = http.sendAsync(
+                HttpRequest.newBuilder(URL.resolve(group + "/v1/namespaces/default/" + path))
+                        .header("Authorization", "Bearer admin")
+                        .header("Content-Type", method.equals("PATCH")
+                                ? "application/merge-patch+json" : "application/json")
+                        .method(method, body.isEmpty() ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(JSON.toJson(body))).build(),
+                HttpResponse.BodyHandlers.ofString()).join();
+        return switch (response.statusCode()) {
+            case 200, 201 -> new Manifest(JSON.fromJson(response.body(), Object.class));
+            case 404, 409 -> new Manifest(null);
+            default -> throw new AssertionError(method + " " + path + ": " + response.body());
+        };
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+        controllers.kill();
+        api.close();
+        store.close();
+    }
+}
