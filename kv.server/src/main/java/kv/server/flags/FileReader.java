@@ -145,6 +145,10 @@ final class FileReader {
             } else {
                 typed.text().ifPresent(text -> values.put(name, text));
             }
+            if (typed.lacksUnit()) {
+                notices.add(warning("a duration in the configuration file is less than a"
+                        + " millisecond, because a number means nanoseconds", place));
+            }
         } catch (BadYaml e) {
             throw refused(e.line(), e.getMessage());
         } catch (BadValue e) {

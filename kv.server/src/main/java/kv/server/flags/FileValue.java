@@ -14,6 +14,7 @@ import kv.server.flags.yaml.Node;
 
 /// Converts a value of a configuration file to the notation of the command line. It must have the
 /// type that etcd requires in the file: lists are YAML lists, durations are numbers of nanoseconds.
+/// Durations that etcd does not have also take units.
 ///
 /// @param flag the flag that the value belongs to
 /// @param key the key with its sections, for messages
@@ -24,6 +25,22 @@ record FileValue(Flag flag, String key, Node node) {
     /// Flags for which an empty text in the file stands for the default.
     private static final Set<String> EMPTY_IS_DEFAULT =
             Set.of("cors", "host-whitelist", "initial-cluster-state", "feature-gates");
+
+    private static final Set<String> OWN_DURATIONS = Set.of("verify-files-interval",
+            "backup-max-lag", "backup-snapshot-interval", "backup-retention");
+
+    /// Whether a valid value is a duration so short that its writer probably meant another unit.
+    boolean lacksUnit() {
+        if (flag.type() != FlagType.DURATION || !is(Node.Kind.NUMBER)) {
+            return false;
+        }
+        Duration time = Duration.ofNanos(Long.parseLong(whole("a whole number")));
+        return time.isPositive() && time.toMillis() == 0;
+    }
+
+    private boolean is(Node.Kind kind) {
+        return node instanceof Node.Scalar scalar && scalar.kind() == kind;
+    }
 
     /// Whether the value must be a list.
     boolean isList() {
@@ -49,7 +66,9 @@ record FileValue(Flag flag, String key, Node node) {
         String text = switch (flag.type()) {
             case BOOL, SWITCH -> scalar(Node.Kind.BOOLEAN, "true or false");
             case INT, UINT, UINT32 -> whole("a whole number");
-            case DURATION -> duration("a whole number of nanoseconds: 5000000000 for 5s");
+            case DURATION -> OWN_DURATIONS.contains(flag.name())
+                    ? ownDuration("a duration, such as 500ms, 30s, 5m or 168h")
+                    : duration("a whole number of nanoseconds: 5000000000 for 5s");
             case TEXT, URLS, ORIGINS, WORDS, GATES -> text(node, node instanceof Node.Scalar
                     ? "text, in quotes" : "one text, with commas between several values");
         };
@@ -85,6 +104,15 @@ record FileValue(Flag flag, String key, Node node) {
         } catch (ArithmeticException | NumberFormatException e) {
             throw bad(node, requirement);
         }
+    }
+
+    private String ownDuration(String requirement) {
+        if (!is(Node.Kind.TEXT)) {
+            return duration(requirement);
+        }
+        return Optional.of(text(node, requirement))
+                .filter(text -> GoDuration.parseNs(text).isPresent())
+                .orElseThrow(() -> bad(node, requirement));
     }
 
     private String duration(String requirement) {

@@ -193,4 +193,22 @@ class ConfigFileTest {
             }
         }
     }
+
+    @Test
+    void ownDurationsTakeUnits() {
+        for (String key : List.of("verify-files-interval", "backup-max-lag",
+                "backup-snapshot-interval", "backup-retention")) {
+            String start = "backup-url: file:///backup\n" + key;
+            assertEquals(config(start + ": 172800000000000"), config(start + ": 48h"));
+            assertTrue(refusal(start + ": 2d").reason().contains("168h"));
+        }
+    }
+
+    @Test
+    void warnsOfANumberThatMeansLessThanAMillisecond() {
+        Map.of("24", true, "999999", true, "1000000", false, "0", false, "24us", false).forEach(
+                (value, warned) -> assertEquals(warned, run(("verify-files-interval: " + value)
+                        .getBytes(StandardCharsets.UTF_8)).notices().stream()
+                        .anyMatch(notice -> notice.message().contains("nanoseconds")), value));
+    }
 }
