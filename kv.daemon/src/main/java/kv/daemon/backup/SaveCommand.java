@@ -84,6 +84,7 @@ final class SaveCommand implements Callable<Integer> {
 
     /// @return the storage version of the snapshot
     private String save(Path target) throws IOException {
+        endpoints = endpoints.stream().filter(url -> !url.isBlank()).toList();
         if (endpoints.size() != 1) {
             throw SnapshotFailure.of(INTERRUPTED, "snapshot must be requested to one selected node,"
                     + " not multiple [" + String.join(" ", endpoints) + "]");

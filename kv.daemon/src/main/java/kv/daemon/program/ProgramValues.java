@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramFlag.Kind;
 import kv.api.spi.program.ProgramFlags;
@@ -59,7 +60,9 @@ record ProgramValues(Map<String, ProgramFlag> known, Map<String, String> given)
     @Override
     public List<String> words(String name) {
         String text = text(name);
-        return text.isEmpty() ? List.of() : List.of(text.split(",", -1));
+        // Loops in shell scripts leave a comma before or after their endpoints.
+        return text.isEmpty() ? List.of() : Stream.of(text.split(",", -1))
+                .filter(word -> !(name.equals("endpoints") && word.isBlank())).toList();
     }
 
     @Override

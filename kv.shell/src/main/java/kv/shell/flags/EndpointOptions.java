@@ -54,11 +54,18 @@ public final class EndpointOptions {
     /// Returns the servers.
     ///
     /// @param tls whether another flag asks for TLS, which no record in DNS may then turn off
-    /// @throws CommandFailure if DNS has none
+    /// @throws CommandFailure if there are none
     public List<String> urls(boolean tls) {
-        return !domain.isEmpty() ? discover(tls || !plain) : endpoints.stream().map(String::strip)
+        if (!domain.isEmpty()) {
+            return discover(tls || !plain);
+        }
+        List<String> urls = endpoints.stream().map(String::strip).filter(url -> !url.isEmpty())
                 .map(url -> plain || url.matches(".*://.*|unixs?:.*") ? url : "https://" + url)
                 .toList();
+        if (urls.isEmpty()) {
+            throw new CommandFailure(ExitCode.ERROR, "--endpoints is empty: give it HOST:PORT");
+        }
+        return urls;
     }
 
     private List<String> discover(boolean tls) {

@@ -118,7 +118,6 @@ final class FieldsFormat implements Format {
             field("Leader", id(status.getLeader()));
             field("IsLearner", status.getIsLearner());
             field("RaftIndex", Long.toUnsignedString(status.getRaftIndex()));
-            field("RaftTerm", Long.toUnsignedString(status.getRaftTerm()));
             field("RaftAppliedIndex", Long.toUnsignedString(status.getRaftAppliedIndex()));
             field("Errors", "[" + String.join(" ", status.getErrorsList()) + "]");
             text("Endpoint", answer.endpoint());

@@ -32,6 +32,7 @@ class EndpointOptionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             --endpoints=a:1 --insecure-transport                  | a:1
             --endpoints=a:1,http://b:2 --insecure-transport=false | https://a:1 http://b:2
+            --endpoints=,a:1,,b:2,                                | a:1 b:2
             -d a.test | https://m.a.test:1 https://nota.test:2 http://m.a.test:3
             -d a.test --insecure-discovery=false                  | https://m.a.test:1
             -d a.test --discovery-srv-name blue                   | http://m.a.test:4
@@ -51,5 +52,6 @@ class EndpointOptionsTest {
     @Test
     void doesNotFallBackToAnotherCluster() {
         assertThrows(CommandFailure.class, () -> urls("-d b.test"));
+        assertThrows(CommandFailure.class, () -> urls("--endpoints=,"));
     }
 }

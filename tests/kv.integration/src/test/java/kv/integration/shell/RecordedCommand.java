@@ -55,7 +55,9 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
         byte[] bytes = stdout instanceof JsonObject binary
                 ? Base64.getDecoder().decode(binary.get("b64").getAsString())
                 : expanded(stdout.getAsString(), variables).getBytes(StandardCharsets.UTF_8);
-        return new Outcome(exit, new String(bytes, StandardCharsets.ISO_8859_1),
+        // The recorded version repeats the term in a status, and later ones do not.
+        return new Outcome(exit, new String(bytes, StandardCharsets.ISO_8859_1)
+                .replaceAll("\"RaftTerm\" : \\d+\n(?=\"RaftAppliedIndex\")", ""),
                 expanded(stderr, variables));
     }
 
