@@ -16,7 +16,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import kv.client.values.ValueForms;
+import java.util.function.Function;
+import kv.client.values.KubernetesView;
 
 /// Converts values to lines that people can compare: JSON and objects of Kubernetes with a line for
 /// each field, other text as it is, and other bytes as their size and hash. Stateless.
@@ -33,18 +34,24 @@ public final class ValueText {
     /// @param context number of equal lines before and after each difference
     /// @return the different parts; empty if the values are equal
     public static List<Hunk> compare(ByteString from, ByteString to, int context) {
-        Optional<List<String>> before = json(from).or(() -> kubernetes(from, to));
-        Optional<List<String>> after = json(to).or(() -> kubernetes(to, from));
-        if (before.isPresent() && after.isPresent() && !before.equals(after)) {
-            return LineDiff.of(before.get(), after.get(), context);
+        // The most readable form that shows a difference.
+        List<Function<ByteString, Optional<List<String>>>> forms = List.of(
+                value -> kubernetes(value, false), ValueText::json,
+                value -> kubernetes(value, true));
+        for (var form : forms) {
+            Optional<List<String>> before = form.apply(from);
+            Optional<List<String>> after = form.apply(to);
+            if (before.isPresent() && after.isPresent() && !before.equals(after)) {
+                return LineDiff.of(before.get(), after.get(), context);
+            }
         }
         return LineDiff.of(lines(from), lines(to), context);
     }
 
-    /// Returns the lines of an object; none for an empty value that is compared with an object.
-    private static Optional<List<String>> kubernetes(ByteString value, ByteString other) {
-        return value.isEmpty() ? ValueForms.kubernetesTitle(other).map(_ -> List.of())
-                : ValueForms.kubernetes(value).map(text -> text.lines().toList());
+    /// Returns the lines of an object; none for an empty value.
+    private static Optional<List<String>> kubernetes(ByteString value, boolean managedFields) {
+        return value.isEmpty() ? Optional.of(List.of()) : KubernetesView.of(value)
+                .map(object -> object.yaml(managedFields).lines().toList());
     }
 
     private static List<String> lines(ByteString value) {

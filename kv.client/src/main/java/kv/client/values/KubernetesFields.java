@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Converts messages of Kubernetes to maps, lists, texts and numbers, in the shape that `kubectl`
 /// shows. Fields that the descriptors lack have their numbers. Stateless.
@@ -23,19 +24,20 @@ final class KubernetesFields {
     private static final long MAX_SECONDS = 253_402_300_799L;
     /// Fields whose own fields stand in their place in Kubernetes' JSON.
     private static final Set<String> INLINE = Set.of("volumeSource", "persistentVolumeSource",
-            "localObjectReference", "handler", "ephemeralContainerCommon");
+            "localObjectReference", "handler", "ephemeralContainerCommon", "ingressRuleValue",
+            "rule", "ruleWithOperations", "deviceConfiguration");
 
     private KubernetesFields() {
     }
 
-    /// Converts the fields of a message. Empty texts are omitted, because Kubernetes also stores
-    /// those that were never set.
+    /// Converts the fields of a message. Empty texts and [UnsetFields] are omitted, because
+    /// Kubernetes also stores those that were never set.
     static Map<String, Object> of(Message message) {
-        var fields = new LinkedHashMap<String, Object>();
+        var fields = new TreeMap<String, Object>();
         message.getAllFields().forEach((field, value) -> {
             if (value instanceof Message inner && INLINE.contains(field.getName())) {
                 fields.putAll(of(inner));
-            } else {
+            } else if (!UnsetFields.isUnset(field, value)) {
                 fields.put(field.getName(), field.isMapField() ? map(value) : value(value));
             }
         });

@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// An object that Kubernetes has stored in its protobuf format: `k8s` and a zero byte, then a
 /// message `runtime.Unknown` with the type and the encoded object. Immutable.
@@ -55,7 +55,7 @@ record KubernetesObject(String apiVersion, String kind, ByteString content) {
     }
 
     private Map<String, Object> fields() throws InvalidProtocolBufferException {
-        var fields = new LinkedHashMap<String, Object>();
+        var fields = new TreeMap<String, Object>();
         fields.put("apiVersion", apiVersion);
         fields.put("kind", kind);
         fields.putAll(KubernetesFields.of(DynamicMessage.parseFrom(KubernetesTypes

@@ -49,11 +49,16 @@ public final class ValueForms {
     }
 
     /// Returns the forms of a value by their names, the most readable one first: `Kubernetes`,
-    /// `JSON`, `YAML`, `Text` and `Hex`. Each value has at least the last.
+    /// `With managedFields`, `JSON`, `YAML`, `Text` and `Hex`. Each value has at least the last.
     public static Map<String, String> of(ByteString value) {
         var forms = new LinkedHashMap<String, String>();
         if (value.size() <= MAX_PARSED_BYTES) {
-            kubernetes(value).ifPresent(text -> forms.put("Kubernetes", text));
+            KubernetesView.of(value).ifPresent(object -> {
+                forms.put("Kubernetes", object.yaml(false));
+                if (object.isFolded()) {
+                    forms.put("With managedFields", object.yaml(true));
+                }
+            });
             parsed(value).ifPresent(object -> {
                 forms.put("JSON", GSON.toJson(object));
                 forms.put("YAML", yaml(plain(object)));
@@ -68,11 +73,6 @@ public final class ValueForms {
         }
         forms.put("Hex", hex(value));
         return forms;
-    }
-
-    /// Returns an object that Kubernetes has stored as YAML; empty for other values.
-    public static Optional<String> kubernetes(ByteString value) {
-        return KubernetesObject.decode(value).map(ValueForms::yaml);
     }
 
     /// Returns one line such as `Pod default/web-1` for an object that Kubernetes has stored; empty
@@ -140,7 +140,7 @@ public final class ValueForms {
         return text.matches("-?[0-9]+") ? new BigInteger(text) : new BigDecimal(text);
     }
 
-    private static String yaml(Object object) {
+    static String yaml(Object object) {
         return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
                 .dumpToString(object);
     }

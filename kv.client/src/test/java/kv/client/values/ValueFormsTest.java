@@ -13,6 +13,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import kv.client.diff.ValueText;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ValueFormsTest {
 
@@ -83,7 +85,7 @@ class ValueFormsTest {
     }
 
     private static String yaml(String apiVersion, String kind, ByteString content) {
-        return ValueForms.kubernetes(object(apiVersion, kind, content)).orElseThrow();
+        return KubernetesView.of(object(apiVersion, kind, content)).orElseThrow().yaml(false);
     }
 
     @Test
@@ -92,22 +94,22 @@ class ValueFormsTest {
                 apiVersion: v1
                 kind: Pod
                 metadata:
-                  name: web-1
-                  namespace: default
                   creationTimestamp: 1970-01-01T00:00:00Z
                   labels:
                     app: web
+                  name: web-1
+                  namespace: default
                 spec:
                   containers:
                   - image: nginx
-                    resources:
-                      limits:
-                        cpu: 500m
                     livenessProbe:
                       httpGet:
                         port: 80
-                  restartPolicy: Always
+                    resources:
+                      limits:
+                        cpu: 500m
                   field900: 30
+                  restartPolicy: Always
                 """, ValueForms.of(pod()).get("Kubernetes"));
         assertEquals(Optional.of("Pod default/web-1"), ValueForms.kubernetesTitle(pod()));
     }
@@ -117,7 +119,7 @@ class ValueFormsTest {
         ByteString content = message(Map.of(1, nested(1, text("a")), 2, nested(1, number(3))));
         assertTrue(yaml("apps/v1", "Deployment", content).endsWith("spec:\n  replicas: 3\n"));
         assertTrue(yaml("example.org/v1", "Deployment", content)
-                .endsWith("metadata:\n  name: a\nfield2:\n  field1: 3\n"));
+                .endsWith("field2:\n  field1: 3\nkind: Deployment\nmetadata:\n  name: a\n"));
         assertTrue(yaml("rbac.authorization.k8s.io/v1", "Role",
                 message(Map.of(2, nested(1, text("get"))))).endsWith("- verbs:\n  - get\n"));
     }
@@ -129,6 +131,36 @@ class ValueFormsTest {
         assertEquals("[-  replicas: 1, +  replicas: 2]",
                 ValueText.compare(one, two, 0).getFirst().lines().toString());
         assertEquals(4, ValueText.compare(ByteString.EMPTY, two, 0).getFirst().lines().size());
+    }
+
+    @Test
+    void omitsOnlyTheZerosThatMeanUnset() {
+        Field spec = bytes(message(Map.of(1, number(0), 5, number(0), 7, number(0))));
+        assertTrue(yaml("apps/v1", "Deployment", message(Map.of(2, spec, 3, nested(2, number(0)))))
+                .endsWith("spec:\n  replicas: 0\nstatus: {}\n"));
+    }
+
+    private static ByteString managed(boolean json, String manager, int replicas) {
+        return json ? ByteString.copyFromUtf8("""
+                {"metadata":{"managedFields":[{"manager":"%s"}]},"spec":{"replicas":%s}}"""
+                .formatted(manager, replicas))
+                : object("apps/v1", "Deployment", message(Map.of(
+                        1, nested(17, nested(1, text(manager))), 2, nested(1, number(replicas)))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void foldsManagedFieldsUnlessNothingElseDiffers(boolean json) {
+        ByteString first = managed(json, "helm", 1);
+        ByteString scaled = managed(json, "kubectl", 2);
+        assertTrue(ValueForms.of(first).get("Kubernetes").contains("metadata: {}"));
+        assertTrue(ValueForms.of(first).get("With managedFields").contains("manager: helm"));
+        assertEquals("[-  replicas: 1, +  replicas: 2]",
+                ValueText.compare(first, scaled, 0).getFirst().lines().toString());
+        assertTrue(ValueText.compare(first, managed(json, "kubectl", 1), 0).getFirst().lines()
+                .toString().contains("kubectl"));
+        assertEquals(List.of("spec.replicas"), KubernetesView.of(scaled).orElseThrow()
+                .changesSince(KubernetesView.of(first).orElseThrow()));
     }
 
     @Test

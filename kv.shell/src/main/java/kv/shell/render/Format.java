@@ -36,6 +36,11 @@ public interface Format {
         return this;
     }
 
+    /// Returns the format that keeps the `managedFields` of decoded objects.
+    default Format withManagedFields() {
+        return this;
+    }
+
     /// Prints the result of a put.
     default void put(PutResponse answer) {
         throw unsupported();

@@ -29,7 +29,7 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.text.GoDuration;
-import kv.client.values.ValueForms;
+import kv.client.values.KubernetesView;
 
 /// The default format: keys and values on separate lines, tables as comma-separated rows.
 final class SimpleFormat implements Format {
@@ -39,15 +39,27 @@ final class SimpleFormat implements Format {
     private final boolean hex;
     private final boolean valuesAlone;
     private final boolean decoded;
+    private final boolean managedFields;
 
     /// @param decoded whether objects of Kubernetes are printed as YAML
     SimpleFormat(
             PrintStream out, PrintStream err, boolean hex, boolean valuesAlone, boolean decoded) {
+        this(out, err, hex, valuesAlone, decoded, false);
+    }
+
+    private SimpleFormat(PrintStream out, PrintStream err, boolean hex, boolean valuesAlone,
+            boolean decoded, boolean managedFields) {
         this.out = out;
         this.err = err;
         this.hex = hex;
         this.valuesAlone = valuesAlone;
         this.decoded = decoded;
+        this.managedFields = managedFields;
+    }
+
+    @Override
+    public Format withManagedFields() {
+        return new SimpleFormat(out, err, hex, valuesAlone, decoded, true);
     }
 
     @Override
@@ -221,8 +233,8 @@ final class SimpleFormat implements Format {
         if (!valuesAlone) {
             bytes(pair.getKey());
         }
-        Optional<String> object =
-                decoded ? ValueForms.kubernetes(pair.getValue()) : Optional.empty();
+        Optional<String> object = !decoded ? Optional.empty()
+                : KubernetesView.ofProtobuf(pair.getValue()).map(view -> view.yaml(managedFields));
         object.ifPresentOrElse(out::print, () -> bytes(pair.getValue()));
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.client.audit.AuditEntry;
@@ -17,6 +18,7 @@ import kv.client.history.FolderHistory.Step;
 import kv.client.history.KeyHistory;
 import kv.client.history.RevisionTimes;
 import kv.client.history.TimeSpan;
+import kv.client.values.KubernetesView;
 import kv.client.values.ValueForms;
 import kv.shell.command.access.Invocation;
 import kv.shell.render.GoText;
@@ -31,6 +33,7 @@ final class LogPrinter {
 
     /// Maximum length of a value, so that it fits on a line of 80 columns after the revision.
     private static final int VALUE_WIDTH = 60;
+    private static final int MAX_FIELDS = 3;
 
     private final Invocation kvsh;
 
@@ -38,7 +41,8 @@ final class LogPrinter {
     ///
     /// @param text its changes for people
     /// @param cells the same for programs
-    private record Row(long revision, String text, List<Object> cells) {
+    /// @param fields what has changed in an object of Kubernetes; otherwise empty
+    private record Row(long revision, String text, List<Object> cells, String fields) {
     }
 
     LogPrinter(Invocation kvsh) {
@@ -46,8 +50,16 @@ final class LogPrinter {
     }
 
     void print(KeyHistory history) {
-        print(List.of("type", "value", "lease"),
-                history.changes().reversed().stream().map(LogPrinter::row).toList());
+        List<Row> rows = new ArrayList<>();
+        Optional<KubernetesView> before = Optional.empty();
+        for (Change change : history.changes()) {
+            Optional<KubernetesView> after =
+                    isSimple() ? KubernetesView.of(change.value()) : Optional.empty();
+            rows.add(row(change, before.isPresent() && after.isPresent()
+                    ? after.get().changesSince(before.get()) : List.of()));
+            before = after;
+        }
+        print(List.of("type", "value", "lease"), rows.reversed());
         printEnd(history.omitted(), history.compacted());
     }
 
@@ -57,11 +69,15 @@ final class LogPrinter {
         printEnd(history.omitted(), history.compacted());
     }
 
-    private static Row row(Change change) {
+    private static Row row(Change change, List<String> fields) {
+        String named = fields.stream().limit(MAX_FIELDS).map(ByteString::copyFromUtf8)
+                .map(KeyText::of).collect(Collectors.joining(", "));
+        int others = fields.size() - MAX_FIELDS;
         return new Row(change.revision(),
                 change.deleted() ? "(deleted)" : shortened(change.value()),
                 List.of(change.deleted() ? "DELETE" : "PUT", change.value(),
-                        change.lease() == 0 ? "" : Long.toHexString(change.lease())));
+                        change.lease() == 0 ? "" : Long.toHexString(change.lease())),
+                named + (others > 0 ? " and " + others + " more" : ""));
     }
 
     private static String shortened(ByteString value) {
@@ -78,7 +94,7 @@ final class LogPrinter {
                 + (step.deleted() > 0 && step.deleted() < step.keys()
                         ? " (" + step.deleted() + " deleted)" : "") + ", first ";
         return new Row(step.revision(), verb + " " + keys + KeyText.of(step.key()),
-                List.of(step.created(), step.changed(), step.deleted(), step.key()));
+                List.of(step.created(), step.changed(), step.deleted(), step.key()), "");
     }
 
     private void print(List<String> columns, List<Row> rows) {
@@ -99,7 +115,7 @@ final class LogPrinter {
                     row.text(), time(row, times, authors)
                             .map(time -> time.inWords(ZoneId.systemDefault())).orElse(""),
                     authors.at(row.revision()).map(LogPrinter::author).orElse(""))
-                    .stripTrailing());
+                    .stripTrailing() + (row.fields().isEmpty() ? "" : "  " + row.fields()));
         }
         times.unknown().filter(_ -> !rows.isEmpty()).ifPresentOrElse(
                 reason -> kvsh.err().println("The times are unknown: " + reason + "."),
