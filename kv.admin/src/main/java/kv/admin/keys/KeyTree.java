@@ -10,12 +10,11 @@ import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.api.pb.mvccpb.KeyValue;
 import kv.client.access.AccessReader;
 import kv.client.access.ReadableKeys;
 import kv.client.keys.KeyRange;
+import kv.client.keys.KeySearch;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
 import kv.client.keys.Separator;
@@ -30,8 +29,6 @@ record KeyTree(Masks masks) {
     private static final long LEVEL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int MAX_OLD_NAMES = 50;
     private static final int MAX_FOUND = 100;
-    private static final int PAGE_KEYS = 5_000;
-    private static final int PAGE_VALUES = 200;
     private static final long SEARCH_NS = TimeUnit.SECONDS.toNanos(2);
 
     /// An entry of a level.
@@ -112,52 +109,26 @@ record KeyTree(Masks masks) {
     }
 
     Matches search(Visit visit) {
-        String text = visit.values().text("text");
-        boolean inValues = visit.values().flag("values");
-        KeyRange range = KeyRange.prefix(visit.values().bytes("prefix"));
-        RangeRequest.Builder request = range.request().setKeysOnly(!inValues)
-                .setLimit(inValues ? PAGE_VALUES : PAGE_KEYS);
-        if (visit.values().has("after")) {
-            request.setKey(following(visit.values().bytes("after")));
+        Values values = visit.values();
+        var search = new KeySearch(readable(visit), KeyRange.prefix(values.bytes("prefix"))
+                .request().setKeysOnly(!values.flag("values")).build(),
+                ByteString.copyFromUtf8(values.text("text")), masks::hide);
+        if (values.has("after")) {
+            search.skipTo(values.bytes("after"));
         }
         long startNs = System.nanoTime();
         List<Blob> found = new ArrayList<>();
-        long searched = 0;
-        KeySpace keys = readable(visit);
-        while (true) {
-            RangeResponse page = keys.range(request.build());
-            for (KeyValue pair : page.getKvsList()) {
-                searched++;
-                if (contains(pair, text, inValues)) {
-                    found.add(Blob.of(pair.getKey()));
-                }
-                if (found.size() == MAX_FOUND) {
-                    return new Matches(found, searched, Optional.of(Blob.of(pair.getKey())));
-                }
-            }
-            if (!page.getMore()) {
-                return new Matches(found, searched, Optional.empty());
-            }
-            ByteString last = page.getKvs(page.getKvsCount() - 1).getKey();
-            if (System.nanoTime() - startNs > SEARCH_NS) {
-                return new Matches(found, searched, Optional.of(Blob.of(last)));
-            }
-            request.setKey(following(last));
-        }
+        do {
+            search.next(MAX_FOUND - found.size()).forEach(key -> found.add(Blob.of(key)));
+        } while (search.hasMore() && found.size() < MAX_FOUND
+                && System.nanoTime() - startNs <= SEARCH_NS);
+        return new Matches(found, search.searched(),
+                search.hasMore() ? Optional.of(Blob.of(search.last())) : Optional.empty());
     }
 
     /// An ordinary user gets the folders that lead to the keys of the user's roles.
     private static KeySpace readable(Visit visit) {
         return new ReadableKeys(KeySpace.of(visit.cluster()),
                 () -> new AccessReader(visit.cluster()).readable(visit.user()));
-    }
-
-    private boolean contains(KeyValue pair, String text, boolean inValues) {
-        return pair.getKey().toStringUtf8().contains(text) || inValues
-                && !masks.hide(pair.getKey()) && pair.getValue().toStringUtf8().contains(text);
-    }
-
-    private static ByteString following(ByteString key) {
-        return key.concat(ByteString.copyFrom(new byte[1]));
     }
 }

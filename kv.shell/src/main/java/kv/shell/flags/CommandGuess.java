@@ -12,10 +12,11 @@ public final class CommandGuess {
     private static final Map<String, String> ELSEWHERE = Map.ofEntries(
             Map.entry("rm", "del"), Map.entry("rmdir", "del"), Map.entry("delete", "del"),
             Map.entry("remove", "del"), Map.entry("cat", "get"), Map.entry("set", "put"),
-            Map.entry("find", "tree"), Map.entry("keys", "ls"), Map.entry("list", "ls"),
+            Map.entry("grep", "find"), Map.entry("keys", "ls"), Map.entry("list", "ls"),
             Map.entry("dir", "ls"), Map.entry("history", "log"), Map.entry("undo", "revert"),
             Map.entry("copy", "cp"), Map.entry("move", "mv"), Map.entry("rename", "mv"),
-            Map.entry("health", "status"), Map.entry("backup", "snapshot"));
+            Map.entry("health", "status"), Map.entry("backup", "snapshot"),
+            Map.entry("search", "find"));
 
     private CommandGuess() {
     }

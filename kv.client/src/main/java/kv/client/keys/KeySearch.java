@@ -1,0 +1,83 @@
+package kv.client.keys;
+
+import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.mvccpb.KeyValue;
+
+/// Finds the keys whose names or values contain a text. It reads a page at a time, so that callers
+/// can show progress or stop. Used by one thread.
+public final class KeySearch {
+
+    private static final int PAGE_KEYS = 5_000;
+    private static final int PAGE_VALUES = 200;
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    private final KeySpace keys;
+    private final RangeRequest.Builder request;
+    private final String text;
+    private final Predicate<ByteString> hidden;
+    private ByteString last = ByteString.EMPTY;
+    private long searched;
+    private boolean more = true;
+
+    /// @param range the keys and their revision; with `keys_only`, only names are searched
+    /// @param hidden the keys whose values must not be searched
+    public KeySearch(
+            KeySpace keys, RangeRequest range, ByteString text, Predicate<ByteString> hidden) {
+        this.keys = keys;
+        this.request = range.toBuilder().setLimit(range.getKeysOnly() ? PAGE_KEYS : PAGE_VALUES);
+        this.text = text.toString(StandardCharsets.ISO_8859_1);
+        this.hidden = hidden;
+    }
+
+    /// Continues after a key.
+    public void skipTo(ByteString key) {
+        last = key;
+    }
+
+    /// Searches the next page, up to a number of matches.
+    public List<ByteString> next(int most) {
+        if (!last.isEmpty()) {
+            request.setKey(last.concat(ZERO));
+        }
+        RangeResponse page = keys.range(request.build());
+        Iterator<KeyValue> pairs = page.getKvsList().iterator();
+        List<ByteString> found = new ArrayList<>();
+        while (pairs.hasNext() && found.size() < most) {
+            KeyValue pair = pairs.next();
+            last = pair.getKey();
+            searched++;
+            if (matches(last) || matches(pair.getValue()) && !hidden.test(last)) {
+                found.add(last);
+            }
+        }
+        more = pairs.hasNext() || page.getMore();
+        return found;
+    }
+
+    /// In this encoding each byte is a character, so binary values are compared exactly.
+    private boolean matches(ByteString bytes) {
+        return bytes.toString(StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    /// Whether keys remain to be searched.
+    public boolean hasMore() {
+        return more;
+    }
+
+    /// The last key that was searched.
+    public ByteString last() {
+        return last;
+    }
+
+    /// The number of keys that were searched.
+    public long searched() {
+        return searched;
+    }
+}
