@@ -51,6 +51,6 @@ module kv.api {
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
     exports kv.api.process to kv.admin, kv.daemon, kv.server, kv.store, kv.transport,
             kv.plugin.proxy.tcp, kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;
-    exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell,
-            kv.plugin.protocol.http2;
+    exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell, kv.transport,
+            kv.plugin.auth.oidc, kv.plugin.protocol.http2;
 }

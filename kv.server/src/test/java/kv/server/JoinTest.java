@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -237,6 +239,7 @@ class JoinTest {
     void onlyRootAddsAMember() throws IOException {
         TestServer first = start("a");
         first.ask("/v3/auth/user/add", "{'name':'root','password':'secret'}");
+        first.ask("/v3/auth/user/add", "{'name':'exact','password':'\\ufeffsecret '}");
         first.ask("/v3/auth/user/add", "{'name':'guest','password':'secret'}");
         first.ask("/v3/auth/user/grant", "{'user':'root','role':'root'}");
         first.ask("/v3/auth/enable", "{}");
@@ -245,6 +248,12 @@ class JoinTest {
 
         assertTrue(refusal("b", JOIN).contains("user name is empty"));
         assertTrue(refusal("b", JOIN, "--join-user=root", file).contains("invalid user ID"));
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            Files.writeString(password, "\uFEFFsecret\r\n", charset);
+            assertTrue(refusal("b", JOIN, "--join-user=guest", file).contains("permission denied"));
+        }
+        Files.writeString(password, "\uFEFFsecret \n");
+        assertTrue(refusal("b", JOIN, "--join-user=exact", file).contains("permission denied"));
         Files.writeString(password, "secret\n");
         assertTrue(refusal("b", JOIN, "--join-user=guest", file).contains("permission denied"));
         assertFalse(Files.exists(intent("b")));

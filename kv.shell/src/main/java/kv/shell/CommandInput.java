@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import kv.client.copy.SavedText;
+import kv.api.text.SavedText;
 import kv.shell.line.Variables;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Draft;

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kv.client.copy.SavedText;
+import kv.api.text.SavedText;
+import kv.shell.flags.CommandGroups;
 import kv.shell.line.Command;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.Confirmation;
@@ -117,6 +118,7 @@ final class Interpreter {
             abandoned = true;
             return refuse(SavedText.DAMAGED);
         }
+        command.losses().forEach(loss -> output.err().println("Warning: " + loss.message()));
         if (command.background()) {
             return startInBackground(command);
         }
@@ -172,6 +174,11 @@ final class Interpreter {
         Matcher assignment = ASSIGNMENT.matcher(words.getFirst());
         if (words.size() == 1 && assignment.matches()) {
             variables.put(assignment.group(1), assignment.group(2));
+            return 0;
+        }
+        if (words.equals(List.of("help"))) {
+            output.out().print(CommandGroups.overview(commands));
+            output.endCommand();
             return 0;
         }
         int code = commands.execute(arguments(words));

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import kv.api.text.SavedText;
 import kv.api.text.Terminal;
 import kv.api.text.TerminalText;
-import kv.client.copy.SavedText;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
 import kv.shell.command.interactive.SharedFlags;
@@ -73,7 +73,7 @@ public final class Main {
         BufferedReader input =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.ISO_8859_1));
         Kvsh.Streams streams = new Kvsh.Streams(Kvsh.Source.COMMAND_LINE,
-                new StandardInput(input, output.out()), output.out(), output.err(),
+                new StandardInput(input, output.out(), output.err()), output.out(), output.err(),
                 terminal ? text -> System.err.print(Shell.inPlace(text)) : Progress.NONE, () -> 0);
         try (Connection connection = new Connection(clients::connect)) {
             Optional<CommandLine> named =

@@ -10,6 +10,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import kv.shell.session.ExitCode;
 import kv.shell.session.UserProgram;
@@ -29,6 +30,7 @@ final class Output {
     private final PrintStream err;
     private final OutputStream errors;
     private final Runnable onEnd;
+    private final AtomicLong errorWrites = new AtomicLong();
 
     /// @param results the destination of results
     /// @param errors the destination of errors
@@ -55,6 +57,11 @@ final class Output {
     /// The stream for errors.
     PrintStream err() {
         return err;
+    }
+
+    /// A number that grows whenever an error or a warning is printed.
+    long errorWrites() {
+        return errorWrites.get();
     }
 
     /// Prints the results that are in the buffer.
@@ -217,6 +224,7 @@ final class Output {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             Output.this.flush();
+            errorWrites.incrementAndGet();
             errors.write(bytes, offset, length);
             errors.flush();
         }

@@ -3,8 +3,12 @@ package kv.shell;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import kv.shell.command.Kvsh;
+import kv.shell.line.JsonWord;
+import kv.shell.line.LineParser;
 import kv.shell.line.Words;
 import kv.shell.session.ExitCode;
 import kv.shell.session.UserInput;
@@ -15,6 +19,8 @@ final class Script implements UserInput {
 
     private final BufferedReader input;
     private final boolean failFast;
+    /// Lines that were read in search of the end of a JSON value, and are not part of it.
+    private final Deque<String> ahead = new ArrayDeque<>();
     private int number;
 
     private Script(BufferedReader input, boolean failFast) {
@@ -45,10 +51,12 @@ final class Script implements UserInput {
                 break;
             }
 
+            long errors = output.errorWrites();
             int last = Words.of(command.get()).open() == 0
                     ? interpreter.run(command.get(), failFast) : unfinished(output);
             if (last != 0) {
-                output.err().println("(line " + first + " of the input)");
+                output.err().println((output.errorWrites() == errors ? "Exit code " + last + " "
+                        : "") + "(line " + first + " of the input)");
                 code = code == 0 ? last : code;
             }
             if (interpreter.abandoned()) {
@@ -64,25 +72,40 @@ final class Script implements UserInput {
         return ExitCode.ERROR.number();
     }
 
-    /// Reads a command, with several lines as long as a quote is open.
+    /// Reads a command, with several lines as long as a quote or a JSON value is open.
     private Optional<String> command() {
         Optional<String> line = line();
         if (line.isEmpty()) {
             return line;
         }
         StringBuilder command = new StringBuilder(line.get());
-        char open = Words.of(line.get()).open();
-        while (open != 0) {
-            Optional<String> next = line();
-            if (next.isEmpty()) {
-                break;
-            }
-            command.append('\n').append(next.get());
-            if (open == '\\' || next.get().indexOf(open) >= 0) {
-                open = Words.of(command.toString()).open();
+        Words words = Words.of(line.get());
+        boolean more = true;
+        while (more && (words.open() != 0 || words.brackets() > 0)) {
+            more = readOn(command, words);
+            words = Words.of(command.toString());
+        }
+        LineParser.lines(command.substring(words.end())).stream().skip(1).toList().reversed()
+                .forEach(unused -> {
+                    ahead.push(unused);
+                    number--;
+                });
+        return Optional.of(command.substring(0, words.end()));
+    }
+
+    /// Appends lines up to one that may close what is open; false at the end of the input.
+    private boolean readOn(StringBuilder command, Words words) {
+        int brackets = words.brackets();
+        for (Optional<String> next = line(); next.isPresent(); next = line()) {
+            String line = next.get();
+            command.append('\n').append(line);
+            brackets = brackets == 0 ? 0 : JsonWord.scan(line, 0, brackets).openAfter(line);
+            if (words.brackets() > 0 ? brackets == 0
+                    : words.open() == '\\' || line.indexOf(words.open()) >= 0) {
+                return true;
             }
         }
-        return Optional.of(command.toString());
+        return false;
     }
 
     @Override
@@ -98,7 +121,7 @@ final class Script implements UserInput {
     private Optional<String> line() {
         try {
             number++;
-            return Optional.ofNullable(input.readLine());
+            return Optional.ofNullable(ahead.isEmpty() ? input.readLine() : ahead.pop());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

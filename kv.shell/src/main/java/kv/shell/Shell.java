@@ -17,6 +17,7 @@ import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.InfoCmp.Capability;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /// The interactive loop: reads a line, runs it and prints the result. Ctrl-C clears the line or
 /// cancels the running command; Ctrl-D, `exit` and `quit` end the shell.
@@ -30,6 +31,16 @@ final class Shell implements AutoCloseable {
     private final ServerNames names;
     private final Jobs jobs;
     private final CommandLine commands;
+
+    @Command(name = "clear", description = "Clears the screen.")
+    private record Clear(Terminal terminal) implements Runnable {
+
+        @Override
+        public void run() {
+            terminal.puts(Capability.clear_screen);
+            terminal.flush();
+        }
+    }
 
     private Shell(Terminal terminal, Session session) {
         this.terminal = terminal;
@@ -51,6 +62,7 @@ final class Shell implements AutoCloseable {
         keyboard.assist(new ShellCompleter(commands, names, session.place()), commands);
         jobs = new Jobs(keyboard::printAbove, session);
         JobCommands.of(jobs).forEach(commands::addSubcommand);
+        commands.addSubcommand(new Clear(terminal));
         interpreter = new Interpreter(commands, session, input, output, Optional.of(jobs));
         CommandTree.target(commands);
     }

@@ -13,7 +13,8 @@ import kv.shell.session.UserInput;
 ///
 /// @param lines standard input as ISO 8859-1, which keeps all bytes
 /// @param out receives the prompts for passwords that are read from `lines`
-record StandardInput(BufferedReader lines, PrintStream out) implements UserInput {
+/// @param err receives warnings
+record StandardInput(BufferedReader lines, PrintStream out, PrintStream err) implements UserInput {
 
     @Override
     public Optional<String> line(String prompt) {
@@ -34,6 +35,10 @@ record StandardInput(BufferedReader lines, PrintStream out) implements UserInput
         Optional<String> line = line(prompt);
         if (!prompt.isEmpty()) {
             out.println();
+        }
+        if (line.filter(text -> text.startsWith("\uFEFF") || text.contains("\0")).isPresent()) {
+            err.println("Warning: the password has a byte order mark or is UTF-16, and all its"
+                    + " bytes count. Save the file as UTF-8 without the mark.");
         }
         return line;
     }

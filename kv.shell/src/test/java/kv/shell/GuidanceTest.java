@@ -8,6 +8,8 @@ import java.util.List;
 import kv.api.spi.client.ClientOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// How the shell tells users where they are, and which commands there are.
 @Timeout(60)
@@ -30,5 +32,35 @@ class GuidanceTest {
         try (Prompt prompt = new Prompt(shell.session, "production")) {
             assertTrue(prompt.text(80).startsWith("production /deep"));
         }
+    }
+
+    @Test
+    void theHelpIsOneScreenThatBeginsWithTheCommands() {
+        shell.run("help");
+        assertTrue(shell.printed().matches("Keys:\n  put get (.{0,79}\n){1,22}"), shell.printed());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            put a C:\\temp                | a backslash before a letter was dropped
+            put a {"a":yes}               | its quotes were dropped
+            get /f                        | /f is a folder
+            get /g                        | There is no key /g.
+            get web-*                     | use --prefix or find
+            get /g --prefix               | no keys in this range
+            get /f/ --prefix --count-only | 2
+            get --what                    | Run 'help get' for usage
+            find b /f/                    | "/f/b\\xff"
+            find z /f/                    | No match in 2 keys
+            """)
+    void saysWhatHasHappened(String command, String hint) {
+        shell.run(command);
+        shell.assertPrinted(hint);
+    }
+
+    @Test
+    void saysNothingAboutIntendedQuotesOrInFormatsForPrograms() {
+        shell.run("put a\\ b 'C:\\temp'; put a {'\"a\"':1}; put a [\"\\n\"]; get /g -w jsonl");
+        assertEquals("OK\nOK\nOK\n", shell.printed());
     }
 }

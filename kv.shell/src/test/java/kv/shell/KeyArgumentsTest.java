@@ -37,7 +37,7 @@ class KeyArgumentsTest {
 
     @Test
     void namesMayLookLikeRevisionsOrTimes() {
-        shell.run("du ./@12; du @1st; get @1a @1z; get @1h @2h; get @1a @12");
+        shell.run("du ./@12; du @1st; get @1a @1z; get @1h @2h; get @1a @12 -w jsonl");
         assertEquals(List.of("@12 @13 0", "@1st @1su 0", "@1a @1z 0", "@1h @2h 0", "@1a  12"),
                 shell.sent.stream().map(RangeRequest.class::cast).map(range ->
                         range.getKey().toStringUtf8() + " " + range.getRangeEnd().toStringUtf8()

@@ -27,6 +27,7 @@ import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
+import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
 import kv.shell.session.Connection;
 import org.junit.jupiter.api.Test;
@@ -155,5 +156,42 @@ class ScriptTest {
                 """.formatted(directory.resolve("out")), false));
         assertEquals(List.of("\"a b\"", "\"a b\"", "\"$k\"", "\"\\xff\""), sent);
         assertEquals("FAILURE\n", Files.readString(directory.resolve("out")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"replicas\":2,\"image\":\"web\"}", "[1, 2]", "{ }", "[\"a\",]",
+        "{\"a\": \"it's \\\"x\\\"; | > } \\\\ \\n\", \"$ref\": [null, -1.5e+3]}"})
+    void jsonIsStoredAsTyped(String json) {
+        assertEquals(0, run("put a J; v=J; put b $v\ntxn\n\nput c J --prev-kv\n\n\n"
+                .replace("J", json), false));
+        assertEquals(List.of("a=" + json, "b=" + json, GoText.quoted(TypedBytes.of(json))), sent);
+    }
+
+    @Test
+    void jsonMayHaveVariablesAndManyLines() {
+        String json = "{\n" + "  \"a\": [\"$n\", ${n}],\n\n".repeat(5_000) + "  \"b\": {}\n}";
+        assertEquals(0, run("n=1; put a " + json + "; put b 2", false));
+        assertEquals(List.of("a=" + json.replace("$n", "1").replace("${n}", "1"), "b=2"), sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\n\"a\": yes\n}\nput b 1", "{\n\"a\": 1", "{\n  a: 1\n}", "[\n1\n]x"})
+    void malformedJsonOfSeveralLinesStoresNothing(String json) {
+        assertEquals(128, run("put a " + json, false));
+        assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void otherWordsWithBracketsFollowTheRulesForQuotes() {
+        run("put a {\n\nput b {\\\"a\\\":1}\nput [ ]\nput c {\"x y\"}\nput\nput d [", false);
+        assertEquals(List.of("a={", "b={\"a\":1}", "[=]", "c={x y}", "d=["), sent);
+        assertTrue(printed.toString(StandardCharsets.UTF_8).contains("\n(line 6 of the input)"));
+    }
+
+    @Test
+    void namesTheExitCodeOfACommandThatPrintsNoError() {
+        run("pwd | false", false);
+        assertEquals("Exit code 1 (line 1 of the input)\n",
+                printed.toString(StandardCharsets.UTF_8));
     }
 }

@@ -3,15 +3,11 @@ package kv.client.copy;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -21,17 +17,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.text.SavedText;
 
-/// Reads a file that [Export] has written, or the output of `get -w jsonl`. Every error names the
-/// line or the key. Used by one thread.
+/// Reads a file that [Export] has written, or the output of `get -w jsonl` or `get -w json`. Every
+/// error names the line or the key. Used by one thread.
 public final class ExportReader {
 
     private static final int RADIX = 16;
+    /// After so many of etcdctl's keys without any value, the file counts as a list of names.
+    private static final int MAX_HELD = 10_000;
     private static final Comparator<ByteString> ORDER =
             ByteString.unsignedLexicographicalComparator();
 
-    private final JsonReader reader;
+    private final JsonRecords records;
+    /// Keys that were read in search of a value.
+    private final Queue<KeyValue> held = new ArrayDeque<>();
     private final Map<Long, Long> ttls = new HashMap<>();
     private JsonObject ahead;
     private ByteString prefix = ByteString.EMPTY;
@@ -39,15 +41,23 @@ public final class ExportReader {
     private long cluster;
     /// Whether the last object of an export has yet to come.
     private boolean open;
+    /// The encoding that the user or the first object has named.
+    private Optional<Encoding> stated;
+    private Optional<Encoding> found = Optional.empty();
+    private boolean hasValues;
 
     /// Reads the first object.
     ///
     /// @throws IOException if the file cannot be read or has another format
     public ExportReader(Reader file) throws IOException {
-        reader = new JsonReader(file);
-        // A value has the usual limit, and is inside an object.
-        reader.setNestingLimit(reader.getNestingLimit() + 1);
-        ahead = object();
+        this(file, Optional.empty());
+    }
+
+    /// @param encoding that of records outside an export or a response; empty to detect it
+    public ExportReader(Reader file, Optional<Encoding> encoding) throws IOException {
+        records = new JsonRecords(file);
+        stated = encoding;
+        ahead = records.next();
         if (ahead == null) {
             throw new IOException("the file is empty");
         }
@@ -64,6 +74,7 @@ public final class ExportReader {
             throw new IOException(
                     "this kvsh reads formats up to " + Export.VERSION + ", not " + version);
         }
+        stated = Optional.of(Encoding.TEXT);
         prefix = bytes(first, "prefix").orElse(ByteString.EMPTY);
         revision = number(first, "revision", 10);
         cluster = number(first, "cluster", RADIX);
@@ -95,7 +106,23 @@ public final class ExportReader {
     ///
     /// @throws IOException if the file cannot be read or is damaged
     public Optional<KeyValue> next() throws IOException {
-        JsonObject object = ahead == null ? object() : ahead;
+        // etcdctl writes an empty value like one that --keys-only has left out.
+        while (held.isEmpty() || !hasValues && held.size() < MAX_HELD) {
+            Optional<KeyValue> pair = read();
+            if (pair.isEmpty()) {
+                break;
+            }
+            held.add(pair.get());
+        }
+        if (!held.isEmpty() && !hasValues) {
+            throw new IOException("no key has a value" + place() + ": get them without"
+                    + " --keys-only, or add \"value\":\"\" to the first if they are empty");
+        }
+        return Optional.ofNullable(held.poll());
+    }
+
+    private Optional<KeyValue> read() throws IOException {
+        JsonObject object = ahead == null ? records.next() : ahead;
         ahead = null;
         while (object != null && !object.has("key") && !object.has("key_base64")) {
             if (object.has("end")) {
@@ -105,7 +132,7 @@ public final class ExportReader {
                 throw new IOException("an object has no key" + place());
             }
             ttls.put(number(object, "lease", RADIX), number(object, "ttl", 10));
-            object = object();
+            object = records.next();
         }
         if (object == null && open) {
             throw new IOException("the export is incomplete" + place() + ": make it again, or add"
@@ -116,7 +143,7 @@ public final class ExportReader {
 
     private Optional<KeyValue> end() throws IOException {
         open = false;
-        if (object() != null) {
+        if (records.next() != null) {
             throw new IOException("move the line " + Export.END + " to the end" + place());
         }
         return Optional.empty();
@@ -161,6 +188,38 @@ public final class ExportReader {
     }
 
     private KeyValue pair(JsonObject object) throws IOException {
+        boolean text = encoding(object) == Encoding.TEXT;
+        hasValues |= text || object.has("value");
+        return text ? textPair(object) : base64Pair(object);
+    }
+
+    private Encoding encoding(JsonObject object) throws IOException {
+        if (records.inResponse()) {
+            return Encoding.BASE64;
+        }
+        Optional<Encoding> own = stated.or(() -> Encoding.of(object, found));
+        if (own.isEmpty() || found.isPresent() && !found.equals(own)) {
+            throw new IOException("keys and values may be text, or base64 as etcdctl writes them"
+                    + place() + ": import them with --base64 or --base64=false");
+        }
+        found = own;
+        return own.get();
+    }
+
+    private KeyValue base64Pair(JsonObject object) throws IOException {
+        ByteString key = Encoding.decoded(object.get("key")).orElse(ByteString.EMPTY);
+        Optional<ByteString> value = object.has("value") ? Encoding.decoded(object.get("value"))
+                : Optional.of(ByteString.EMPTY);
+        // A deletion in the output of `watch` has only the revision of the change.
+        if (key.isEmpty() || value.isEmpty()
+                || !object.has("value") && !object.has("create_revision")) {
+            throw new IOException("a key needs a name and a value in base64" + place());
+        }
+        return KeyValue.newBuilder().setKey(key).setValue(value.get())
+                .setLease(number(object, "lease", 10)).build();
+    }
+
+    private KeyValue textPair(JsonObject object) throws IOException {
         ByteString key = bytes(object, "key").orElse(ByteString.EMPTY);
         Optional<ByteString> value = object.has("value_lines") ? Optional.of(lines(object))
                 : object.has("value_json") ? Optional.of(ByteString.copyFromUtf8(
@@ -228,33 +287,7 @@ public final class ExportReader {
         return text;
     }
 
-    /// Reads an object; null at the end of the file.
-    private JsonObject object() throws IOException {
-        try {
-            // Only this mode reads several objects in succession. Inside one, it would guess.
-            reader.setStrictness(Strictness.LENIENT);
-            if (reader.peek() == JsonToken.END_DOCUMENT) {
-                return null;
-            }
-            reader.setStrictness(Strictness.STRICT);
-            if (JsonParser.parseReader(reader) instanceof JsonObject object) {
-                return object;
-            }
-        } catch (JsonParseException | IOException e) {
-            String reason = String.valueOf(e.getCause() == null ? e.getMessage()
-                    : e.getCause().getMessage());
-            if (reason.startsWith("Unpaired surrogate")) {
-                throw new IOException(SavedText.DAMAGED + place(), e);
-            }
-            throw new IOException(reason.replaceFirst("(?s)\nSee .*", "")
-                    .replaceFirst("^Use JsonReader.* to accept ", ""), e);
-        }
-        throw new IOException("this is not an export of kvsh" + place());
-    }
-
-    /// Returns the line that was read last, for errors.
     private String place() {
-        String where = reader.toString();
-        return " (" + where.substring(where.indexOf("line")).replaceFirst(" column.*", "") + ")";
+        return records.place();
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.text.SavedText;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

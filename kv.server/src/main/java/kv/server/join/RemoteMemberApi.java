@@ -1,14 +1,15 @@
 package kv.server.join;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
@@ -30,6 +31,7 @@ import kv.api.service.Reply;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
+import kv.api.text.SavedText;
 import kv.member.config.Discovery;
 import kv.store.schema.MemberRow;
 
@@ -154,22 +156,37 @@ final class RemoteMemberApi implements MemberApi {
         if (settings.user().isEmpty() || !token.isEmpty()) {
             return;
         }
+        logIn(passwords());
+    }
+
+    private void logIn(List<String> passwords) {
         try {
             token = ask(endpoint(), AuthService.class, AuthService::authenticate,
                     AuthenticateRequest.newBuilder().setName(settings.user())
-                            .setPassword(password()).build()).getToken();
+                            .setPassword(passwords.getFirst()).build()).getToken();
         } catch (KvException failure) {
-            if (!is(failure, ErrorCode.AUTH_NOT_ENABLED)) {
+            if (is(failure, ErrorCode.AUTH_FAILED) && passwords.size() > 1) {
+                logIn(passwords.subList(1, passwords.size()));
+            } else if (!is(failure, ErrorCode.AUTH_NOT_ENABLED)) {
                 throw failure;
             }
         }
     }
 
-    /// Read for each login, so that a corrected file needs no restart.
-    private String password() {
+    /// What the file can mean, its exact bytes first: a byte order mark or a blank is part of a
+    /// password that was set from the same file. Read for each login, so that a corrected file
+    /// needs no restart.
+    private List<String> passwords() {
         try {
-            return Files.readString(settings.passwordFile().orElseThrow())
-                    .replaceFirst("\\r?\\n\\z", "");
+            byte[] bytes = SavedText.bytes(settings.passwordFile().orElseThrow());
+            String text = SavedText.decode(bytes);
+            if (SavedText.isDamaged(text)) {
+                throw Join.refused("the password is not in UTF-8",
+                        "save --join-password-file as UTF-8");
+            }
+            ByteString exact = ByteString.copyFrom(bytes);
+            return Stream.of(exact.isValidUtf8() ? exact.toStringUtf8() : text, text, text.strip())
+                    .map(line -> line.replaceFirst("\\r?\\n\\z", "")).distinct().toList();
         } catch (IOException e) {
             throw Join.refused("cannot read the password: " + e,
                     "make --join-password-file readable");

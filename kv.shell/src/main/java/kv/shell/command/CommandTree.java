@@ -214,7 +214,9 @@ public final class CommandTree {
         }
         streams.err().println("Error: " + (failure instanceof UnmatchedArgumentException unmatched
                 ? unmatched(unmatched, command) : failure.getMessage()));
-        streams.err().println("Run '" + command.qualifiedName() + " --help' for usage.");
+        streams.err().println("Run '" + (streams.source() == Kvsh.Source.TERMINAL
+                ? command.qualifiedName().replaceFirst("^kvsh", "help")
+                : command.qualifiedName() + " --help") + "' for usage.");
         return ExitCode.ERROR.number();
     }
 

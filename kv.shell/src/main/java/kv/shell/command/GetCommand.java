@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.KvService;
 import kv.shell.command.history.Moments;
 import kv.shell.flags.Consistency;
@@ -47,6 +48,10 @@ final class GetCommand implements Callable<Integer> {
 
     @Option(names = "--stream", description = "receive a large result in parts")
     private boolean stream;
+
+    @Option(names = "--show-managed-fields",
+            description = "keep the managedFields of Kubernetes (with -w decoded)")
+    private boolean managedFields;
 
     /// The flags that filter, limit and sort the result.
     static final class Selection {
@@ -120,21 +125,36 @@ final class GetCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RangeRequest request = request();
+        boolean simple = List.of("simple", "decoded").contains(kvsh.formatName());
+        boolean forPerson = simple && kvsh.onTerminal();
+        if (countOnly && forPerson) {
+            kvsh.out().println(read(request).getCount());
+            return 0;
+        }
         if (countOnly && !kvsh.formatName().equals("fields")) {
             throw Kvsh.badArguments("--count-only is only for `--write-out=fields`");
         }
-        if (valuesAlone && !List.of("simple", "decoded").contains(kvsh.formatName())) {
+        if (valuesAlone && !simple) {
             throw Kvsh.badArguments("print-value-only is only for `--write-out=simple`");
         }
         Format format = keysOnly ? kvsh.format(valuesAlone).withoutValues()
                 : kvsh.format(valuesAlone);
+        format = managedFields ? format.withManagedFields() : format;
         if (stream) {
             format.ranges(StreamedRange.call(kvsh.connection(), request));
-        } else {
-            format.range(kvsh.connection().call(KvService.class,
-                    (service, call, reply) -> service.range(call, request, reply)));
+            return 0;
+        }
+        RangeResponse response = read(request);
+        format.range(response);
+        if (forPerson) {
+            new GetHints(kvsh, request).print(response);
         }
         return 0;
+    }
+
+    private RangeResponse read(RangeRequest request) {
+        return kvsh.connection().call(KvService.class,
+                (service, call, reply) -> service.range(call, request, reply));
     }
 
     /// Handles `get KEY @REVISION`, which is short for `--rev` in the shell. In etcdctl, the second

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientTls;
-import kv.client.copy.SavedText;
+import kv.api.text.SavedText;
+import kv.api.text.Terminal;
 import kv.shell.command.access.Invocation;
 import kv.shell.flags.EndpointOptions;
 import kv.shell.render.Format;
@@ -178,6 +179,12 @@ public final class Kvsh implements Invocation {
     Format format(boolean valuesAlone) {
         return new Formats(writeOut, hex, valuesAlone)
                 .to(streams.out(), streams.err(), streams.columns().getAsInt());
+    }
+
+    /// Whether a person reads the results, in the shell or from a single command.
+    boolean onTerminal() {
+        return interactive()
+                || streams.source() == Source.COMMAND_LINE && Terminal.onStandardOutput();
     }
 
     String formatName() {

@@ -89,7 +89,7 @@ final class TxnCommand implements Callable<Integer> {
     private Function<String, Optional<String>> lines() {
         UserInput input = kvsh.streams().input();
         if (kvsh.streams().source() == Kvsh.Source.COMMAND_LINE) {
-            return input::line;
+            return prompt -> input.line(prompt).map(line -> line.replaceFirst("^\uFEFF", ""));
         }
         Iterator<String> written = input.write(new TxnDraft(this::comparison, this::operation))
                 .orElseThrow(this::unfinished).iterator();

@@ -15,7 +15,7 @@ public final class CommandGroups {
     private static final String OTHER = "Other";
     private static final List<Group> GROUPS = List.of(
             new Group("Keys", "get put del edit txn watch"),
-            new Group("Folders", "ls tree cd pwd cp mv export import"),
+            new Group("Folders", "ls tree find cd pwd cp mv export import"),
             new Group("History", "log diff revert compaction"),
             new Group("Leases and locks", "lease lock elect"),
             new Group("Load and space", "top monitor stat latency slow limit du bigkeys check"),
@@ -48,8 +48,26 @@ public final class CommandGroups {
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::list);
     }
 
+    /// Returns the shell's help, which fits on one screen.
+    public static String overview(CommandLine line) {
+        List<String> names = line.getHelp().subcommands().values().stream()
+                .map(command -> command.commandSpec().name()).toList();
+        return titles().map(title -> names.stream().filter(name -> of(name).equals(title))
+                        .collect(Collectors.joining(" ", title + ":\n  ", "\n"))
+                        .replaceAll("(?m)^(?=.{80})(.{1,79}) ", "$1\n  "))
+                .collect(Collectors.joining()) + """
+
+                'help get' explains a command, '--help' all, and 'options' their shared flags.
+                Tab completes commands and keys. 'exit' or Ctrl-D ends the shell.
+                """;
+    }
+
+    private static Stream<String> titles() {
+        return Stream.concat(GROUPS.stream().map(Group::title), Stream.of(OTHER));
+    }
+
     private static String list(Help help) {
-        return Stream.concat(GROUPS.stream().map(Group::title), Stream.of(OTHER)).map(title -> {
+        return titles().map(title -> {
             Map<String, Help> commands = new LinkedHashMap<>(help.subcommands());
             commands.values().removeIf(command -> !of(command.commandSpec().name()).equals(title));
             return "\n" + title + ":\n" + help.commandList(commands);

@@ -1,10 +1,12 @@
 package kv.shell.line;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import kv.shell.line.Words.Word;
 
@@ -16,8 +18,9 @@ import kv.shell.line.Words.Word;
 ///     otherwise empty
 /// @param background whether `&` ends the command
 /// @param end index of the text after the command
+/// @param losses what the words lack
 public record Command(List<String> words, Optional<String> input, String program,
-        boolean background, int end) {
+        boolean background, int end, Set<Loss> losses) {
 
     /// Quoted text and `>&`, which are skipped, or a separator with the word after it.
     private static final Pattern LATER = Pattern.compile(
@@ -27,11 +30,13 @@ public record Command(List<String> words, Optional<String> input, String program
     ///
     /// @param variables values that replace `$name`
     /// @param typed whether a user has typed the line. In a script, `&` is text
-    /// @throws IllegalArgumentException if an operator is misused or a variable is empty
+    /// @throws IllegalArgumentException if an operator is misused, a variable is empty, or JSON of
+    ///     several lines is malformed
     public static Command at(String line, int start, Map<String, String> variables, boolean typed) {
         List<Word> all = Words.from(line, start, variables, typed).list();
         List<String> words = new ArrayList<>();
         Optional<String> input = Optional.empty();
+        Set<Loss> losses = EnumSet.noneOf(Loss.class);
         for (int i = 0; i < all.size(); i++) {
             Word word = all.get(i);
             if (words.isEmpty() && word.isOperator("#")) {
@@ -41,11 +46,15 @@ public record Command(List<String> words, Optional<String> input, String program
                 throw new IllegalArgumentException(Variables.EMPTY);
             }
             if (word.isRedirection()) {
-                return new Command(
-                        words, input, program(line, word, all.getLast()), false, line.length());
+                return new Command(words, input, program(line, word, all.getLast()), false,
+                        line.length(), losses);
+            }
+            losses.addAll(word.losses());
+            if (losses.contains(Loss.LINES)) {
+                throw new IllegalArgumentException(Loss.LINES.message());
             }
             if (isOne(word, ";") || typed && isOne(word, "&")) {
-                return new Command(words, input, "", isOne(word, "&"), word.start() + 1);
+                return new Command(words, input, "", isOne(word, "&"), word.start() + 1, losses);
             }
             if (isOne(word, "<") && readsInput(words) && i + 1 < all.size()
                     && isFile(all.get(i + 1))) {
@@ -55,7 +64,7 @@ public record Command(List<String> words, Optional<String> input, String program
                 words.add(word.text());
             }
         }
-        return new Command(words, input, "", false, line.length());
+        return new Command(words, input, "", false, line.length(), losses);
     }
 
     /// Returns the first word of each further command in the program, such as `mv` in

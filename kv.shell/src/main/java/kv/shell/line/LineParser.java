@@ -11,8 +11,8 @@ import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 import org.jline.reader.Parser.ParseContext;
 
-/// Lets JLine read and complete command lines. As long as a quote is open, JLine continues on the
-/// next line.
+/// Lets JLine read and complete command lines. As long as a quote or a JSON value is open, JLine
+/// continues on the next line.
 public final class LineParser implements Parser {
 
     private boolean verbatim;
@@ -64,8 +64,8 @@ public final class LineParser implements Parser {
         do {
             words = Words.from(text, start);
             start = words.end() + 1;
-        } while (start <= text.length());
-        return words.open() != 0;
+        } while (start <= text.length() && words.brackets() == 0);
+        return words.open() != 0 || words.brackets() > 0;
     }
 
     /// The word before the cursor. What follows the cursor is not part of it.

@@ -1,10 +1,14 @@
 package kv.shell.line;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// The words of one line, split with the quoting rules of a POSIX shell:
@@ -15,6 +19,7 @@ import java.util.stream.IntStream;
 /// - Elsewhere, a backslash escapes the next character. Before a line feed it joins two lines.
 /// - `$name` and `${name}` outside single quotes are replaced if there is a variable with this
 ///   name. Otherwise they are text.
+/// - Unlike there, a [JsonWord] keeps its quotes, backslashes, blanks and line feeds.
 /// - A semicolon at the end of a word is a word of its own.
 /// - `#` at the beginning of a command starts a comment, which is one word.
 /// - The line ends at a line feed that is neither quoted nor escaped.
@@ -22,16 +27,23 @@ import java.util.stream.IntStream;
 /// @param list the words
 /// @param end index of the line feed after the line, or the length of the text
 /// @param open the quote that is not closed, a backslash at the end of the text, or 0
-public record Words(List<Word> list, int end, char open) {
+/// @param brackets how many are open in a JSON value that reaches the end of the text. The other
+///     components say what the line means if the rest of that value never comes
+public record Words(List<Word> list, int end, char open, int brackets) {
 
     private static final char NONE = 0;
+    private static final Pattern ASSIGNED = Pattern.compile("[A-Za-z_]\\w*=");
+    /// The beginning of a line that can continue JSON, well-formed or not, but is no command.
+    private static final Pattern JSON_LINE =
+            Pattern.compile("\\s*+(?:[\"'\\[\\]{}/,\\d]|\\w++:|true|false|null)");
 
     /// One word.
     ///
     /// @param text without quotes and escapes
     /// @param start index of its first character
     /// @param plain whether it has neither quotes nor escapes; only then it can be an operator
-    public record Word(String text, int start, boolean plain) {
+    /// @param losses what the text lacks, probably against the intention
+    public record Word(String text, int start, boolean plain, Set<Loss> losses) {
 
         /// Whether the word consists of empty variables without quotes.
         boolean isMissing() {
@@ -94,6 +106,8 @@ public record Words(List<Word> list, int end, char open) {
         private final boolean typed;
         private final List<Word> words = new ArrayList<>();
         private final StringBuilder word = new StringBuilder();
+        private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
+        private int brackets;
         private int at;
         /// Start of the current word; -1 between words.
         private int start = -1;
@@ -109,17 +123,48 @@ public record Words(List<Word> list, int end, char open) {
 
         Words scan() {
             while (at < text.length() && !endsHere()) {
-                if (!takeEscaped(text.charAt(at))) {
+                if (!takeJson() && !takeEscaped(text.charAt(at))) {
                     step(text.charAt(at));
                 }
                 at++;
             }
             endWord();
-            return new Words(List.copyOf(words), Math.min(at, text.length()), quote);
+            return new Words(List.copyOf(words), Math.min(at, text.length()), quote, brackets);
         }
 
         private boolean endsHere() {
             return quote == NONE && text.charAt(at) == '\n';
+        }
+
+        /// Reads a JSON object or array, if it begins here.
+        private boolean takeJson() {
+            if (quote != NONE || !JsonWord.isBracket(text.charAt(at))
+                    || start >= 0 && !(plain && isFirst() && ASSIGNED.matcher(word).matches())) {
+                return false;
+            }
+            boolean value = start >= 0 || isValue();
+            Optional<String> json = JsonWord.at(text, at, value);
+            if (json.isEmpty() && value) {
+                brackets = Math.max(brackets, JsonWord.scan(text, at, 0).openAfter(text));
+                if (continuesBelow()) {
+                    losses.add(Loss.LINES);
+                    json = Optional.of(text.substring(at));
+                }
+            }
+            json.ifPresent(found -> {
+                begin(false);
+                word.append(variables.expand(found));
+                at += found.length() - 1;
+            });
+            return json.isPresent();
+        }
+
+        /// Whether the rest of this line begins JSON, and the next line seems to belong to it.
+        private boolean continuesBelow() {
+            int lineFeed = text.indexOf('\n', at);
+            String rest = lineFeed < 0 ? "" : text.substring(at, lineFeed);
+            return JsonWord.scan(rest, 0, 0).openAfter(rest) > 0
+                    && JSON_LINE.matcher(text).region(lineFeed, text.length()).lookingAt();
         }
 
         /// Reads quotes with [Escapes], if they begin here.
@@ -140,7 +185,9 @@ public record Words(List<Word> list, int end, char open) {
 
         /// Whether `put` has its key already. Its value is stored as it is typed.
         private boolean isValue() {
-            List<String> before = words.stream().map(Word::text).toList();
+            List<String> before = words.reversed().stream()
+                    .takeWhile(one -> !isSeparator(one) && !one.isRedirection())
+                    .map(Word::text).toList().reversed();
             return before.indexOf("put") == 0 && IntStream.range(1, before.size()).anyMatch(i ->
                     !before.get(i).startsWith("-") && !before.get(i - 1).equals("--lease"));
         }
@@ -150,14 +197,13 @@ public record Words(List<Word> list, int end, char open) {
                 endWord();
             } else if (quote == NONE && c == ';' && isLast()) {
                 endWord();
-                words.add(new Word(";", at, true));
+                words.add(new Word(";", at, true, Set.of()));
             } else if (quote == NONE && c == '#' && start < 0 && isFirst()) {
                 comment();
             } else if (quote != NONE && c == quote) {
                 quote = NONE;
             } else if (quote == NONE && (c == '\'' || c == '"')) {
-                begin(false);
-                quote = c;
+                openQuote(c);
             } else if (c == '\\' && quote != '\'') {
                 escape();
             } else if (c == '$' && quote != '\'' && variables.at(text, at).isPresent()) {
@@ -166,6 +212,14 @@ public record Words(List<Word> list, int end, char open) {
                 begin(true);
                 word.append(c);
             }
+        }
+
+        private void openQuote(char c) {
+            if (!word.isEmpty() && JsonWord.isBracket(word.charAt(0)) && isValue()) {
+                losses.add(Loss.QUOTES);
+            }
+            begin(false);
+            quote = c;
         }
 
         private void expand(MatchResult variable) {
@@ -182,8 +236,11 @@ public record Words(List<Word> list, int end, char open) {
 
         /// Whether a word here is the first of a command.
         private boolean isFirst() {
-            return words.isEmpty() || words.getLast().plain()
-                    && List.of(";", "&").contains(words.getLast().text());
+            return words.isEmpty() || isSeparator(words.getLast());
+        }
+
+        private static boolean isSeparator(Word word) {
+            return word.plain() && List.of(";", "&").contains(word.text());
         }
 
         /// Reads up to the end of the line. Quotes have no meaning there.
@@ -207,6 +264,9 @@ public record Words(List<Word> list, int end, char open) {
                 return;
             }
             begin(false);
+            if (typed && quote == NONE && Character.isLetter(next)) {
+                losses.add(Loss.BACKSLASH);
+            }
             if (quote == NONE || next == '"' || next == '\\'
                     || next == '$' && variables.at(text, at + 1).isPresent()) {
                 word.append(next);
@@ -226,7 +286,12 @@ public record Words(List<Word> list, int end, char open) {
 
         private void endWord() {
             if (start >= 0) {
-                words.add(new Word(word.toString(), start, plain));
+                // Whoever has protected some quotes knows the rules.
+                if (word.indexOf("\"") >= 0) {
+                    losses.remove(Loss.QUOTES);
+                }
+                words.add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
+                losses.clear();
                 word.setLength(0);
                 start = -1;
             }

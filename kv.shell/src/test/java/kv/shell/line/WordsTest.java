@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Map;
@@ -143,5 +145,25 @@ class WordsTest {
     void findsTheCommandsAfterARedirection() {
         assertEquals(List.of("mv", "cd", "ls"), Command.at(
                 "get a 2>&1 | diff - '; cp' >f; mv a b&&cd || ls", 0, Map.of(), true).laterNames());
+    }
+
+    @Test
+    void anyJsonIsOneWordAndAnyPartOfItCanBeSplit() {
+        Random random = new Random(17);
+        Gson gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+        for (int i = 0; i < 2_000; i++) {
+            String json = gson.toJson(Map.of(text(random),
+                    List.of(text(random) + "]", random.nextGaussian() / 1e3, Map.of())));
+            assertEquals(List.of("put", "a", json, ";"), Words.of("put a " + json + ";").texts());
+            String cut = "put a " + json.substring(0, random.nextInt(json.length())) + text(random);
+            assertEquals(cut, String.join("\n", Words.commands(cut)));
+        }
+    }
+
+    @Test
+    void asksForTheRestOfAJsonValueButNotOfARange() {
+        LineParser parser = new LineParser();
+        assertThrows(EOFError.class, () -> parser.parse("put a {", 0, ParseContext.ACCEPT_LINE));
+        parser.parse("put a 1; get a {", 0, ParseContext.ACCEPT_LINE);
     }
 }

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import kv.api.text.SavedText;
 import kv.member.log.Log;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
@@ -31,7 +32,7 @@ record LimitFile(FileAccess files, Path path) {
         try (StoreFile file = files.open(path, OpenMode.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.sizeBytes(), MAX_BYTES));
             file.read(content, 0);
-            return JsonParser.parseString(StandardCharsets.UTF_8.decode(content.flip()).toString())
+            return JsonParser.parseString(SavedText.decode(content.array()))
                     .getAsJsonArray().asList().stream()
                     .map(limit -> Limit.of(limit.getAsJsonObject())).toList();
         } catch (IOException | RuntimeException unreadable) {

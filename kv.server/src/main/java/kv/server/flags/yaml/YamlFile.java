@@ -3,6 +3,7 @@ package kv.server.flags.yaml;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import kv.api.text.SavedText;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -25,7 +26,7 @@ public final class YamlFile {
     /// @param bytes the whole file; its size must be limited by the caller
     /// @throws BadYaml if the file is not valid, or its first document is not a mapping
     public static Node.Section read(byte[] bytes) {
-        String text = YamlText.of(bytes);
+        String text = text(bytes);
         Node root;
         try {
             LoadSettings settings = LoadSettings.builder().setCodePointLimit(bytes.length + 1)
@@ -79,5 +80,14 @@ public final class YamlFile {
     private static int lineAt(String text, int position) {
         String before = text.substring(0, Math.min(position, text.length()));
         return (int) before.chars().filter(character -> character == '\n').count() + 1;
+    }
+
+    private static String text(byte[] bytes) {
+        String text = SavedText.decode(bytes);
+        if (SavedText.isDamaged(text)) {
+            long intact = text.lines().takeWhile(line -> !SavedText.isDamaged(line)).count();
+            throw new BadYaml((int) intact + 1, "the text is not in UTF-8; save the file as UTF-8");
+        }
+        return text;
     }
 }

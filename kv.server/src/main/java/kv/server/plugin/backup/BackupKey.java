@@ -4,14 +4,13 @@ import com.google.crypto.tink.StreamingAead;
 import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import kv.api.text.SavedText;
 import kv.member.config.RefusedStart;
 
 /// A key for backups.
@@ -31,7 +30,7 @@ public record BackupKey(long id, StreamingAead cipher) {
     public static List<BackupKey> readAll(Path file) {
         List<BackupKey> keys = new ArrayList<>();
         try {
-            List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+            List<String> lines = SavedText.read(file).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
                 String line = lines.get(i).strip();
                 if (line.matches(KEY_LINE)) {

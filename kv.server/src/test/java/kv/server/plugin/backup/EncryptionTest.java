@@ -113,6 +113,19 @@ class EncryptionTest extends BackupTargetContract {
     }
 
     @Test
+    void readsAKeyFileAsEditorsSaveIt() throws IOException {
+        Path file = folder.resolve("keys");
+        long id = BackupKey.readAll(file).getFirst().id();
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "ISO-8859-1")) {
+            String mark = charset.startsWith("UTF") ? "\uFEFF" : "";
+            Files.write(file, (mark + "# clé\r\n" + OLD + "\r\n").getBytes(charset));
+            assertEquals(id, BackupKey.readAll(file).getFirst().id(), charset);
+        }
+        assertTrue(assertThrows(RefusedStart.class, () -> with("\n".repeat(1 << 20) + OLD))
+                .reason().contains("megabyte"));
+    }
+
+    @Test
     void aBadKeyFileIsRefusedWithoutItsContent() {
         for (String content : List.of("", "# nothing\n", "hunter2\n", OLD + "\nhunter2")) {
             assertFalse(assertThrows(RefusedStart.class, () -> with(content)).reason()

@@ -13,8 +13,12 @@ record NewPassword(Invocation kvsh) {
     ///     otherwise reads a line without a prompt
     String read(String user, boolean twice) {
         if (!twice) {
-            return kvsh.secret("")
-                    .map(line -> line.strip().split("\\s", 2)[0]).orElse("");
+            String[] words = kvsh.secret("").orElse("").strip().split("\\s", 2);
+            if (words.length > 1) {
+                kvsh.err().println("Warning: with --interactive=false, the password ends at its"
+                        + " first blank.");
+            }
+            return words[0];
         }
         Optional<String> first = kvsh.secret("Password of " + user + ": ")
                 .filter(password -> !password.isEmpty());

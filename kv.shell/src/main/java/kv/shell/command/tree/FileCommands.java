@@ -11,12 +11,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.text.SavedText;
+import kv.client.copy.Encoding;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
 import kv.client.copy.Leases;
-import kv.client.copy.SavedText;
 import kv.client.file.PrivateFile;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
@@ -145,7 +147,7 @@ public final class FileCommands {
 
     /// The command `import FILE`.
     @Command(name = "import", description = {
-        "Puts the keys of a file that export has written.",
+        "Puts the keys of a file that export or get -w json has written.",
         "Existing keys with other values are kept. After an interruption, the same command"
                 + " completes the import."},
             footer = "Example: import app.jsonl --dry-run")
@@ -162,6 +164,10 @@ public final class FileCommands {
         @Option(names = "--update", description = "in the cluster of the export: replace values"
                 + " that nobody has changed since")
         private boolean update;
+
+        @Option(names = "--base64", description = "keys and values are base64, as etcdctl writes"
+                + " them; with =false, text (default: detected)")
+        private Optional<Boolean> base64 = Optional.empty();
 
         @Mixin
         private WriteOptions writes = new WriteOptions();
@@ -181,7 +187,7 @@ public final class FileCommands {
                     InputStream file = Files.newInputStream(path);
                     ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
                 new Import(keys, new ConnectedLeases(kvsh.connection()), writes.options(),
-                        permanent, report).run(new ExportReader(SavedText.of(file)), update);
+                        permanent, report).run(reader(file), update);
                 return report.end("Existing keys with other values were kept: --overwrite replaces"
                         + " all, --update those that have not changed since the export.");
             } catch (IOException e) {
@@ -189,15 +195,20 @@ public final class FileCommands {
             }
         }
 
+        private ExportReader reader(InputStream file) throws IOException {
+            return new ExportReader(SavedText.of(file),
+                    base64.map(on -> on ? Encoding.BASE64 : Encoding.TEXT));
+        }
+
         /// Reads a file in advance, so that a damaged one changes nothing.
         ///
         /// @return the number of keys; 0 for a pipe, which can be read only once
-        private static long check(Path path) throws IOException {
+        private long check(Path path) throws IOException {
             if (!Files.isRegularFile(path)) {
                 return 0;
             }
             try (InputStream file = Files.newInputStream(path)) {
-                ExportReader export = new ExportReader(SavedText.of(file));
+                ExportReader export = reader(file);
                 long count = 0;
                 while (export.next().isPresent()) {
                     count++;

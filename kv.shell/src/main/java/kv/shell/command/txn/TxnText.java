@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareResult;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
+import kv.shell.line.JsonWord;
 import kv.shell.line.TypedBytes;
 import kv.shell.line.Variables;
 import kv.shell.render.GoText;
@@ -88,7 +89,7 @@ public final class TxnText {
         }
     }
 
-    /// Splits an operation into words. Quotes keep spaces together.
+    /// Splits an operation into words. Quotes and JSON keep spaces together.
     public static List<String> words(String line) {
         return words(line, UnaryOperator.identity());
     }
@@ -99,8 +100,14 @@ public final class TxnText {
     public static List<String> words(String line, UnaryOperator<String> expand) {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(line);
-        while (matcher.find()) {
-            if (matcher.group(1) != null) {
+        int next = 0;
+        while (matcher.find(next)) {
+            Optional<String> json = JsonWord.at(line, matcher.start(), words.size() > 1)
+                    .filter(word -> word.length() > matcher.group().length());
+            next = matcher.start() + json.orElseGet(matcher::group).length();
+            if (json.isPresent()) {
+                words.add(expand.apply(json.get()));
+            } else if (matcher.group(1) != null) {
                 words.add(expand.apply(unquoted(matcher.group(1))));
             } else if (matcher.group(2) != null) {
                 words.add(matcher.group(2));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kv.api.text.SavedText;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
@@ -31,13 +32,20 @@ record Pem(String label, byte[] bytes) {
     private static final Pattern BOUNDARY = Pattern.compile("(?dm)^(?!#).*-----(BEGIN|END)");
     private static final Pattern TEXT = Pattern.compile("(?dm)^(?!#).*\\S");
     private static final Pattern MARGIN = Pattern.compile("(?dm)^(\\xEF\\xBB\\xBF)?[ \\t]*");
+    private static final Pattern MARKED = Pattern.compile("(?dm)^\\xEF\\xBB\\xBF-----BEGIN");
+    private static final System.Logger LOG = System.getLogger(Pem.class.getName());
     private static final int BASE64_GROUP = 4;
 
     /// Reads all blocks of a file.
     ///
     /// @throws BadTlsFile if the file cannot be read
     static List<Pem> read(TlsFile file) throws BadTlsFile {
-        return parse(content(file));
+        byte[] content = content(file);
+        if (MARKED.matcher(new String(content, StandardCharsets.ISO_8859_1)).find()) {
+            LOG.log(System.Logger.Level.WARNING, "skipped a PEM block after a byte order mark in "
+                    + file.path() + ": save the file as UTF-8 without the mark");
+        }
+        return parse(content);
     }
 
     /// Like [#read], for a file in which no block may be missed. Text may precede a block, and
@@ -63,7 +71,7 @@ record Pem(String label, byte[] bytes) {
         return blocks;
     }
 
-    private static byte[] content(TlsFile file) throws BadTlsFile {
+    static byte[] content(TlsFile file) throws BadTlsFile {
         try {
             return Files.readAllBytes(file.path());
         } catch (NoSuchFileException e) {
@@ -87,6 +95,19 @@ record Pem(String label, byte[] bytes) {
         return blocks.isEmpty() ? List.of(new Pem("", content)) : blocks;
     }
 
+    /// Like [#parse], for a key, which may be in any encoding of [SavedText]. Certificates may not:
+    /// a bundle's block after a byte order mark is skipped, as in Go, so an authority would lose
+    /// its trust when a second one is appended.
+    static List<Pem> parseKey(byte[] content) {
+        List<Pem> exact = parse(content);
+        return exact.getFirst().label.isEmpty() ? parseSaved(content).orElse(exact) : exact;
+    }
+
+    private static Optional<List<Pem>> parseSaved(byte[] content) {
+        return Optional.of(parse(SavedText.decode(content).getBytes(StandardCharsets.UTF_8)))
+                .filter(blocks -> !blocks.getFirst().label.isEmpty());
+    }
+
     private static Optional<byte[]> decoded(String base64) {
         try {
             return Optional.of(base64).filter(text -> text.length() % BASE64_GROUP == 0)
@@ -99,6 +120,9 @@ record Pem(String label, byte[] bytes) {
     /// The message for a file that lacks something, with a hint if it only looks like PEM.
     static String lacks(List<Pem> blocks, String what) {
         Pem first = blocks.getFirst();
+        if (first.label.isEmpty() && parseSaved(first.bytes).isPresent()) {
+            return "holds no " + what + ": save it as UTF-8 without a byte order mark";
+        }
         boolean skipped = first.label.isEmpty()
                 && new String(first.bytes, StandardCharsets.ISO_8859_1).contains("-----BEGIN");
         return "holds no " + what + (skipped ? ": a PEM block must be complete, in base64, and have"

@@ -36,7 +36,7 @@ public final class PrivateKeys {
     /// @throws BadTlsFile if the file contains no private key, or one that cannot be used for TLS
     static PrivateKey read(TlsFile file) throws BadTlsFile {
         try {
-            return first(Pem.read(file), TLS_TYPES);
+            return first(Pem.parseKey(Pem.content(file)), TLS_TYPES);
         } catch (InvalidKeySpecException e) {
             throw new BadTlsFile(file, e.getMessage());
         }
@@ -49,7 +49,7 @@ public final class PrivateKeys {
     /// @throws InvalidKeySpecException if the file contains no private key, or the key is damaged
     ///     or has another type
     public static PrivateKey parse(byte[] content, String type) throws InvalidKeySpecException {
-        return first(Pem.parse(content), List.of(type));
+        return first(Pem.parseKey(content), List.of(type));
     }
 
     private static PrivateKey first(List<Pem> parts, List<String> types)

@@ -34,7 +34,7 @@ public final class PublicKeys {
     /// @throws GeneralSecurityException if the file contains no public key, or the key is damaged
     ///     or has another type
     public static PublicKey parse(byte[] content, String type) throws GeneralSecurityException {
-        for (Pem part : Pem.parse(content)) {
+        for (Pem part : Pem.parseKey(content)) {
             byte[] key = switch (part.label()) {
                 case "PUBLIC KEY" -> part.bytes();
                 case "RSA PUBLIC KEY" -> encoded(PrivateKeys.RSA, part.bytes());

@@ -105,6 +105,21 @@ class TlsFilesTest {
         assertEquals(found, Arrays.equals(bytes, first.bytes()), text);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void readsAKeyWithAByteOrderMarkAndNamesThatOfACertificate(String charset) throws IOException {
+        authority.issue("saved", "saved");
+        var key = new TlsFile("--key-file", authority.file("saved.key"));
+        var certificate = new TlsFile("--cert-file", authority.file("saved.pem"));
+        var expected = PrivateKeys.read(key);
+        for (Path file : List.of(key.path(), certificate.path())) {
+            Files.write(file, ("\uFEFF" + Files.readString(file)).getBytes(charset));
+        }
+        assertEquals(expected, PrivateKeys.read(key));
+        assertTrue(assertThrows(BadTlsFile.class, () -> Certificates.read(certificate))
+                .getMessage().contains("byte order mark"));
+    }
+
     @Test
     void findsTheAuthoritiesOfTheSystem() throws IOException {
         X509Certificate bundled = authority.issue("bundled", "bundled");

@@ -7,7 +7,6 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import kv.api.text.SavedText;
 import kv.transport.netty.EventLoops;
 import kv.transport.peer.client.Dialer;
 import kv.transport.peer.client.PeerAnswer;
@@ -138,7 +138,7 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
     private static String token(Path file) throws IOException {
         String token;
         try {
-            token = Files.readString(file).strip();
+            token = SavedText.read(file).strip();
         } catch (IOException e) {
             throw new IOException("cannot read oidc.token-file " + file + ": " + e, e);
         }

@@ -291,7 +291,7 @@ class OidcTest {
         settings.putAll(
                 Map.of("token-file", file.toString(), "discovery-url", issuer.url + "/inside?a=b"));
         start();
-        Files.writeString(file, "two");
+        Files.writeString(file, "\uFEFFtwo\r\n");
         now = now.plus(IssuerKeys.MAX_AGE);
         assertEquals(ANN, check(token()));
         assertEquals(List.of("one", "one", "two", "two"), issuer.requests.stream()

@@ -1,0 +1,102 @@
+package kv.client.copy;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.IOException;
+import java.io.Reader;
+import kv.api.text.SavedText;
+
+/// Reads the objects of a file one by one, whether they follow each other, are in a list, or in the
+/// list `kvs` of a response. Used by one thread.
+final class JsonRecords {
+
+    private final JsonReader reader;
+    private boolean inList;
+    private boolean inResponse;
+
+    JsonRecords(Reader file) {
+        reader = new JsonReader(file);
+        // A value has the usual limit, and is inside an object.
+        reader.setNestingLimit(reader.getNestingLimit() + 1);
+    }
+
+    /// Reads an object; null at the end of the file.
+    JsonObject next() throws IOException {
+        try {
+            return read();
+        } catch (JsonParseException | IOException e) {
+            String reason = String.valueOf(e.getCause() == null ? e.getMessage()
+                    : e.getCause().getMessage());
+            if (reason.startsWith("Unpaired surrogate")) {
+                throw new IOException(SavedText.DAMAGED + place(), e);
+            }
+            throw new IOException(reason.replaceFirst("(?s)\nSee .*", "")
+                    .replaceFirst("^Use JsonReader.* to accept ", ""), e);
+        }
+    }
+
+    private JsonObject read() throws IOException {
+        JsonObject object = null;
+        while (object == null) {
+            // Only this mode reads several objects in succession. Inside one, it would guess.
+            reader.setStrictness(inList ? Strictness.STRICT : Strictness.LENIENT);
+            JsonToken token = reader.peek();
+            reader.setStrictness(Strictness.STRICT);
+            if (token == JsonToken.END_DOCUMENT) {
+                return null;
+            } else if (token == JsonToken.BEGIN_OBJECT) {
+                reader.beginObject();
+                object = fields();
+            } else if (token == JsonToken.BEGIN_ARRAY && !inList) {
+                reader.beginArray();
+                inList = true;
+            } else if (token == JsonToken.END_ARRAY) {
+                endList();
+            } else {
+                throw new IOException("this is not an export of kvsh" + place());
+            }
+        }
+        return object;
+    }
+
+    /// Reads the rest of an object; null at the keys of a response, which may not fit in memory.
+    private JsonObject fields() throws IOException {
+        JsonObject object = new JsonObject();
+        while (reader.hasNext()) {
+            String name = reader.nextName();
+            if (!inList && name.equals("kvs") && reader.peek() == JsonToken.BEGIN_ARRAY) {
+                inResponse = true;
+                return null;
+            }
+            object.add(name, JsonParser.parseReader(reader));
+        }
+        reader.endObject();
+        return object;
+    }
+
+    private void endList() throws IOException {
+        reader.endArray();
+        if (inResponse && new JsonPrimitive(true).equals(fields().get("more"))) {
+            throw new IOException("the response is incomplete" + place()
+                    + ": get it without --limit, or remove \"more\":true to use this part");
+        }
+        inList = false;
+        inResponse = false;
+    }
+
+    /// Whether the last object was part of a response.
+    boolean inResponse() {
+        return inResponse;
+    }
+
+    /// Returns the line that was read last, for errors.
+    String place() {
+        String where = reader.toString();
+        return " (" + where.substring(where.indexOf("line")).replaceFirst(" column.*", "") + ")";
+    }
+}

@@ -1,0 +1,88 @@
+package kv.client.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EtcdctlJsonTest {
+
+    private static final String REVISIONS = "'create_revision':2,'mod_revision':2,'version':1";
+    private static final String EMPTY = "{'key':'L2E='," + REVISIONS + "}";
+    private static final String RED = "{'key':'L2Ji'," + REVISIONS + ",'value':'cmVk','lease':16}";
+    private static final String WHOLE =
+            "{'header':{'revision':3},'kvs':[" + EMPTY + "," + RED + "],'count':2}";
+    private static final String BARE = "{'key':'L2Ji','value':'cmVk'}";
+
+    private static List<String> read(String file, Encoding... stated) throws IOException {
+        var reader = new ExportReader(
+                new StringReader(file.replace('\'', '"')), Stream.of(stated).findFirst());
+        List<String> pairs = new ArrayList<>();
+        for (var pair = reader.next(); pair.isPresent(); pair = reader.next()) {
+            pairs.add(pair.get().getKey().toStringUtf8() + "="
+                    + pair.get().getValue().toStringUtf8() + " " + pair.get().getLease());
+        }
+        return pairs;
+    }
+
+    private static void assertRefused(String reason, String file) {
+        String message = assertThrows(IOException.class, () -> read(file)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WHOLE, EMPTY + "\n" + RED, "[" + EMPTY + "," + RED + "]",
+        "{'kvs':[" + EMPTY + "]}\n{'kvs':[" + RED + "]}"})
+    void readsResponsesAndTheirRecords(String file) throws IOException {
+        assertEquals(List.of("/a= 0", "/bb=red 16"), read(file));
+    }
+
+    @Test
+    void recordsOfKvshStayText() throws IOException {
+        assertEquals(List.of("L2Ji=cmVk 22"), read(RED.replace("16", "'16'")));
+        assertEquals(List.of("L2Ji=cmVk 0"), read("{'kvsh_export':1}" + BARE));
+        assertEquals(List.of("name=true 0", "L2Ji=cmVk 0"),
+                read("{'key':'name','value':'true'}" + BARE));
+    }
+
+    @Test
+    void theUserDecidesWhatIsAmbiguous() throws IOException {
+        assertRefused("--base64", BARE);
+        assertRefused("--base64", RED + "{'key':'a','value':'b'}");
+        assertEquals(List.of("/bb=red 0"), read(BARE, Encoding.BASE64));
+        assertEquals(List.of("L2Ji=cmVk 0"), read(BARE, Encoding.TEXT));
+    }
+
+    @Test
+    void refusesWhatIsIncomplete() {
+        assertRefused("--keys-only", EMPTY + EMPTY);
+        assertRefused("--limit", WHOLE.replace("'count'", "'more':true,'count'"));
+        for (int end = 0; end < WHOLE.length(); end++) {
+            String cut = WHOLE.substring(0, end);
+            assertThrows(IOException.class, () -> read(cut), cut);
+        }
+    }
+
+    @Test
+    void damagedFilesAreReadOrRefused() {
+        var random = new Random(5);
+        for (int i = 0; i < 3_000; i++) {
+            char[] file = (WHOLE + RED).toCharArray();
+            file[random.nextInt(file.length)] = file[random.nextInt(file.length)];
+            try {
+                assertTrue(read(new String(file)).size() <= 3);
+            } catch (IOException e) {
+                assertTrue(e.getMessage().contains("line"), e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package kv.shell.line;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Text that consists of JSON's tokens and of variables, from a bracket to the one that closes it.
+/// Their order is hardly checked: JSON with a surplus comma must keep its quotes too.
+///
+/// @param end index after the last token
+/// @param depth the number of brackets that are open there
+public record JsonWord(int end, int depth) {
+
+    private static final String STRING = "\"(?:[^\"\\\\\n]|\\\\.)*+\"";
+    /// A brace needs a name and a colon after it, because `{"a b"}` is a shell's quoting.
+    private static final Pattern TOKEN = Pattern.compile(STRING + "|[\\[\\]},:]|\\s++"
+            + "|\\{(?=\\s*+(?:}|\\z|" + STRING + "\\s*+(?::|\\z)))"
+            + "|-?\\d[\\d.eE+-]*+|true|false|null|\\$\\w++|\\$\\{\\w++}");
+    private static final Pattern WORD_END = Pattern.compile(";?(?:[ \t\r\n]|\\z)");
+
+    /// Returns the object or array that is a whole word at an index.
+    ///
+    /// @param value whether a value is expected. Elsewhere the word needs a quote and has one line,
+    ///     so that `get [ ]` stays a range
+    public static Optional<String> at(String text, int start, boolean value) {
+        if (!isBracket(text.charAt(start))) {
+            return Optional.empty();
+        }
+        JsonWord json = scan(text, start, 0);
+        boolean whole = json.depth == 0 && json.end > start
+                && WORD_END.matcher(text).region(json.end, text.length()).lookingAt();
+        return Optional.of(text.substring(start, json.end))
+                .filter(word -> whole && (value || word.contains("\"") && !word.contains("\n")));
+    }
+
+    /// Reads tokens until all brackets are closed, or something else follows.
+    ///
+    /// @param open the number of brackets that earlier lines have left open
+    public static JsonWord scan(String text, int start, int open) {
+        Matcher token = TOKEN.matcher(text);
+        int end = start;
+        int depth = open;
+        while ((depth > 0 || end == start) && token.region(end, text.length()).lookingAt()) {
+            char first = text.charAt(end);
+            depth += isBracket(first) ? 1 : first == '}' || first == ']' ? -1 : 0;
+            end = token.end();
+        }
+        return new JsonWord(end, depth);
+    }
+
+    /// The number of brackets that a further line can close; 0 if the JSON ends before the text.
+    public int openAfter(String text) {
+        return end == text.length() ? depth : 0;
+    }
+
+    static boolean isBracket(char c) {
+        return c == '{' || c == '[';
+    }
+}
