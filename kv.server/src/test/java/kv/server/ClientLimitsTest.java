@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,8 @@ class ClientLimitsTest {
             expect("'health':'true'", server.ask("/health", ""));
             expect("'refused':1}", server.ask("/kvd/limits", ""));
         }
+        Path saved = directory.resolve("member/limits.json");
+        Files.writeString(saved, Files.readString(saved), StandardCharsets.UTF_16);
         try (TestServer server = TestServer.start(directory)) {
             expect("address 127.0.0.1 is limited", server.ask("/v3/kv/range", KEY));
             expect("'limits':[]", server.ask("/kvd/lift-limit", BLOCK_HOST, JSON));

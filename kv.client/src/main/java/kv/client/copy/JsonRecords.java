@@ -32,6 +32,9 @@ final class JsonRecords {
         } catch (JsonParseException | IOException e) {
             String reason = String.valueOf(e.getCause() == null ? e.getMessage()
                     : e.getCause().getMessage());
+            if (reason.startsWith("End of input at line 1 column 1 ")) {
+                return null;
+            }
             if (reason.startsWith("Unpaired surrogate")) {
                 throw new IOException(SavedText.DAMAGED + place(), e);
             }

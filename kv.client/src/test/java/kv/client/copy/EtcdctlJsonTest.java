@@ -64,6 +64,7 @@ class EtcdctlJsonTest {
 
     @Test
     void refusesWhatIsIncomplete() {
+        assertRefused("the file is empty", "");
         assertRefused("--keys-only", EMPTY + EMPTY);
         assertRefused("--limit", WHOLE.replace("'count'", "'more':true,'count'"));
         for (int end = 0; end < WHOLE.length(); end++) {
