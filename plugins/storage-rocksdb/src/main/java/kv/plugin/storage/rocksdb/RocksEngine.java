@@ -109,7 +109,8 @@ final class RocksEngine implements StorageEngine {
     public byte[] getIfCached(Table table, byte[] key) {
         Lock passage = enter();
         try {
-            return reads.getIfCached(table, cached, key);
+            // A read-only RocksDB reports a miss as a hit, with no bytes or a reference to a blob.
+            return settings.readOnly() ? null : reads.getIfCached(table, cached, key);
         } finally {
             passage.unlock();
         }
