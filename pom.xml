@@ -471,6 +471,8 @@
             <systemPropertyVariables>
               <kvd.root>${kvd.root}</kvd.root>
               <kvd.ci>${kvd.ci}</kvd.ci>
+              <!-- Fewer than the kit's default, which the profile long has. -->
+              <kvd.tck.aimed>2</kvd.tck.aimed>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -631,6 +633,7 @@
                     <kvd.tck.crashes>50</kvd.tck.crashes>
                   <kvd.tck.images>30</kvd.tck.images>
                   <kvd.tck.flips>100</kvd.tck.flips>
+                  <kvd.tck.aimed>64</kvd.tck.aimed>
                   <kvd.damages>1000</kvd.damages>
                 </systemPropertyVariables>
               </configuration>

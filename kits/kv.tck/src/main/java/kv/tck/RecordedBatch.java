@@ -18,7 +18,7 @@ public final class RecordedBatch implements WriteBatch {
     private final List<Consumer<Visitor>> changes = new ArrayList<>();
     private long sizeBytes;
 
-    private RecordedBatch(CommitPoint point) {
+    RecordedBatch(CommitPoint point) {
         this.point = point;
     }
 

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.CommitPoint;
@@ -28,6 +30,9 @@ import org.junit.jupiter.api.Test;
 /// Tests an engine with damaged files. It must report the damage with the file name, and never
 /// return damaged data.
 public abstract class StorageDamageContract extends StoragePowerContract {
+
+    /// The default number of flips in each part of the files.
+    static final int AIMED_FLIPS = 64;
 
     private static final int FLIPS = Integer.getInteger("kvd.tck.flips", 8);
     private static final int BATCHES = 60;
@@ -61,6 +66,13 @@ public abstract class StorageDamageContract extends StoragePowerContract {
             }
         }
         assertTrue(found >= FLIPS / 2, repeat(seed) + found + " of " + FLIPS + " were found");
+    }
+
+    @Test
+    void returnsNoDamagedKeyIndexOrCommitPoint() throws IOException {
+        if (declares(Capability.DURABLE)) {
+            damageEachPart(seed(), Integer.getInteger("kvd.tck.aimed", AIMED_FLIPS));
+        }
     }
 
     @Test
@@ -145,6 +157,75 @@ public abstract class StorageDamageContract extends StoragePowerContract {
         }
     }
 
+    void damageEachPart(long seed, int flips) throws IOException {
+        Random random = new Random(seed);
+        MarkedRows rows = new MarkedRows(random);
+        Path whole = folder("marked");
+        FileParts parts = write(rows, whole);
+        Path copy = scratch.resolve("damaged");
+        // An engine that refuses every copy would pass all that follows.
+        readings(copy(whole, copy), rows, 0).forEach(Runnable::run);
+        int turn = random.nextInt(Short.MAX_VALUE);
+        for (FileParts.Part part : FileParts.Part.values()) {
+            for (FileParts.Flip flip : parts.flips(part, flips, random)) {
+                delete(copy);
+                Path file = copy(whole, copy).resolve(flip.file());
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[flip.position()] ^= (byte) (1 << flip.bit());
+                Files.write(file, bytes, StandardOpenOption.WRITE);
+                try {
+                    assertShowsOrNames(copy, file, rows, turn++);
+                } catch (AssertionError | RuntimeException e) {
+                    throw new AssertionError(repeat(seed) + "bit " + flip.bit() + " of byte "
+                            + flip.position() + " in " + flip.file() + " (" + part + ") is flipped."
+                            + " Expected the right data or a StorageException that names the file,"
+                            + " but: " + (e instanceof AssertionError ? e.getMessage() : e), e);
+                }
+            }
+        }
+    }
+
+    private FileParts write(MarkedRows rows, Path directory) throws IOException {
+        try (StorageEngine engine = provider().open(directory, smallOptions())) {
+            rows.write(engine, MarkedRows.LAST.sequence() - 1);
+        }
+        Map<Path, byte[]> before = new HashMap<>();
+        for (Path file : files(directory)) {
+            before.put(file, Files.readAllBytes(file));
+        }
+        try (StorageEngine engine = provider().open(directory, smallOptions())) {
+            rows.write(engine, MarkedRows.LAST.sequence());
+        }
+        FileParts parts = new FileParts(rows);
+        for (Path file : files(directory)) {
+            parts.add(directory.relativize(file), Files.readAllBytes(file),
+                    before.getOrDefault(file, new byte[0]));
+        }
+        return parts;
+    }
+
+    private void assertShowsOrNames(Path directory, Path file, MarkedRows rows, int turn) {
+        for (Runnable reading : readings(directory, rows, turn)) {
+            try {
+                reading.run();
+            } catch (StorageException e) {
+                assertTrue(e.getMessage().contains(directory.toString()) && names(e, file),
+                        e.getMessage());
+            }
+        }
+    }
+
+    /// The checks of all rows: read-only if the provider can do that, and then as usual.
+    private List<Runnable> readings(Path directory, MarkedRows rows, int turn) {
+        Consumer<StorageEngine> check = engine -> {
+            try (engine) {
+                ReadCheck.assertShows(engine, rows, turn);
+            }
+        };
+        return List.of(() -> provider().openReadOnly(directory, smallOptions()).ifPresent(check),
+                () -> check.accept(provider().open(directory, smallOptions())));
+    }
+
     /// Fails if an engine that is opened read-only shows damaged rows or writes.
     private void assertReadsOrRefuses(Path directory, long seed) {
         try {
@@ -220,6 +301,14 @@ public abstract class StorageDamageContract extends StoragePowerContract {
             }
         }
         return to;
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.walk(directory)) {
+            for (Path entry : entries.toList().reversed()) {
+                Files.delete(entry);
+            }
+        }
     }
 
     /// The files that are not empty, also those in folders, the largest one last.

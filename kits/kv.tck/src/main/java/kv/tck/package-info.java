@@ -17,14 +17,15 @@
 /// [kv.tck.StoragePowerContract] runs that writer under `strace`: [kv.tck.TraceReader] produces a
 /// [kv.tck.Recording] of its writes and syncs, and [kv.tck.PowerLoss] creates possible states of
 /// the disk after a power failure at any step. [kv.tck.StorageDamageContract] flips bits in the
-/// files of an engine. After each crash and each flip the engine is also opened read-only, if its
-/// provider can do that.
+/// files of an engine: anywhere, and in each of the [kv.tck.FileParts]. After each crash and each
+/// flip the engine is also opened read-only, if its provider can do that.
 ///
 /// [kv.tck.MixedRows] is a load with which an engine's own tests can check its use of disk space.
 ///
 /// An engine that needs settings overrides `engineSettings()`. The properties `kvd.tck.crashes`,
-/// `kvd.tck.images` and `kvd.tck.flips` set the number of rounds. `kvd.seed` repeats the batches,
-/// flips and power failures of a failed test; the moment of a kill depends on the machine too.
+/// `kvd.tck.images`, `kvd.tck.flips` and `kvd.tck.aimed` set the number of rounds. `kvd.seed`
+/// repeats the batches, flips and power failures of a failed test; the moment of a kill depends on
+/// the machine too.
 ///
 /// The tests of power failures and full disks need Linux with `strace`, `prlimit` and `unshare`,
 /// and are skipped without them. They follow files in folders, and all kinds of `write`. They do

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import kv.api.spi.storage.Capability;
+import kv.api.spi.storage.EngineSizes;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
@@ -28,7 +29,9 @@ public final class JournalProvider implements StorageProvider {
     }
 
     @Override
-    public StorageEngine open(Path directory, StorageOptions options) {
+    public StorageEngine open(Path directory, StorageOptions given) {
+        // Takes the settings cache-size and write-buffer-size, which every engine should accept.
+        StorageOptions options = EngineSizes.apply(given);
         Map<String, String> others = new HashMap<>(options.settings());
         others.remove("growth");
         String growth = options.settings().getOrDefault("growth", "2");

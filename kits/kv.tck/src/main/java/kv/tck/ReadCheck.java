@@ -1,0 +1,89 @@
+package kv.tck;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.StorageSnapshot;
+import kv.api.spi.storage.Table;
+import kv.tck.MarkedRows.Row;
+
+/// The ways to read an engine. Each may have code of its own, which checks less than the others.
+enum ReadCheck {
+    GET, SCAN, SEEK, SCAN_BRIEFLY, SCAN_SIZES;
+
+    private static final byte[] START = {};
+
+    /// Fails if any read returns something else than the rows and their commit point.
+    ///
+    /// @param turn selects the first way to read. An engine is unusable once it has noticed damage,
+    ///     so each way must be the first in some turn, with and without a snapshot
+    static void assertShows(StorageEngine engine, MarkedRows rows, int turn) {
+        assertEquals(MarkedRows.LAST, engine.lastCommit(), "the commit point");
+        if (turn / values().length % 2 == 1) {
+            try (StorageSnapshot snapshot = engine.snapshot()) {
+                assertEquals(MarkedRows.LAST, snapshot.point(), "the commit point of a snapshot");
+                readInAllWays(snapshot, rows, turn);
+            }
+        } else {
+            readInAllWays(engine, rows, turn);
+        }
+    }
+
+    private static void readInAllWays(StorageReads reads, MarkedRows rows, int turn) {
+        for (int i = 0; i < values().length; i++) {
+            for (Table table : Table.values()) {
+                values()[(turn + i) % values().length].read(reads, table, rows.of(table));
+            }
+        }
+    }
+
+    private void read(StorageReads reads, Table table, List<Row> rows) {
+        Iterator<Row> expected = rows.iterator();
+        switch (this) {
+            case GET -> expected.forEachRemaining(row -> get(reads, row));
+            case SCAN -> reads.scan(table, START, null,
+                    (key, value) -> assertValue(next(expected, key), value));
+            case SEEK -> rows.forEach(row -> reads.scan(table, row.key(), null,
+                    (key, value) -> !assertValue(next(expected, key), value)));
+            case SCAN_BRIEFLY -> reads.scanBriefly(table, START, null,
+                    (key, keySize, value, valueSize) -> assertValue(
+                            next(expected, Arrays.copyOf(key, keySize)),
+                            Arrays.copyOf(value, valueSize)));
+            case SCAN_SIZES -> reads.scanSizes(table, START, (key, size) -> {
+                assertEquals(next(expected, key).value().length, size, "a size of SCAN_SIZES");
+                return true;
+            });
+        }
+        assertFalse(expected.hasNext(), () -> this + " misses a row of " + table);
+    }
+
+    private void get(StorageReads reads, Row row) {
+        if (reads instanceof StorageEngine engine
+                && engine.getIfCached(row.table(), row.key()) instanceof byte[] cached) {
+            assertArrayEquals(row.value(), cached, "getIfCached returns a wrong value");
+        }
+        assertValue(row, reads.get(row.table(), row.key()));
+    }
+
+    private Row next(Iterator<Row> expected, byte[] key) {
+        assertTrue(expected.hasNext(), () -> this + " returns a row too many");
+        Row row = expected.next();
+        assertArrayEquals(row.key(), key, () -> this + " returns a wrong key of " + row.table());
+        return row;
+    }
+
+    /// @return true, with which a scan continues
+    private boolean assertValue(Row row, byte[] value) {
+        assertTrue(Arrays.equals(row.value(), value), () -> this
+                + (value == null ? " misses a row" : " returns a wrong value") + " of "
+                + row.table());
+        return true;
+    }
+}

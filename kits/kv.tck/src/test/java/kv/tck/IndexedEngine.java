@@ -1,0 +1,130 @@
+package kv.tck;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import kv.api.spi.storage.CommitPoint;
+import kv.api.spi.storage.DamagedStorage;
+import kv.api.spi.storage.Slice;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageSnapshot;
+import kv.api.spi.storage.Table;
+import kv.api.spi.storage.WriteBatch;
+import kv.tck.IndexedFile.Gap;
+
+/// As much of an engine on an [IndexedFile] as the test of damage needs: it only adds rows, and
+/// shows them after a sync.
+final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
+
+    private final Path path;
+    private final Gap gap;
+    private final SortedMap<byte[], byte[]> added = new TreeMap<>(Arrays::compareUnsigned);
+    private IndexedFile file;
+    private CommitPoint point;
+
+    IndexedEngine(Path directory, Gap gap) {
+        this.path = directory.resolve("rows");
+        this.gap = gap;
+        try {
+            file = Files.exists(path) ? read(gap) : empty();
+        } catch (DamagedStorage e) {
+            if (gap != Gap.STARTS_EMPTY) {
+                throw e;
+            }
+            file = empty();
+        }
+        point = file.point();
+    }
+
+    private IndexedFile empty() {
+        return new IndexedFile(path, IndexedFile.format(CommitPoint.NONE, added, gap), gap);
+    }
+
+    private IndexedFile read(Gap unchecked) {
+        try {
+            return new IndexedFile(path, Files.readAllBytes(path), unchecked);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public CommitPoint lastCommit() {
+        return point;
+    }
+
+    @Override
+    public void commit(WriteBatch batch) {
+        batch.forEach(this);
+        point = new CommitPoint(batch.sequence(), batch.consistentIndex());
+    }
+
+    @Override
+    public void put(Table table, Slice key, Slice value) {
+        added.put(IndexedFile.key(table, key.toBytes()), value.toBytes());
+    }
+
+    @Override
+    public void delete(Table table, Slice key) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void deleteRange(Table table, Slice from, Slice to) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CommitPoint sync() {
+        file.read(new byte[0], Integer.MAX_VALUE, true, (key, value) -> {
+            added.putIfAbsent(key, value);
+            return true;
+        });
+        try {
+            Files.write(path, IndexedFile.format(point, added, gap));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        file = read(gap);
+        return point;
+    }
+
+    @Override
+    public byte[] get(Table table, byte[] key) {
+        return file.get(table, key);
+    }
+
+    @Override
+    public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+        file.scan(table, from, to, visitor);
+    }
+
+    @Override
+    public StorageSnapshot snapshot() {
+        return gap == Gap.SNAPSHOTS ? read(Gap.GET) : file;
+    }
+
+    @Override
+    public Sizes sizes() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void defragment() {
+        // Each sync rewrites the file.
+    }
+
+    @Override
+    public void verify() {
+        file.read(new byte[0], Integer.MAX_VALUE, true, (_, _) -> true);
+    }
+
+    @Override
+    public void close() {
+        // No file stays open.
+    }
+}
