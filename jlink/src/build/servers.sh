@@ -5,7 +5,7 @@
 for variable in $(env | sed -nE 's/^((ETCD|ETCDCTL|KVD|KVSH)_[A-Za-z0-9_]*)=.*/\1/p'); do
     unset "$variable"
 done
-unset JAVA_OPTS
+unset JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 
 # macOS has no timeout. Its callers are subshells, which the program replaces.
 if ! command -v timeout >/dev/null 2>&1; then

@@ -158,6 +158,57 @@ options_in() {
     done <"$1"
 }
 
+# keep_last_collector OPTION...: adds to $options what turns off all garbage collectors but the last
+# one that is selected. Java would refuse two.
+keep_last_collector() {
+    last=
+    for option in "$@"; do
+        case $option in
+            *SystemGC) ;;
+            -XX:+Use*GC) last=$option ;;
+        esac
+    done
+    [ -z "$last" ] || for other in Serial Parallel G1 Shenandoah Z; do
+        [ "$last" = "-XX:+Use${other}GC" ] || options="$options -XX:-Use${other}GC"
+    done
+}
+
+# size_shell OPTION...: raises the shell's largest heap in $options to the first size, if that is
+# larger. No option can undo a first size in _JAVA_OPTIONS, which Java reads last.
+size_shell() {
+    first= heap=
+    for option in "$@"; do
+        case $option in
+            -Xms*) first=$(megabytes "${option#-Xms}") ;;
+            -XX:InitialHeapSize=* | -XX:MinHeapSize=*) first=$(megabytes "${option#*=}") ;;
+            -Xmx*) heap=$(megabytes "${option#-Xmx}") ;;
+            -XX:MaxHeapSize=*) heap=$(megabytes "${option#*=}") ;;
+        esac
+    done
+    [ -z "$heap" ] || [ "${first:-0}" -le "$heap" ] || options="$options -Xmx$((first + 1))m"
+}
+
+# run_java ARGUMENT...: replaces this shell with Java and its options.
+run_java() {
+    # shellcheck disable=SC2086
+    exec "$java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
+        ${cache:+"$cache"} $options $max_ram "$@"
+}
+
+# try_java_opts: names JAVA_OPTS if Java is going to refuse its options. The variable may have been
+# set for another program, and Java names only those that it reads itself.
+try_java_opts() {
+    trial=--dry-run
+    # Agents and recordings must not start twice, so then Java only parses the options.
+    case " $all" in
+        *agent* | *-Xrun* | *Recording* | *-XX:AOT* | *OptionsFile* | *[[:space:]]@*)
+            trial=-Xinternalversion ;;
+    esac
+    (run_java -XX:-AlwaysPreTouch "$trial" -m "$main") </dev/null >/dev/null 2>&1 ||
+        echo "kvd: Java refuses its options, which include those in JAVA_OPTS. If that variable" \
+            "is meant for other programs, set KVD_JVM_OPTS, which replaces it even if empty." >&2
+}
+
 # launch NAME MODULE/CLASS OPTIONS ARGUMENT...: replaces this shell with Java, so that signals reach
 # the program directly.
 launch() {
@@ -182,23 +233,24 @@ launch() {
         darwin*) export LC_ALL=en_US.UTF-8 ;; # older versions of macOS lack C.UTF-8
         *) export LC_ALL=C.UTF-8 ;;
     esac
-    # The user's garbage collector replaces one in the configuration file.
-    for option in $options; do
-        case $option in
-            -XX:+Use*GC) options="-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC $options" ;;
-        esac
-    done
     # A process has the name of the file that was run. libexec has links to Java for this.
     java=$home/libexec/${KVD_PROCESS_NAME-}
     [ -f "$java" ] || java=$home/bin/java
     unset KVD_PROCESS_NAME
     collector= sizes= max_ram=
-    [ "$name" = kvsh ] || read_limit "$@"
     # In the order in which Java reads the options: the last one counts.
-    # shellcheck disable=SC2046,SC2086
-    [ "$name" = kvsh ] || size_server ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} \
-        $(options_in "$home/conf/kvd.jvm") $options ${_JAVA_OPTIONS-}
     # shellcheck disable=SC2086
-    exec "$java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
-        ${cache:+"$cache"} $options $max_ram -m "$main" "$@"
+    if [ "$name" = kvd ]; then
+        all="${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $(options_in "$home/conf/kvd.jvm")"
+        all="$all $options ${_JAVA_OPTIONS-}"
+        read_limit "$@"
+        size_server $all
+        keep_last_collector $all
+        [ -n "${KVD_JVM_OPTS+set}" ] || [ -z "${JAVA_OPTS-}" ] || try_java_opts
+    elif [ -n "$options${_JAVA_OPTIONS-}" ]; then
+        all="$(options_in "$home/conf/kvsh.jvm") $options ${_JAVA_OPTIONS-}"
+        size_shell $all
+        keep_last_collector $all
+    fi
+    run_java -m "$main" "$@"
 }

@@ -105,6 +105,32 @@ class ImageIT {
                 output::toString);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void startsWithTheCollectorAndHeapOfOtherPrograms(String variable) throws Exception {
+        assertEquals(VERSIONS.get("kvsh"), lines(Map.of(variable, "-XX:+UseG1GC -Xms1g"),
+                Image.BUILT.resolve("bin/kvsh"), "version"));
+        assertEquals(VERSIONS.get("kvd"), lines(
+                Map.of(variable, "-XX:+UseShenandoahGC -Xms1g", "KVD_JVM_OPTS", "-XX:+UseG1GC"),
+                Image.BUILT.resolve("bin/kvd"), "--version"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-XX:MaxPermSize=256m, true", "-Xss1k, true", "-Xmx300m, false",
+        "-Dagent=a -XX:+UseConcMarkSweepGC, true", "-Dagent=a, false"})
+    void namesJavaOptsIfJavaRefusesIt(String options, boolean refused) throws Exception {
+        String output = Command.of("env", "-u", "KVD_JVM_OPTS", "JAVA_OPTS=" + options,
+                Image.BUILT.resolve("bin/kvd"), "--version").run().output();
+        assertEquals(refused, output.contains("JAVA_OPTS"), output);
+        assertEquals(!refused, output.contains(VERSIONS.get("kvd").getFirst()), output);
+    }
+
+    @Test
+    void ignoresJavaOptsBesideItsOwnVariable() throws Exception {
+        assertEquals(VERSIONS.get("kvd"), lines(Map.of("JAVA_OPTS", "-Xss1k", "KVD_JVM_OPTS", ""),
+                Image.BUILT.resolve("bin/kvd"), "--version"));
+    }
+
     @Test
     void runsThroughASymbolicLink() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("shell"),
