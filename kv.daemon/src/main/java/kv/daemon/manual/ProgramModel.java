@@ -30,7 +30,8 @@ public final class ProgramModel {
             "metrics", List.of("basic", "extensive"),
             "storage-engine", List.of("rocksdb", "mapdb", "heap"),
             "tls-max-version", List.of("TLS1.2", "TLS1.3"),
-            "tls-min-version", List.of("TLS1.2", "TLS1.3"));
+            "tls-min-version", List.of("TLS1.2", "TLS1.3"),
+            "tls-provider", List.of("auto", "boringssl", "java"));
 
     private ProgramModel() {
     }

@@ -1,5 +1,8 @@
 package kv.member.config;
 
+import java.util.Optional;
+import kv.transport.tls.TlsProvider;
+
 /// The TLS settings of all ports. They apply to `https` and `unixs` URLs only.
 ///
 /// @param client settings of the client and metrics ports
@@ -7,6 +10,7 @@ package kv.member.config;
 /// @param console settings of the console's addresses: those of the client ports, unless it has its
 ///     own certificate
 /// @param ownCertificateYears validity of new self-signed certificates, in years
-public record SecurityConfig(
-        PortSecurity client, PortSecurity peer, PortSecurity console, int ownCertificateYears) {
+/// @param provider the implementation of TLS; empty for that of the process
+public record SecurityConfig(PortSecurity client, PortSecurity peer, PortSecurity console,
+        int ownCertificateYears, Optional<TlsProvider> provider) {
 }

@@ -10,6 +10,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.SecurityConfig;
 import kv.server.flags.text.BadValue;
 import kv.transport.tls.TlsProtocols;
+import kv.transport.tls.TlsProvider;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.TlsFile;
 
@@ -42,7 +43,17 @@ final class SecurityReader {
                         !values.flag("peer-skip-client-san-verification"),
                         values.flag("peer-auto-tls")),
                 console(client, protocols),
-                (int) Math.min(Integer.MAX_VALUE, values.number("self-signed-cert-validity")));
+                (int) Math.min(Integer.MAX_VALUE, values.number("self-signed-cert-validity")),
+                provider());
+    }
+
+    private Optional<TlsProvider> provider() {
+        try {
+            return Optional.of(values.text("tls-provider")).filter(name -> !name.isEmpty())
+                    .map(name -> TlsProvider.named("--tls-provider", name));
+        } catch (IllegalArgumentException e) {
+            throw RefusedStart.because(BadValue.REFUSAL, e.getMessage());
+        }
     }
 
     /// The console has the settings of the client ports, unless it has its own certificate.

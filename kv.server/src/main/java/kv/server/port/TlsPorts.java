@@ -24,6 +24,7 @@ import kv.member.log.Log;
 import kv.net.Url;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsPort;
+import kv.transport.tls.TlsProvider;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.OwnCertificate;
@@ -50,12 +51,13 @@ public final class TlsPorts implements AutoCloseable {
         clients = certified("client", config.security().client(), Stream.concat(
                 clientUrls.stream(), config.listen().metrics().stream()).toList(), config);
         peers = certified("peer", config.security().peer(), config.listen().peer(), config);
-        client = open(clients, Stream.concat(
+        client = open(config, clients, Stream.concat(
                 missing(clientUrls, "TLS key/cert (--cert-file, --key-file) must be"
                         + " provided for client url %s with HTTPS scheme"),
                 missing(config.listen().metrics(), "client TLS key/cert (--cert-file, --key-file)"
                         + " must be provided for metrics secure url")).findFirst());
-        peer = open(peers, config.listen().peer().stream().filter(TlsPorts::secure).findFirst()
+        peer = open(config, peers, config.listen().peer().stream()
+                .filter(TlsPorts::secure).findFirst()
                 .map(url -> "cannot listen on TLS for " + Url.of(url).authority()
                         + ": KeyFile and CertFile are not presented (--peer-cert-file,"
                         + " --peer-key-file)"));
@@ -117,7 +119,7 @@ public final class TlsPorts implements AutoCloseable {
     public static Supplier<SSLEngine> console(ServerConfig config, Consumer<AutoCloseable> atStop) {
         PortSecurity security =
                 certified("client", config.security().console(), config.listen().admin(), config);
-        TlsContext context = open(security, missing(config.listen().admin(), "TLS key/cert"
+        TlsContext context = open(config, security, missing(config.listen().admin(), "TLS key/cert"
                 + " (--admin-cert-file, --admin-key-file) must be provided for the console's url"
                 + " %s").findFirst()).orElseThrow();
         atStop.accept(context::stopReloading);
@@ -132,7 +134,8 @@ public final class TlsPorts implements AutoCloseable {
     /// Loads the certificates of the client or the peer ports.
     ///
     /// @param missing the error message for a missing certificate; empty if no URL needs one
-    private static Optional<TlsContext> open(PortSecurity security, Optional<String> missing) {
+    private static Optional<TlsContext> open(
+            ServerConfig config, PortSecurity security, Optional<String> missing) {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
@@ -147,10 +150,14 @@ public final class TlsPorts implements AutoCloseable {
                     + quoted(server.hosts()) + ")").advise("set only one of the two flags");
         }
         try {
-            return Optional.of(TlsContext.forServer(server));
+            return Optional.of(TlsContext.forServer(server, provider(config)));
         } catch (BadTlsFile e) {
             throw unusable(e);
         }
+    }
+
+    private static TlsProvider provider(ServerConfig config) {
+        return config.security().provider().orElseGet(TlsProvider::chosen);
     }
 
     private static String quoted(Set<String> words) {
@@ -170,7 +177,7 @@ public final class TlsPorts implements AutoCloseable {
     public synchronized TlsContext toPeers() {
         if (toPeers == null) {
             try {
-                toPeers = kept(TlsContext.forMember(peers.caller()));
+                toPeers = kept(TlsContext.forMember(peers.caller(), provider(config)));
             } catch (BadTlsFile e) {
                 throw unusable(e);
             }

@@ -39,6 +39,12 @@ class TlsPortsTest {
         assertTrue(refusal().startsWith("TLS key/cert (--cert-file, --key-file) must be provided"));
     }
 
+    @Test
+    void refusesAnUnknownProvider() {
+        assertEquals("--tls-provider=openssl must be auto, java or boringssl",
+                refusal("--tls-provider=openssl"));
+    }
+
     /// A key file without a certificate file is an error: it shows that the operator has a
     /// certificate, so none must be generated.
     @Test

@@ -35,7 +35,9 @@ import kv.transport.tls.file.TlsIdentity;
 /// BoringSSL refuses some that Go admits: those with a key of Ed25519 or P-521, and those whose key
 /// usage lacks `digitalSignature`. A server learns of the certificate too late to change to Java's
 /// TLS. So a member whose own certificate is none of these says so in its hello, and a port that
-/// asks for certificates uses BoringSSL only for such clients. A client can simply connect again.
+/// asks for certificates uses BoringSSL only for such clients, and for those with which Java's TLS
+/// shares no key exchange. A client can simply connect again. netty-tcnative has no call that would
+/// lift these limits.
 ///
 /// It is used only for TLS 1.3, which has no weak signatures. With TLS 1.2 it would make and accept
 /// signatures with SHA-1, and Netty cannot turn that off.

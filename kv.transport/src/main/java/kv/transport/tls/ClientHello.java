@@ -4,6 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 
 /// What a client offers in its first record (RFC 8446 §4.1.2). It only selects the library, which
 /// then reads the record itself.
@@ -13,8 +16,13 @@ record ClientHello(ByteBuf bytes) {
 
     /// The headers of the record and of the message, the legacy version and the random number.
     private static final int FIXED_BYTES = 5 + 4 + 2 + 32;
+    private static final int SUPPORTED_GROUPS = 10;
     private static final int SUPPORTED_VERSIONS = 43;
     private static final int TLS_13 = 0x0304;
+    private static final int X25519_MLKEM768 = 0x11EC;
+    /// The groups of Java's TLS: P-256, P-384, P-521, X25519, X448, and five of finite fields.
+    private static final Set<Integer> JAVA_GROUPS =
+            Set.of(23, 24, 25, 29, 30, 256, 257, 258, 259, 260);
 
     boolean contains(String text) {
         return ByteBufUtil.indexOf(
@@ -23,6 +31,17 @@ record ClientHello(ByteBuf bytes) {
 
     /// False also if the hello is malformed, or continues in another record.
     boolean offersTls13() {
+        return offers(SUPPORTED_VERSIONS, Byte.BYTES).contains(TLS_13);
+    }
+
+    /// Whether the client offers the post-quantum key exchange, and none that Java's TLS has.
+    boolean needsHybrid() {
+        Set<Integer> groups = offers(SUPPORTED_GROUPS, Short.BYTES);
+        return groups.contains(X25519_MLKEM768) && Collections.disjoint(groups, JAVA_GROUPS);
+    }
+
+    /// The numbers that an extension lists after their length; none if they cannot be read.
+    private Set<Integer> offers(int extension, int lengthBytes) {
         try {
             ByteBuf hello = bytes.slice().skipBytes(FIXED_BYTES);
             hello.skipBytes(hello.readUnsignedByte()); // session id
@@ -32,22 +51,21 @@ record ClientHello(ByteBuf bytes) {
             while (extensions.isReadable()) {
                 int type = extensions.readUnsignedShort();
                 ByteBuf content = extensions.readSlice(extensions.readUnsignedShort());
-                if (type == SUPPORTED_VERSIONS) {
-                    return hasTls13(content.skipBytes(1));
+                if (type == extension) {
+                    return numbers(content.skipBytes(lengthBytes));
                 }
             }
-            return false;
+            return Set.of();
         } catch (IndexOutOfBoundsException _) {
-            return false;
+            return Set.of();
         }
     }
 
-    private static boolean hasTls13(ByteBuf versions) {
-        while (versions.isReadable()) {
-            if (versions.readUnsignedShort() == TLS_13) {
-                return true;
-            }
+    private static Set<Integer> numbers(ByteBuf list) {
+        Set<Integer> numbers = new HashSet<>();
+        while (list.isReadable()) {
+            numbers.add(list.readUnsignedShort());
         }
-        return false;
+        return numbers;
     }
 }

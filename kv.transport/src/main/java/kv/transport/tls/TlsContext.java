@@ -74,14 +74,26 @@ public final class TlsContext {
     /// Like [#forClient], for a process that makes enough use of its connections to load a native
     /// library for them. See [#connectNatively].
     public static TlsContext forMember(TlsSettings settings) throws BadTlsFile {
-        return new TlsContext(settings, false, InstantSource.system(), TlsProvider.chosen());
+        return forMember(settings, TlsProvider.chosen());
+    }
+
+    /// Like [#forMember(TlsSettings)], whatever the provider of the process is.
+    public static TlsContext forMember(TlsSettings settings, TlsProvider provider)
+            throws BadTlsFile {
+        return new TlsContext(settings, false, InstantSource.system(), provider);
     }
 
     /// Loads the files for accepted connections.
     ///
     /// @throws BadTlsFile if a file cannot be used; the message names it
     public static TlsContext forServer(TlsSettings settings) throws BadTlsFile {
-        return new TlsContext(settings, true, InstantSource.system(), TlsProvider.chosen());
+        return forServer(settings, TlsProvider.chosen());
+    }
+
+    /// Like [#forServer(TlsSettings)], whatever the provider of the process is.
+    public static TlsContext forServer(TlsSettings settings, TlsProvider provider)
+            throws BadTlsFile {
+        return new TlsContext(settings, true, InstantSource.system(), provider);
     }
 
     private void use(TlsContent next) {
@@ -223,7 +235,7 @@ public final class TlsContext {
         SSLContext java = current();
         return boring.filter(_ -> hello.offersTls13())
                 .filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
-                        || BoringTls.invitedBy(hello))
+                        || BoringTls.invitedBy(hello) || hello.needsHybrid())
                 .flatMap(tls -> tls.accept(asksClients, applicationProtocols))
                 .orElseGet(() -> JavaTls.handler(engine(java, asksClients, applicationProtocols)));
     }

@@ -4,9 +4,10 @@ import java.util.Locale;
 
 /// Which implementation of TLS the connections of a server use. Java's takes the place of BoringSSL
 /// wherever that is missing, or lacks one of the settings.
-enum TlsProvider {
+public enum TlsProvider {
 
-    /// BoringSSL wherever it admits the same peers as Java's TLS, see [BoringTls].
+    /// BoringSSL wherever it admits the same peers as Java's TLS, and for clients that offer only
+    /// the post-quantum key exchange.
     AUTO,
     /// Only Java's TLS.
     JAVA,
@@ -15,16 +16,23 @@ enum TlsProvider {
 
     private static final String PROPERTY = "kvd.tls.provider";
 
-    /// The choice of the system property.
+    /// The choice of the system property `kvd.tls.provider`.
     ///
     /// @throws IllegalArgumentException if its value is unknown
-    static TlsProvider chosen() {
-        String name = System.getProperty(PROPERTY, "auto");
+    public static TlsProvider chosen() {
+        return named("-D" + PROPERTY, System.getProperty(PROPERTY, "auto"));
+    }
+
+    /// The provider with a name, in any case.
+    ///
+    /// @param setting where the name is from, for the error
+    /// @throws IllegalArgumentException if the name is unknown
+    public static TlsProvider named(String setting, String name) {
         try {
             return valueOf(name.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "-D" + PROPERTY + "=" + name + " must be auto, java or boringssl", e);
+                    setting + "=" + name + " must be auto, java or boringssl", e);
         }
     }
 }

@@ -14,7 +14,8 @@
 ///
 /// - A port that asks for no certificate uses BoringSSL.
 /// - A port that asks for one uses it for kvd members, which offer `kvd-boringssl` by ALPN if their
-///   certificate suits. For other clients and members it uses Java's.
+///   certificate suits, and for clients that offer only the key exchange X25519MLKEM768, which
+///   Java's lacks. For other clients and members it uses Java's.
 /// - A member connects to its peers with BoringSSL. After a failed handshake it connects again at
 ///   once with Java's, and stays with it for that peer until its own files change.
 /// - The console, `kvsh`, the gRPC proxy's connections to members, and kvd as a library without

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,13 +15,18 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.HexFormat;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import kv.harness.Image;
 import kv.harness.Member;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests TLS with certificates that the member generates itself.
@@ -80,6 +86,43 @@ class TlsIT {
         assertEquals("a\n1", kvsh("--insecure-skip-tls-verify", "get", "a"));
         String refusal = kvsh("get", "a");
         assertTrue(refusal.contains("(Issuer), which is not among the authorities"), refusal);
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void prefersTheHybridForCertificatesWithBoringSsl() throws IOException {
+        String any = "https://127.0.0.1:0";
+        Path key = certificate.resolveSibling("key.pem");
+        try (Member member = Member.kvd(directory.resolve("hybrid")).start(
+                "--tls-provider=boringssl", "--listen-client-urls=" + any,
+                "--advertise-client-urls=" + any, "--listen-peer-urls=" + any,
+                "--initial-advertise-peer-urls=" + any, "--initial-cluster=default=" + any,
+                "--cert-file=" + certificate, "--key-file=" + key,
+                "--trusted-ca-file=" + certificate, "--peer-cert-file=" + certificate,
+                "--peer-key-file=" + key, "--peer-trusted-ca-file=" + certificate)) {
+            for (String port : List.of("client", "peer")) {
+                String retry = offerHybridAndX25519(member.process().listeners(port).getFirst());
+                assertTrue(retry.contains("0033000211ec"), port + ": " + retry);
+            }
+        }
+    }
+
+    /// Sends a hello without a key share, and returns the server's request for one, in hex.
+    private static String offerHybridAndX25519(URI port) throws IOException {
+        try (var socket = new Socket(port.getHost(), port.getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(HexFormat.of().parseHex(
+                    "160301004e" + "0100004a" + "0303" + "01".repeat(32) // headers, random number
+                    + "00" + "00021301" + "0100" + "001f" // session, suite, compression, length
+                    + "002b0003020304" // TLS 1.3
+                    + "000a0006000411ec001d" // the groups
+                    + "000d000400020403" // ECDSA
+                    + "003300020000")); // no key share
+            InputStream in = socket.getInputStream();
+            in.skipNBytes(3);
+            return HexFormat.of().formatHex(in.readNBytes(in.read() << 8 | in.read()));
+        }
     }
 
     private static String kvsh(Object... arguments) throws IOException {

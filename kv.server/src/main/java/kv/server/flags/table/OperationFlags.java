@@ -98,6 +98,9 @@ final class OperationFlags {
                     + " that of the machine or container if empty."),
             served("verify-files-interval", DURATION, "24h0m0s", "Interval of a slow verification"
                     + " of this member's files in the background; 0s for none."),
+            served("tls-provider", TEXT, "", "auto (if empty), java, or boringssl: the post-quantum"
+                    + " key exchange also for clients with certificates, but none with a key of"
+                    + " Ed25519 or P-521 or a key usage without digitalSignature."),
             served("plugin-dir", TEXT, "", "Directory with plugins: jars, or directories of jars; "
                     + "the directory plugins/ of the installation if empty."),
             served("plugin-option", WORDS, "", "Settings of plugins: NAME.KEY=VALUE, separated by "
