@@ -252,5 +252,9 @@ launch() {
         size_shell $all
         keep_last_collector $all
     fi
+    # The young generation of another program would fill the shell's whole heap.
+    case $name,${JAVA_TOOL_OPTIONS-}${JDK_JAVA_OPTIONS-} in
+        kvsh,*-Xmn* | kvsh,*NewSize=*) sizes=-Xmn32m ;;
+    esac
     run_java -m "$main" "$@"
 }

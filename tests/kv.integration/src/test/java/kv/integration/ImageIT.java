@@ -108,7 +108,7 @@ class ImageIT {
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void startsWithTheCollectorAndHeapOfOtherPrograms(String variable) throws Exception {
-        assertEquals(VERSIONS.get("kvsh"), lines(Map.of(variable, "-XX:+UseG1GC -Xms1g"),
+        assertEquals(VERSIONS.get("kvsh"), lines(Map.of(variable, "-XX:+UseG1GC -Xms1g -Xmn600m"),
                 Image.BUILT.resolve("bin/kvsh"), "version"));
         assertEquals(VERSIONS.get("kvd"), lines(
                 Map.of(variable, "-XX:+UseShenandoahGC -Xms1g", "KVD_JVM_OPTS", "-XX:+UseG1GC"),
