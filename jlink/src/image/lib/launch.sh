@@ -201,8 +201,8 @@ try_java_opts() {
     trial=--dry-run
     # Agents and recordings must not start twice, so then Java only parses the options.
     case " $all" in
-        *agent* | *-Xrun* | *Recording* | *-XX:AOT* | *OptionsFile* | *[[:space:]]@*)
-            trial=-Xinternalversion ;;
+        *-agent* | *-javaagent* | *-Xrun* | *-Dcom.sun.management* | *Recording* | *-XX:AOT* \
+            | *OptionsFile* | *[[:space:]]@*) trial=-Xinternalversion ;;
     esac
     (run_java -XX:-AlwaysPreTouch "$trial" -m "$main") </dev/null >/dev/null 2>&1 ||
         echo "kvd: Java refuses its options, which include those in JAVA_OPTS. If that variable" \

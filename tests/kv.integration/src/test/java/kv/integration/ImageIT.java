@@ -117,7 +117,7 @@ class ImageIT {
 
     @ParameterizedTest
     @CsvSource({"-XX:MaxPermSize=256m, true", "-Xss1k, true", "-Xmx300m, false",
-        "-Dagent=a -XX:+UseConcMarkSweepGC, true", "-Dagent=a, false"})
+        "-Duser-agent=a -XX:+UseConcMarkSweepGC, true", "-Duser-agent=a, false"})
     void namesJavaOptsIfJavaRefusesIt(String options, boolean refused) throws Exception {
         String output = Command.of("env", "-u", "KVD_JVM_OPTS", "JAVA_OPTS=" + options,
                 Image.BUILT.resolve("bin/kvd"), "--version").run().output();
