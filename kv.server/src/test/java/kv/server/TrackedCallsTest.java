@@ -247,6 +247,14 @@ class TrackedCallsTest {
     }
 
     @Test
+    void recordsARequestAsItsHandlerHasReadIt() {
+        ask(as(root), "set-limit?user=queried&requests_per_second=7", "");
+        ask(as(root), "set-limit", " ".repeat(600) + "{user:padded,requests_per_second:7}");
+        assertTrue(record("queried").isPresent());
+        assertTrue(record("padded").isPresent());
+    }
+
+    @Test
     void refusesWhatIsNoCallOfThisMember() {
         assertEquals(StatusCode.UNIMPLEMENTED, refusal(as(root), "other", "{}").status());
         assertEquals(StatusCode.UNAVAILABLE, refusal(as(root), "slow?member=1", "{}").status());

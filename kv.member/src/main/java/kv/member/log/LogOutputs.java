@@ -82,7 +82,7 @@ final class LogOutputs {
             case STDERR -> new FileOutputStream(FileDescriptor.err);
             case "stdout" -> new FileOutputStream(FileDescriptor.out);
             case "systemd/journal" -> JournalStream.open(JournalStream.SOCKET);
-            default -> file(output, rotation);
+            default -> StandardStream.at(Path.of(output)).orElseGet(() -> file(output, rotation));
         };
     }
 

@@ -26,8 +26,12 @@ public final class NamedPipe extends OutputStream {
 
     /// Whether a path leads to a pipe.
     public static boolean isAt(Path path) {
+        return hasType(path, PIPE_TYPE);
+    }
+
+    static boolean hasType(Path path, int type) {
         try {
-            return ((Integer) Files.getAttribute(path, "unix:mode") & TYPE_BITS) == PIPE_TYPE;
+            return ((Integer) Files.getAttribute(path, "unix:mode") & TYPE_BITS) == type;
         } catch (IOException | UnsupportedOperationException _) {
             return false;
         }

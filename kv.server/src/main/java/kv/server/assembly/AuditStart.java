@@ -17,6 +17,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.log.OutputQueue;
+import kv.member.log.StandardStream;
 import kv.net.FileThreads;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
@@ -34,8 +35,10 @@ record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly)
     /// @throws RefusedStart if `--audit-file` cannot be written
     static void check(ProcessConfig.Audit audit) {
         audit.file().filter(_ -> audit.toFile()).map(Path::toAbsolutePath)
+                .filter(file -> StandardStream.at(file).isEmpty())
                 .filter(file -> Files.exists(file)
                         ? Files.isDirectory(file) || !Files.isWritable(file)
+                                || StandardStream.isSocket(file)
                         : !Files.isWritable(file.getParent()))
                 .ifPresent(file -> {
                     throw RefusedStart.because("unusable --audit-file", "cannot write " + file)

@@ -1,7 +1,6 @@
 package kv.member.call.audit;
 
 import com.google.protobuf.MessageLite;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -105,9 +104,9 @@ public final class Audit {
     /// Records one of kvd's own calls that changes something.
     ///
     /// @param refusal null if the change was made
-    public void changed(HttpExchange call, String user, KvException refusal) {
+    public void changed(HttpExchange call, String user, String request, KvException refusal) {
         changed(new Caller(user, call.peer(), call.header("x-forwarded-for").orElse("")),
-                call.path().substring(1), new String(call.body(), StandardCharsets.UTF_8), refusal);
+                call.path().substring(1), request, refusal);
     }
 
     /// Records a compaction that the member has made by itself.

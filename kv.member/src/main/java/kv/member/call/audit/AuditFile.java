@@ -13,15 +13,17 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.audit.AuditSink;
 import kv.member.config.LogRotation;
 import kv.member.log.NamedPipe;
 import kv.member.log.RotatingFile;
+import kv.member.log.StandardStream;
 
 /// Appends each record to a file as one line of JSON. The file is created with the first record,
-/// and is open only during a write, so it may be moved or deleted at any time. A [NamedPipe] stays
-/// open.
+/// and is open only during a write, so it may be moved or deleted at any time. A [NamedPipe] and a
+/// [StandardStream] stay open.
 public final class AuditFile implements AuditSink {
     private static final int FILES = 5;
     private static final int WRITE_CHARS = 16 << 10;
@@ -32,6 +34,7 @@ public final class AuditFile implements AuditSink {
     private final LogRotation rotation;
     private final InstantSource clock;
     private final NamedPipe pipe;
+    private final Optional<OutputStream> standard;
     /// False until a write has succeeded: a crash or a full disk may have cut the last line.
     private boolean wholeLines;
 
@@ -41,12 +44,13 @@ public final class AuditFile implements AuditSink {
         this.rotation = new LogRotation(maxBytes / FILES, 0, FILES - 1, false, false);
         this.clock = clock;
         pipe = new NamedPipe(file);
+        standard = StandardStream.at(file);
     }
 
     @Override
     public void write(List<AuditRecord> records) throws IOException {
-        if (NamedPipe.isAt(file)) {
-            write(records, "", pipe);
+        if (standard.isPresent() || NamedPipe.isAt(file)) {
+            write(records, "", standard.orElse(pipe));
             return;
         }
         String start = wholeLines || endsWithLine() ? "" : "\n";

@@ -60,7 +60,7 @@ public final class LocalCalls implements HttpHandler {
     @FunctionalInterface
     public interface Changes {
         /// @param refusal null if the change was made
-        void record(HttpExchange exchange, String user, KvException refusal);
+        void record(HttpExchange exchange, String user, String request, KvException refusal);
     }
 
     /// @param threads runs the handlers
@@ -189,10 +189,17 @@ public final class LocalCalls implements HttpHandler {
         return request;
     }
 
+    /// The request as its handler has read it. A refused body stays as it came: it may be no JSON.
+    private static String recorded(HttpExchange exchange, KvException refusal) {
+        boolean parsed = exchange.body().length > 0 ? refusal == null : !exchange.query().isEmpty();
+        return parsed ? request(exchange).toString()
+                : new String(exchange.body(), StandardCharsets.UTF_8);
+    }
+
     private void end(HttpExchange exchange, LocalCall call, Identity caller, byte[] body,
             KvException refusal) {
         if (call.changes()) {
-            changes.record(exchange, caller.user(), refusal);
+            changes.record(exchange, caller.user(), recorded(exchange, refusal), refusal);
         }
         if (refusal == null) {
             exchange.respond(200, Map.of("Content-Type", JSON, "Cache-Control", "no-store"), body);
