@@ -26,6 +26,7 @@ module kv.admin {
     opens kv.admin.advice to com.google.gson;
     opens kv.admin.audit to com.google.gson;
     opens kv.admin.clients to com.google.gson;
+    opens kv.admin.events to com.google.gson;
     opens kv.admin.frame to com.google.gson;
     opens kv.admin.history to com.google.gson;
     opens kv.admin.keys to com.google.gson;

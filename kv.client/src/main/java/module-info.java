@@ -34,6 +34,7 @@ module kv.client {
     exports kv.client.limit to kv.shell, kv.admin;
     exports kv.client.safety to kv.shell, kv.admin;
     exports kv.client.audit to kv.shell, kv.admin;
+    exports kv.client.events to kv.shell, kv.admin;
     // `kvsh snapshot save` and `kvd snapshot save`.
     exports kv.client.file to kv.shell, kv.daemon;
     // The commands `completion` and `manual` of both programs.

@@ -11,6 +11,7 @@ import kv.admin.advice.AdviceArea;
 import kv.admin.audit.AuditArea;
 import kv.admin.clients.ClientsArea;
 import kv.admin.cluster.Readings;
+import kv.admin.events.EventsArea;
 import kv.admin.frame.Area;
 import kv.admin.frame.Masks;
 import kv.admin.history.HistoryArea;
@@ -66,7 +67,7 @@ final class AdminConsole implements ConsoleProvider.Console {
         var overview = new OverviewArea(options.metrics(), options.session());
         var readings = new Readings();
         List<Area> areas = List.of(overview.area(), new MembersArea(readings).area(),
-                new ClientsArea().area(),
+                new EventsArea().area(), new ClientsArea().area(),
                 new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
                 new TransactionsArea(masks).area(), new WatchArea(masks).area(),
                 new LeasesArea().area(), new AccessArea().area(),

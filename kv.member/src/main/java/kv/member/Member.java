@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
+import kv.member.backup.BackupMetrics;
 import kv.member.backup.BackupWriter;
 import kv.member.backup.MemberSource;
 import kv.member.backup.archive.ApplyInputs;
@@ -23,9 +25,12 @@ import kv.member.cluster.Membership;
 import kv.member.cluster.peer.TickAdvance;
 import kv.member.cluster.version.VersionMetric;
 import kv.member.config.BackupConfig;
+import kv.member.config.ClusterState;
 import kv.member.config.CompactionConfig;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
+import kv.member.events.EventRecorder;
+import kv.member.events.Observed;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
@@ -71,6 +76,7 @@ public final class Member {
     private final RevisionSampler sampler;
     private final List<Loop> tasks;
     private volatile boolean writing;
+    private volatile Optional<BackupMetrics> backupState = Optional.empty();
 
     /// Opens the state like [#open], but leaves an existing log and the engine unchanged until
     /// [#beginWriting], so that the caller can still refuse the start.
@@ -242,7 +248,19 @@ public final class Member {
             writer.orderSnapshot();
             return writer.metrics().report();
         }));
+        backupState = Optional.of(writer.metrics());
         return writer;
+    }
+
+    /// Begins to record events, with a thread and a file that a simulation must not have.
+    EventRecorder recordEvents(CompletableFuture<Void> ready) {
+        var events = new EventRecorder(new Observed(state.id(), loops.raft().state(), loops.wal(),
+                loops.peers().links(), state.cluster(), state.alarms(), state.store(),
+                loops.install(), quarantine::contradicted, backupState),
+                config.member().memberDirectory(), world.clock());
+        events.calls().forEach(services.localCalls()::add);
+        events.start(config.cluster().state() == ClusterState.FORCED, ready);
+        return events;
     }
 
     private Origin origin(BackupConfig backup) {

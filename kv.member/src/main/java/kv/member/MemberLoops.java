@@ -205,6 +205,10 @@ public final class MemberLoops {
         return raft.commitIndex() - store.view().appliedIndex();
     }
 
+    SnapshotInstall install() {
+        return outputs.install;
+    }
+
     SnapshotGate snapshotGate() {
         return snapshotGate;
     }

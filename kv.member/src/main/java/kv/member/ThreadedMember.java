@@ -28,6 +28,7 @@ import kv.member.cluster.version.Program;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.consensus.apply.Alarms;
+import kv.member.events.EventRecorder;
 import kv.member.loop.Clock;
 import kv.member.loop.HostedLoop;
 import kv.member.loop.Loop;
@@ -72,6 +73,7 @@ public final class ThreadedMember implements RunningMember {
     private final AtomicBoolean separated = new AtomicBoolean();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile Optional<BackupThreads> backup = Optional.empty();
+    private volatile Optional<EventRecorder> events = Optional.empty();
 
     private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
@@ -153,6 +155,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public void start() {
+        events = Optional.of(member.recordEvents(ready));
         List<Loop> behind = member.loopsOfEngineThread();
         behind.add(member.sampler());
         engine.start(behind);
@@ -340,6 +343,7 @@ public final class ThreadedMember implements RunningMember {
     /// kvd-engine stops after kvd-apply, so that it commits the last changes.
     @Override
     public void close() {
+        events.ifPresent(EventRecorder::stopping);
         if (!failure.isDone()) {
             backup.ifPresentOrElse(threads -> threads.flushAround(this::handOver), this::handOver);
         }
@@ -357,6 +361,7 @@ public final class ThreadedMember implements RunningMember {
         state.tokens().stopReloading();
         member.leaveIndex(failure.isDone());
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
+        events.ifPresent(recorder -> recorder.stopped(Optional.ofNullable(failure.getNow(null))));
     }
 
     private void handOver() {

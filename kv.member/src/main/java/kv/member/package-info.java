@@ -27,6 +27,7 @@
 /// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
 /// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
 /// | `upkeep.space` | compactions that follow the quota and the memory |
+/// | `events` | the record of elections, lost members, stalled disks and the like |
 /// | `config`, `log`, `loop` | what all others use |
 ///
 /// Records of the log and the audit pass an `OutputQueue`, which is bounded and counts what it
@@ -54,5 +55,6 @@
 ///   keys, longer ranges, catch-ups of watchers, hashes and defragmentations. They are separate, so
 ///   that long reads do not delay short ones.
 /// - `kvd-log`, `kvd-audit` and `kvd-tracing`: one output each.
+/// - `kvd-events` and `kvd-events-file`: the search for events, and their file.
 /// - `kvd-files`: the checks and reads of certificates, revocation lists and token keys.
 package kv.member;

@@ -1,6 +1,7 @@
 package kv.admin.cluster;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +11,7 @@ import kv.api.StatusCode;
 import kv.api.service.ClientCall;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
+import kv.client.events.LostMembers;
 import kv.client.local.MemberCalls;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
@@ -71,6 +73,13 @@ public final class Readings {
     /// Reads what the members of a view say about the backup and about damage.
     public static Safety safety(Visit visit, ClusterView view) {
         return Safety.read(new MemberCalls(visit.session(), List.of(), visit::call), view);
+    }
+
+    /// Reads since when the silent members of a view are down.
+    public static LostMembers lost(Visit visit, ClusterView view) {
+        return LostMembers.read(
+                new MemberCalls(visit.session(), List.of(), visit::call, false, TIME_LIMIT),
+                view, InstantSource.system());
     }
 
     /// Reads the state of the cluster and the metrics of all members.

@@ -12,7 +12,6 @@ import kv.client.history.Change;
 import kv.client.history.KeyHistory;
 import kv.client.history.KeyVersions;
 import kv.client.history.ValueAtRevision;
-import kv.client.keys.KeySpace;
 
 /// Reads values of a key, today's and earlier ones.
 ///
@@ -64,7 +63,7 @@ record KeyPast(Masks masks) {
 
     private static Optional<KeyValue> find(Visit visit, long revision) {
         return ValueAtRevision.read(
-                KeySpace.of(visit.cluster()), visit.values().bytes("key"), revision);
+                Consistency.keys(visit), visit.values().bytes("key"), revision);
     }
 
     History history(Visit visit) {
@@ -76,7 +75,7 @@ record KeyPast(Masks masks) {
                     .map(change -> entry(key, change)).toList(),
                     all.omitted(), all.compacted(), false);
         }
-        KeyVersions versions = KeyVersions.read(KeySpace.of(visit.cluster()), key,
+        KeyVersions versions = KeyVersions.read(Consistency.keys(visit), key,
                 Math.max(0, visit.values().number("before", 1) - 1), MAX_CHANGES);
         List<Entry> entries = versions.values().stream().map(value -> entry(key, new Change(
                 value.getModRevision(), false, value.getValue(), value.getLease()))).toList();

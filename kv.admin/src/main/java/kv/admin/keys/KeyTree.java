@@ -128,7 +128,7 @@ record KeyTree(Masks masks) {
 
     /// An ordinary user gets the folders that lead to the keys of the user's roles.
     private static KeySpace readable(Visit visit) {
-        return new ReadableKeys(KeySpace.of(visit.cluster()),
+        return new ReadableKeys(Consistency.keys(visit),
                 () -> new AccessReader(visit.cluster()).readable(visit.user()));
     }
 }

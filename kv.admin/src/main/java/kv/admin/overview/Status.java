@@ -41,10 +41,11 @@ record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<Li
     /// @param lag the number of log entries that it is behind the leader
     /// @param trips the number of round trips to it, which took `tripSeconds` together
     /// @param calls the number of calls by clients, by method; missing without its metrics
+    /// @param downSince when the other members have lost it
     record Member(String id, String name, String role, List<String> clientUrls,
             Optional<String> silence, @Inline Report report, Optional<Long> lag,
             Optional<Double> trips, Optional<Double> tripSeconds,
-            Optional<Map<String, Double>> calls) {
+            Optional<Map<String, Double>> calls, Optional<String> downSince) {
     }
 
     /// What a member says about itself.

@@ -1,6 +1,7 @@
 package kv.admin.overview;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
+import kv.client.events.LostMembers;
 import kv.client.metrics.Scrape;
 import kv.client.safety.Backup;
 import kv.client.safety.Safety;
@@ -40,9 +42,9 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
             "fsyncSeconds", "etcd_disk_wal_fsync_duration_seconds_sum",
             "fsyncs", "etcd_disk_wal_fsync_duration_seconds_count");
 
-    Status document(Safety safety) {
+    Status document(Safety safety, LostMembers lost) {
         return new Status(atMs, verdict(safety), ifResponded(cluster()),
-                ifResponded(view.members().stream().map(this::member).toList()),
+                ifResponded(view.members().stream().map(member -> member(member, lost)).toList()),
                 ifResponded(view.alarms().stream().map(this::alarm).toList()),
                 figures(), calls(), rates, missing(), safety.backup().map(StatusDocument::backup));
     }
@@ -92,14 +94,15 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                 view.read().failure());
     }
 
-    private Status.Member member(MemberView member) {
+    private Status.Member member(MemberView member, LostMembers lost) {
         Optional<Double> trips = Optional.ofNullable(measured.trips().get(member.hexId()))
                 .filter(_ -> member.silence().isEmpty());
         return new Status.Member(member.hexId(), member.name(), view.role(member),
                 member.clientUrls(), member.silence(), report(member),
                 view.lag(member).stream().boxed().findFirst(), trips,
                 trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)),
-                calls(member));
+                calls(member),
+                Optional.ofNullable(lost.since().get(member.id())).map(Instant::toString));
     }
 
     private Optional<Map<String, Double>> calls(MemberView member) {

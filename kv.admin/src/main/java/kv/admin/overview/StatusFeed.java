@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import kv.admin.cluster.Readings;
 import kv.admin.frame.Visit;
 import kv.client.cluster.ClusterView;
+import kv.client.events.LostMembers;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
 import kv.client.safety.Safety;
@@ -76,9 +77,10 @@ final class StatusFeed implements AutoCloseable {
             Map<Long, Scrape> rest = others.read(view.members().stream().filter(
                     member -> member.id() != ownId && member.status().isPresent()).toList());
             Safety safety = Readings.safety(visit, view);
+            LostMembers lost = Readings.lost(visit, view);
             madeNs = System.nanoTime();
             document = Optional.of(new StatusDocument(view, own, rest, history.rates(),
-                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document(safety));
+                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document(safety, lost));
         }
         return document.orElseThrow();
     }

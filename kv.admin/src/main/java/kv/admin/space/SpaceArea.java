@@ -26,11 +26,15 @@ public final class SpaceArea {
     record Key(Blob name, long history) {
     }
 
+    /// @param bytes the size of the key and its current value
+    record LargeKey(Blob name, long bytes) {
+    }
+
     /// @param folders the largest first
     /// @param omitted whether there are more folders
     /// @param longest the keys with the most history
     record Usage(Folder total, List<Folder> folders, boolean omitted, List<Key> longest,
-            boolean mostlyHistory) {
+            boolean mostlyHistory, List<LargeKey> largest) {
     }
 
     /// The page and its call.
@@ -49,7 +53,8 @@ public final class SpaceArea {
                 .limit(MAX_FOLDERS).toList(),
                 space.omitted() || space.folders().size() > MAX_FOLDERS,
                 space.longest().stream().map(key -> new Key(Blob.of(key.name()), key.changes()))
-                        .toList(), space.mostlyHistory());
+                        .toList(), space.mostlyHistory(), space.largest().stream()
+                        .map(key -> new LargeKey(Blob.of(key.key()), key.bytes())).toList());
     }
 
     private static Folder folder(Space.Folder folder) {

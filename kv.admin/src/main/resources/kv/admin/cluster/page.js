@@ -25,6 +25,7 @@ export function keepFresh(load, everyMs = EVERY_MS) {
         if (failed) explain(undefined);
         failed = false;
         loaded = true;
+        window.dispatchEvent(new CustomEvent("refreshed"));
       } catch (error) {
         explain(error);
         failed = true;

@@ -44,5 +44,5 @@ export function millis(ms) {
   return (ms >= 10 ? Math.round(ms) : ms.toFixed(ms >= 1 ? 1 : 2)) + " ms";
 }
 
-/** A date and time. @param {string} time as in ISO 8601 */
-export const moment = time => new Date(time).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "medium" });
+/** A local date and time, such as 2026-03-01 14:05:09. @param {string | Date} time */
+export const moment = time => new Date(time).toLocaleString("sv");

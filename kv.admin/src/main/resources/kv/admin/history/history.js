@@ -3,7 +3,7 @@
 
 import { ask } from "../frame/api.js";
 import { at, button, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
-import { count, number } from "../frame/format.js";
+import { count, moment, number } from "../frame/format.js";
 import { fragment, fromFragment, keyLink, parameter, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
 import { closePreview, preview } from "./preview.js";
@@ -15,7 +15,7 @@ const SHORT_MS = 3000;
 let turn = 0;
 
 /** @param {string} time */
-const local = time => element("time", { datetime: time }, new Date(time).toLocaleString("sv"));
+const local = time => element("time", { datetime: time }, moment(time));
 
 /** @param {{revision: number, earliest?: string, latest?: string}} step */
 function when({ earliest, latest }) {

@@ -51,6 +51,7 @@ onSubmit("search", () => {
   clearTimeout(typing);
   return refresh();
 });
+at("reload").addEventListener("click", () => location.reload());
 at("new").addEventListener("click", () => createKey(prefix().text));
 at("delete-all").addEventListener("click", () => run(null, () => deleteAll(prefix())));
 window.addEventListener("folder", () => run(null, () => Promise.all([refresh(), showKey(fromFragment())])));

@@ -1,11 +1,11 @@
 // The keys as a tree. A folder is read when it is opened, and counted when it is visible, so that a
 // large cluster does not slow the page.
 
-import { ask } from "../frame/api.js";
 import { at, button, element, explain, input } from "../frame/dom.js";
 import { number } from "../frame/format.js";
 import { fragment, fromFragment, parameter, same, shown } from "../frame/key.js";
 import { offerActions } from "./folder.js";
+import { read } from "./read.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /** @typedef {{name: Blob, folder: boolean}} Entry */
@@ -37,7 +37,7 @@ async function countNext() {
     const prefix = { text: place.dataset.text, base64: place.dataset.base64 };
     if (!place.isConnected) continue;
     try {
-      place.textContent = number((await ask("keys/count", parameter("prefix", prefix))).count);
+      place.textContent = number((await read("keys/count", parameter("prefix", prefix))).count);
     } catch {
       place.textContent = "?";
     }
@@ -56,7 +56,7 @@ export async function drawTree(prefix) {
 
 /** @param {Blob} prefix @param {Record<string, string>} after @returns {Promise<HTMLElement[]>} */
 async function branch(prefix, after) {
-  const level = await ask("keys/level", { ...parameter("prefix", prefix), separator: separator(), ...after });
+  const level = await read("keys/level", { ...parameter("prefix", prefix), separator: separator(), ...after });
   /** @type {HTMLElement[]} */
   const lines = level.entries.map((/** @type {Entry} */ entry) =>
     entry.folder ? folder(entry.name, prefix) : leaf(entry.name, prefix));
@@ -136,7 +136,7 @@ export async function drawMatches(prefix, text, values) {
  * @returns {Promise<HTMLElement[]>}
  */
 async function matches(prefix, text, values, after, before) {
-  const found = await ask("keys/search", { ...parameter("prefix", prefix), text, values, ...after });
+  const found = await read("keys/search", { ...parameter("prefix", prefix), text, values, ...after });
   const searched = before + found.searched;
   const lines = found.keys.map((/** @type {Blob} */ key) => leaf(key, {}));
   const end = element("li", { class: "empty" }, number(searched) + " keys searched ");

@@ -1,6 +1,6 @@
 // Shows one key: its value in several forms, and its history.
 
-import { ask, change } from "../frame/api.js";
+import { change } from "../frame/api.js";
 import { difference } from "../frame/difference.js";
 import { at, button, element, fill, say } from "../frame/dom.js";
 import { bytes } from "../frame/format.js";
@@ -10,9 +10,11 @@ import { drawTable } from "../frame/table.js";
 import { deleted, save } from "./changes.js";
 import { coloured } from "./colours.js";
 import { closeEditor, edit, isEditable, resume } from "./editor.js";
+import { consistency, read } from "./read.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 
+const CHOOSE = "Choose a key to see its value and its history.";
 const STRUCTURED = ["Kubernetes", "JSON", "YAML"];
 
 /** The form that the user has chosen last, such as "JSON". */
@@ -24,7 +26,8 @@ let turn = 0;
 export async function showKey(key) {
   const mine = ++turn;
   const none = key.text === "";
-  const value = none ? {} : await ask("keys/value", parameter("key", key));
+  say("placeholder", none ? CHOOSE : "Reading " + shown(key) + " …");
+  const value = none ? {} : await read("keys/value", parameter("key", key)).finally(() => mine === turn && say("placeholder", CHOOSE));
   if (mine !== turn) return;
   at("entry").hidden = none;
   closeEditor();
@@ -95,7 +98,7 @@ function earlierActions(key, value, current) {
 /** @param {Blob} key @param {any} value @param {(value: any) => void} show */
 function revealButton(key, value, show) {
   return button("Reveal", async () =>
-    show(await change("keys/reveal", { ...parameter("key", key), revision: value.modified })),
+    show(await change("keys/reveal", { ...parameter("key", key), revision: value.modified, ...consistency() })),
   { title: "The log records who reveals a value." });
 }
 
@@ -105,7 +108,7 @@ async function showHistory(key, current, wanted) {
   fill("older", element("span", { class: "quiet" }, "Reading the history …"));
   try {
     // A deleted key has no value from which the quick search could go back.
-    const history = await ask("keys/history", { ...parameter("key", key), quick: current.modified !== undefined });
+    const history = await read("keys/history", { ...parameter("key", key), quick: current.modified !== undefined });
     if (wanted()) showPage(key, current, [], history);
   } catch (error) {
     if (wanted()) fill("older", element("span", { class: "quiet" }, "The history could not be read: " + /** @type {Error} */ (error).message));
@@ -121,12 +124,12 @@ function showPage(key, current, newer, page) {
   place.replaceChildren();
   if (page.omitted) {
     place.append(button("Older values", async () => showPage(key, current, changes,
-      await ask("keys/history", { ...parameter("key", key), before: oldest }))));
+      await read("keys/history", { ...parameter("key", key), before: oldest }))));
   } else if (page.compacted > 0) {
     place.append(element("span", { class: "quiet" }, "Changes before revision " + page.compacted + " were removed by a compaction."));
   } else if (page.created) {
     place.append(button("Look for deletions", async () => showPage(key, current, [],
-      await ask("keys/history", parameter("key", key))),
+      await read("keys/history", parameter("key", key))),
     { title: "Finds deletions and the values before them. This reads all changes of the cluster." }));
   }
 }
@@ -144,10 +147,10 @@ function drawHistory(key, current, changes) {
 /** @param {Blob} key @param {any} current @param {number} revision */
 function historyButtons(key, current, revision) {
   const show = button("Show", async () =>
-    showValue(key, await ask("keys/value", { ...parameter("key", key), revision }), current));
+    showValue(key, await read("keys/value", { ...parameter("key", key), revision }), current));
   if (revision === current.modified || current.masked) return [show];
   return [show, " ", button("Compare", async () => {
-    const { parts } = await ask("keys/compare", { ...parameter("key", key), from: revision });
+    const { parts } = await read("keys/compare", { ...parameter("key", key), from: revision });
     at("comparison").replaceChildren(difference("At revision " + revision, "Now", parts));
     at("comparison").scrollIntoView({ block: "nearest" });
   })];

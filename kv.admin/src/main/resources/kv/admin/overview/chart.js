@@ -5,6 +5,8 @@ import uPlot from "../libraries/uplot.js";
 
 /** @typedef {{name: string, values: (number | null)[]}} Line */
 
+/** @typedef {import("../events/events.js").ClusterEvent} ClusterEvent */
+
 const HEIGHT = 150;
 const COLOURS = ["--accent", "--second", "--concern", "--third", "--bad", "--quiet", "--ink"];
 const FONT = "11px Inter, system-ui, sans-serif";
@@ -25,6 +27,9 @@ export class Chart {
   #plot;
   /** @type {Line[]} */
   #lines = [];
+  /** @type {ClusterEvent[]} */
+  #events = [];
+  #marks = element("div");
   #place = element("div", { class: "plot", "aria-hidden": "true" });
   #legend = element("p", { class: "legend" });
   #probe = element("span", { hidden: "" });
@@ -54,8 +59,27 @@ export class Chart {
     } else {
       this.#plot?.destroy();
       this.#plot = new uPlot(this.#options(), data, this.#place);
+      this.#plot.over.append(this.#marks);
     }
+    this.mark(this.#events);
     this.#explain();
+  }
+
+  /** Marks events; those between the same two values share a mark. @param {ClusterEvent[]} events the oldest first */
+  mark(events) {
+    this.#events = events;
+    const times = this.#plot?.data[0] ?? [];
+    const last = times.length - 1;
+    const index = (/** @type {ClusterEvent} */ event) =>
+      Math.min(last, Math.round((Date.parse(event.time) / 1000 - times[0]) / (times[1] - times[0])));
+    this.#marks.replaceChildren(...[...new Set(events.map(index))].filter(place => place >= 0).map(place => {
+      const here = events.filter(event => index(event) === place);
+      const mark = element("a", { class: "mark", href: "events", tabindex: "-1",
+        "data-level": here.some(event => event.trouble) ? "degraded" : "",
+        title: here.map(event => clock(Date.parse(event.time) / 1000, true) + " " + event.sentence).join("\n") });
+      mark.style.left = 100 * place / last + "%";
+      return mark;
+    }));
   }
 
   #size() {

@@ -21,6 +21,12 @@ const charts = [
   ["bytes", new Chart(at("size-chart"), bytes, "bytes")],
   ["leaderChanges", new Chart(at("leader-chart"), String, "count")]];
 
+/** @param {import("../events/events.js").ClusterEvent[]} events the newest first */
+export function markEvents(events) {
+  for (const [, chart] of charts) chart.mark(events.toReversed());
+  at("marks").hidden = events.length === 0;
+}
+
 /** @param {Hour} hour */
 export function drawHour({ everySeconds, endMs, members }) {
   const length = Math.max(MIN_VALUES, ...members.map(member => member.requests.length));

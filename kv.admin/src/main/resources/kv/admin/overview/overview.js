@@ -3,14 +3,15 @@
 
 import { changeIfConfirmed, follow } from "../frame/api.js";
 import { at, element, explain, fill, input, report, run, say } from "../frame/dom.js";
-import { bytes, count, duration, millis, number, rate } from "../frame/format.js";
+import { bytes, count, duration, millis, moment, number, rate } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
 import { fragment } from "../frame/key.js";
 import { whoIsThere } from "../frame/login.js";
+import { downSince } from "../frame/outage.js";
 import { ownRights } from "../frame/rights.js";
 import { drawTable } from "../frame/table.js";
 import { byName } from "../cluster/page.js";
-import { drawHour } from "./hour.js";
+import { drawHour, markEvents } from "./hour.js";
 
 /**
  * @typedef {object} Member
@@ -19,6 +20,7 @@ import { drawHour } from "./hour.js";
  * @property {string} role
  * @property {string[]} clientUrls
  * @property {string} [silence] the reason why it does not respond
+ * @property {string} [downSince]
  * @property {string} [version]
  * @property {number} [dbBytes]
  * @property {number} [dbUsedBytes]
@@ -225,6 +227,8 @@ function draw(now) {
   drawVerdict(flood && now.verdict.level === "healthy" ? { level: "concern", sentence: flood, advice: "" } : now.verdict);
   at("full").hidden = !now.verdict.commands?.includes("reclaim");
   at("flood").hidden = flood === "";
+  say("since", downSince(now.members));
+  at("since").hidden = at("since").textContent === "";
   document.body.dataset.state = now.cluster ? "live" : "silent";
   if (!now.cluster || earlier && seconds <= 0) return;
   drawCluster(now, seconds);
@@ -246,7 +250,7 @@ function lose() {
   drawVerdict({
     level: "down",
     sentence: "This server is not reachable.",
-    advice: (lastAnswer ? "Last update: " + lastAnswer.toLocaleTimeString() + ". " : "")
+    advice: (lastAnswer ? "Last update: " + moment(lastAnswer) + ". " : "")
       + "Trying again. If the server was stopped, start it again."
   });
   say("freshness", "not connected");
@@ -262,7 +266,7 @@ follow("status/live", {}, {
     refreshWarnings().catch(() => { at("warnings").hidden = true; });
     lastAnswer = new Date();
     say("freshness", (now.cluster ? "Live from " + (self || "this member") + ", " : "last attempt ")
-      + lastAnswer.toLocaleTimeString());
+      + moment(lastAnswer));
   }
 });
 
@@ -276,10 +280,11 @@ function refreshHour() {
   if (Date.now() - hourReadAt < HOUR_EVERY_MS) return;
   hourReadAt = Date.now();
   request(urlOf("status/hour")).then(drawHour, () => { /* lose() says so */ });
+  findEvents().then(markEvents, () => markEvents([]));
   findFlood().then(sentence => { flood = sentence; }, () => { flood = ""; });
 }
 
-/** Only root may know who uses the cluster. */
+/** Only root may know who uses the cluster, and its events. */
 async function mayKnowClients() {
   return document.body.dataset.state === "live" && !(await whoIsThere()).login && (await ownRights()).root;
 }
@@ -287,6 +292,10 @@ async function mayKnowClients() {
 /** @returns {Promise<string>} */
 async function findFlood() {
   return await mayKnowClients() ? (await request(urlOf("clients"))).flood?.sentence ?? "" : "";
+}
+
+async function findEvents() {
+  return await mayKnowClients() ? (await request(urlOf("events"))).events : [];
 }
 
 async function refreshDeletion() {

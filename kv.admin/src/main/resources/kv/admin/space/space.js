@@ -30,6 +30,10 @@ function draw(usage) {
       element("meter", { value: String((folder.values + folder.history) / all), "aria-label": "share of all bytes" }) }
   ], /** @type {any[]} */ (usage.folders), { key: folder => fragment(folder.name), none: "There are no folders below this prefix." });
   say("more", usage.omitted ? "There are more folders. They are part of the sums." : "");
+  drawTable(at("largest"), [
+    { title: "Key", type: "wide", cell: key => keyLink(key.name) },
+    { title: "Size", type: "number", cell: key => bytes(key.bytes) }
+  ], /** @type {any[]} */ (usage.largest), { key: key => fragment(key.name), none: "There are no keys." });
   drawTable(at("longest"), [
     { title: "Key", type: "wide", cell: key => keyLink(key.name) },
     { title: "History", type: "number", cell: key => bytes(key.history) }
@@ -40,6 +44,7 @@ async function measure() {
   const mine = ++turn;
   input("prefix").value = shown(fromFragment());
   fill("folders");
+  fill("largest");
   fill("longest");
   say("summary", "Reading all values and their history …");
   const usage = await ask("space", parameter("prefix", fromFragment())).catch(error => {

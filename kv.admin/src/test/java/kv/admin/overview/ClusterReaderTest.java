@@ -30,6 +30,7 @@ import kv.api.spi.client.ClientSession;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.events.LostMembers;
 import kv.client.safety.Backup;
 import kv.client.safety.Safety;
 import org.junit.jupiter.api.Test;
@@ -183,7 +184,7 @@ class ClusterReaderTest {
                 grpc_server_started_total{grpc_method="Range",grpc_service="etcdserverpb.KV"} 5
                 """);
         Status status = new StatusDocument(reader.read(), measured, Map.of(), List.of(), 3, 1)
-                .document(Safety.UNKNOWN);
+                .document(Safety.UNKNOWN, LostMembers.UNKNOWN);
         Status.Member first = status.members().orElseThrow().getFirst();
         assertEquals("886b03c4ae679a15", first.id());
         assertEquals("leader", first.role());
@@ -200,7 +201,7 @@ class ClusterReaderTest {
         var late = new Backup(
                 true, Optional.of(Duration.ofMinutes(2)), Duration.ofSeconds(5), 7, "", false);
         Status status = new StatusDocument(view, Measurements.of(""), Map.of(), List.of(), 0, 1)
-                .document(new Safety(Optional.of(late), List.of()));
+                .document(new Safety(Optional.of(late), List.of()), LostMembers.UNKNOWN);
         assertEquals("concern", status.verdict().level());
         assertEquals(Optional.of(new Status.Backup(status.verdict().sentence(), Optional.of(7L),
                 Optional.of(120_000L))), status.backup());
@@ -218,7 +219,8 @@ class ClusterReaderTest {
                 "etcd_network_peer_round_trip_time_seconds_sum" + peer + "0.5\n"
                 + "etcd_network_peer_round_trip_time_seconds_count" + peer + "10\n");
         List<Status.Member> members = new StatusDocument(
-                view, measured, Map.of(), List.of(2.0), 0, 1).document(Safety.UNKNOWN)
+                view, measured, Map.of(), List.of(2.0), 0, 1)
+                .document(Safety.UNKNOWN, LostMembers.UNKNOWN)
                 .members().orElseThrow();
         assertEquals(Optional.of(0L), members.getFirst().lag());
         assertEquals(Optional.empty(), members.getFirst().trips());
@@ -239,7 +241,8 @@ class ClusterReaderTest {
                 grpc_server_started_total{grpc_method="Put",grpc_service="etcdserverpb.KV"} 5
                 """);
         List<Status.Member> members = new StatusDocument(view, measured,
-                Map.of(FIRST, other.scrape()), List.of(), 0, 1).document(Safety.UNKNOWN)
+                Map.of(FIRST, other.scrape()), List.of(), 0, 1)
+                .document(Safety.UNKNOWN, LostMembers.UNKNOWN)
                 .members().orElseThrow();
         assertEquals(Optional.of(Map.of("Put", 5.0)), members.getFirst().calls());
         assertEquals(Optional.empty(), members.getLast().calls());

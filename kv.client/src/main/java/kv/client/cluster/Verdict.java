@@ -73,8 +73,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             faults.add(new Verdict(Level.DEGRADED, "There is no leader: reads and writes fail."
                     + (silent.isEmpty() ? "" : " Not reachable: " + silent + "."),
                     silent.isEmpty() ? "If this lasts, check that the members reach each other."
-                            : "Start at least " + missingVoters(view) + " of them. Until then, get,"
-                                    + " ls and export can read from a survivor with"
+                            : "Start at least " + missingVoters(view) + " of them. Until then, kvsh"
+                                    + " get, ls and export can read from a survivor with"
                                     + " --consistency s. " + LOST));
         }
     }

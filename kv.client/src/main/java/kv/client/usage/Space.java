@@ -23,8 +23,9 @@ import kv.client.keys.Separator;
 /// @param folders the folders below, in the order of their names, also those that were deleted
 /// @param omitted whether there are more folders; they are part of those above them
 /// @param longest the keys with the most history, with its bytes; these can be too low
-public record Space(
-        Folder total, List<Folder> folders, boolean omitted, List<ChangeCounts.Count> longest) {
+/// @param largest the keys with the largest current values
+public record Space(Folder total, List<Folder> folders, boolean omitted,
+        List<ChangeCounts.Count> longest, List<LargestKeys.Size> largest) {
 
     private static final int MAX_FOLDERS = 10_000;
     private static final int COUNTERS = 10_000;
@@ -65,10 +66,13 @@ public record Space(
                 sums.add(new Folder(key, 0, 0, bytes));
             }
         });
-        new PagedRange(KeySpace.of(caller), scope.prefix(), events.last())
-                .forEachRemaining(pair -> sums.add(new Folder(pair.getKey(), 1, bytes(pair), 0)));
+        var largest = new LargestKeys(LONGEST);
+        new PagedRange(KeySpace.of(caller), scope.prefix(), events.last()).forEachRemaining(one -> {
+            sums.add(new Folder(one.getKey(), 1, bytes(one), 0));
+            largest.add(one);
+        });
         return new Space(sums.total, List.copyOf(sums.folders.values()), sums.omitted,
-                histories.top(LONGEST));
+                histories.top(LONGEST), largest.sizes());
     }
 
     private static long bytes(KeyValue pair) {

@@ -61,7 +61,7 @@ class VerdictTest {
         ClusterView halved =
                 view(0, GOOD_READ, List.of(member(1, "3.7.1", 1), silent(2), silent(3)));
         assertVerdict(Level.DEGRADED, "Not reachable: m2, m3.", halved);
-        assertEquals("Start at least 1 of them. Until then, get, ls and export can read from a"
+        assertEquals("Start at least 1 of them. Until then, kvsh get, ls and export can read from a"
                 + " survivor with --consistency s. " + Verdict.LOST, Verdict.of(halved).advice());
     }
 

@@ -2,6 +2,7 @@ package kv.member.backup;
 
 import com.google.gson.JsonObject;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.BackupConfig;
@@ -107,6 +108,11 @@ public final class BackupMetrics {
     /// The newest restorable revision; 0 without a snapshot, or if this member does not write.
     public long revision() {
         return writing ? revision : 0;
+    }
+
+    /// Whether a step still fails; empty unless this member writes and has tried the target.
+    public Optional<Boolean> failing() {
+        return Optional.of(!errors.isEmpty()).filter(fails -> writing && (fails || ageKnown));
     }
 
     /// How many steps have failed.

@@ -139,6 +139,7 @@ public final class ConsensusState {
         }
         elected = false;
         electedNs = nowNs;
+        contact.elections().follows(view, contact.latest().atNs(), nowNs);
         return true;
     }
 }

@@ -11,6 +11,7 @@ public final class LeaderContact {
     private volatile RaftView followed = RaftView.UNKNOWN;
     private volatile int silentTicks;
     private final int electionTicks;
+    private final Elections elections = new Elections();
     private boolean heard;
     private long leaderCommit;
 
@@ -25,6 +26,11 @@ public final class LeaderContact {
 
     LeaderContact(int electionTicks) {
         this.electionTicks = electionTicks;
+    }
+
+    /// How the leaders have followed each other.
+    public Elections elections() {
+        return elections;
     }
 
     /// The last tick with a leader and with messages before it.
@@ -47,6 +53,8 @@ public final class LeaderContact {
         heard |= message instanceof Message.FromLeader;
         if (message instanceof Message.Append append) {
             leaderCommit = Math.max(leaderCommit, append.commit());
+        } else {
+            elections.received(message);
         }
     }
 

@@ -228,6 +228,9 @@ public final class RaftLoop implements Loop {
             succession.tick();
         }
         moves.disk().tick(node, log.lastIndex());
+        if (moves.disk().leaving()) {
+            state.contact().elections().leavesForItsDisk();
+        }
     }
 
     /// Called when a heartbeat is sent more than two intervals after the previous one.
@@ -278,7 +281,10 @@ public final class RaftLoop implements Loop {
                 moves.forwarded().received(proposal, node);
                 taken.run();
             }
-            case RaftEvent.Gone(long peer) -> succession.gone(peer, nowNs);
+            case RaftEvent.Gone(long peer) -> {
+                state.contact().elections().gone(peer, state.view(), nowNs);
+                succession.gone(peer, nowNs);
+            }
             case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);
             case RaftEvent.Unreachable(long peer) -> node.reportUnreachable(peer);
             case RaftEvent.SnapshotSent(long peer, boolean arrived) ->

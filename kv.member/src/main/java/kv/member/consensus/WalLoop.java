@@ -42,6 +42,8 @@ public final class WalLoop implements Loop {
     private int spareSegments;
     private long sequence;
     private volatile long durableIndex;
+    /// Odd during a batch.
+    private volatile long phase;
 
     /// A task for this loop.
     private sealed interface WalTask {
@@ -123,11 +125,18 @@ public final class WalLoop implements Loop {
         return durableIndex;
     }
 
+    /// A number for the batch that is being written; 0 between two batches. Any thread.
+    public long currentBatch() {
+        long now = phase;
+        return now % 2 == 0 ? 0 : now;
+    }
+
     @Override
     public int doWork(long nowNs) {
         int taken = tasks.drain(MAX_WRITES, this::take);
         if (taken > 0) {
             finishBatch();
+            phase = phase + 1;
         }
         return taken;
     }
@@ -141,6 +150,9 @@ public final class WalLoop implements Loop {
     }
 
     private void take(WalTask task) {
+        if (phase % 2 == 0) {
+            phase = phase + 1;
+        }
         switch (task) {
             case Write(Ready.Persist write) -> append(write);
             case SyncCommit(WalState state) -> {

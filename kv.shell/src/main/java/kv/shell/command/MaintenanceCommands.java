@@ -3,6 +3,7 @@ package kv.shell.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import kv.api.text.GoDuration;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
+import kv.client.events.LostMembers;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
 import kv.client.safety.Backup;
@@ -66,8 +68,19 @@ final class MaintenanceCommands {
                     || more.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
                 StatusText.print(verdict, kvsh.streams().program(), kvsh.out());
             }
+            lost(view).sentences(view, InstantSource.system().instant())
+                    .forEach(kvsh.out()::println);
             more.forEach(one -> StatusText.print(one, kvsh.streams().program(), kvsh.out()));
             return verdict.level().compareTo(Level.DEGRADED) < 0 ? 0 : ExitCode.ERROR.number();
+        }
+
+        private LostMembers lost(ClusterView view) {
+            try {
+                return view.silentMembers().isEmpty() ? LostMembers.UNKNOWN : kvsh.connection()
+                        .atMembers(calls -> LostMembers.read(calls, view, InstantSource.system()));
+            } catch (KvException | CommandFailure _) {
+                return LostMembers.UNKNOWN;
+            }
         }
 
         private Safety safety(ClusterView view) {

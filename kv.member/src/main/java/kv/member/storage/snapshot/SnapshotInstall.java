@@ -42,6 +42,7 @@ public final class SnapshotInstall {
     private final long maxBlockBytes;
     private final AtomicReference<Incoming> incoming = new AtomicReference<>();
     private volatile boolean applying;
+    private volatile Optional<Message.InstallSnapshot> installed = Optional.empty();
 
     /// The parts of the member that an installation needs.
     ///
@@ -81,6 +82,11 @@ public final class SnapshotInstall {
     /// Whether a snapshot is replacing the state now. Any thread.
     public boolean applying() {
         return applying;
+    }
+
+    /// The message of the snapshot that was installed last. Any thread.
+    public Optional<Message.InstallSnapshot> installed() {
+        return installed;
     }
 
     /// Whether a snapshot may come as rows. An engine without files needs a database file, from
@@ -216,6 +222,7 @@ public final class SnapshotInstall {
         parts.retired().add(old);
         incoming.set(null);
         applying = false;
+        installed = Optional.of(one.message);
         LOG.info("applied snapshot", "incoming-snapshot-index", one.at.index(),
                 "current-revision", parts.store().view().revision());
         parts.raft().accept(new RaftEvent.Installed(one.message.snapshot()));

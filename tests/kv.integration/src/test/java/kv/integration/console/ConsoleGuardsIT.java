@@ -93,7 +93,7 @@ class ConsoleGuardsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"keys/value?key=other", "keys/history?key=other",
-        "access", "audit", "plugins", "maintenance/snapshot"})
+        "access", "audit", "events", "plugins", "maintenance/snapshot"})
     void readsNeedTheRight(String call) {
         assertStatus(401, with("").get(call));
         assertStatus(403, loggedIn("alice").get(call));

@@ -265,6 +265,7 @@ class ConsoleIT {
         open("space#/undo/");
         tab.shows("#summary", "2 keys with 27 B of current values and 50 B of history");
         tab.shows("#folders", "/undo/x/");
+        tab.shows("#largest", "/undo/x/b");
         tab.assertAdapts();
     }
 
@@ -405,6 +406,14 @@ class ConsoleIT {
         tab.assertAdapts();
         tab.click("Lift the limit of 192.0.2.1");
         tab.shows("#limits", "There are no limits.");
+    }
+
+    @Test
+    void listsEventsAndMarksThemInTheCharts() {
+        open("");
+        at("#size-chart .mark[title*='default started']").dispatchEvent("click");
+        tab.shows("#events", "default became the leader");
+        tab.assertAdapts();
     }
 
     @Test

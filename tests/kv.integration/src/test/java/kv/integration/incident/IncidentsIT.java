@@ -149,6 +149,11 @@ class IncidentsIT {
         operator.run("ls /config --consistency s", "mode");
         operator.run("limit set user late --requests 0", "m2");
         overviewSays("Start at least 1 of them");
+        operator.repeat("events", "m1 lost contact with m2");
+        tab.open(console.resolve("/keys#/config/mode"));
+        tab.shows("#value", "live");
+        assertTrue(tab.page().locator("#stale").isVisible());
+        tab.shows("#outage", "m2 has been down since");
         Tab visitor = browser.tab();
         visitor.open(console.resolve("/keys"));
         visitor.shows("dialog", "There is no leader");

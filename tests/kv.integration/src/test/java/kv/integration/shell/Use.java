@@ -64,7 +64,7 @@ record Use(String name, String line, Probe running, Probe working) {
             of("status", ""), of("reclaim", ""), of("du", "{key}/"),
             of("du, history", "--history {key}/"), of("bigkeys", "{key}/"),
             of("top", "--time=1s {key}/"), of("stat", "--count=1 {key}/"),
-            of("latency", "--count=1"), of("slow", ""), of("audit", ""),
+            of("latency", "--count=1"), of("slow", ""), of("audit", ""), of("events", ""),
             new Use("monitor", "{key}/k", run -> run.site().put("k", "first")
                     && run.printed().contains("first"), changed("k", printed("second"))),
             of("limit set", "user {name} --requests=1"), of("limit list", ""),

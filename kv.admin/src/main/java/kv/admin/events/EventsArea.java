@@ -1,0 +1,40 @@
+package kv.admin.events;
+
+import java.time.InstantSource;
+import java.util.List;
+import kv.admin.frame.Area;
+import kv.admin.frame.Call;
+import kv.admin.frame.Visit;
+import kv.client.events.Timeline;
+import kv.client.local.Unknown;
+
+/// The page `/events` and its call. Stateless.
+public final class EventsArea {
+
+    /// @param events the newest first
+    /// @param clocks a sentence for each member whose times were corrected
+    /// @param unknown the members whose records are missing, each with the reason
+    record Events(List<ClusterEvent> events, List<String> clocks, List<String> unknown) {
+    }
+
+    /// @param trouble whether something has gone wrong
+    /// @param seenBy the members that have recorded it
+    record ClusterEvent(
+            String time, String kind, boolean trouble, String sentence, List<String> seenBy) {
+    }
+
+    /// The page and its call.
+    public Area area() {
+        return Area.of("events", "Events", Call.read("events", "Lists elections, lost members,"
+                + " starts, alarms and other events of all members. Needs the role root.")
+                .returns(Events.class, EventsArea::events));
+    }
+
+    private static Events events(Visit visit) {
+        Timeline timeline = Timeline.read(visit.members(), InstantSource.system());
+        return new Events(timeline.events().reversed().stream().map(event -> new ClusterEvent(
+                        event.time().toString(), event.kind(), event.trouble(), event.sentence(),
+                        event.witnesses())).toList(),
+                timeline.clocks(), timeline.unknown().stream().map(Unknown::toString).toList());
+    }
+}

@@ -1,0 +1,56 @@
+package kv.client.events;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import kv.api.KvException;
+import kv.client.cluster.ClusterView;
+import kv.client.cluster.MemberView;
+import kv.client.local.MemberCalls;
+
+/// Since when the members that do not respond are down, as far as the others have seen them go.
+///
+/// @param since by the members' ids, on the reader's clock
+public record LostMembers(Map<Long, Instant> since) {
+
+    /// For a cluster that says nothing about it.
+    public static final LostMembers UNKNOWN = new LostMembers(Map.of());
+
+    /// Asks only the members that have just returned their status, and only if another has not.
+    public static LostMembers read(MemberCalls calls, ClusterView view, InstantSource clock) {
+        if (view.silentMembers().isEmpty()) {
+            return UNKNOWN;
+        }
+        try {
+            return new LostMembers(calls.askSome(
+                    id -> view.member(id).flatMap(MemberView::status).isPresent(), "lost-members",
+                    new JsonObject(), (_, json) -> times(json, view, clock.instant()))
+                    .values().stream().flatMap(one -> one.entrySet().stream())
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue,
+                            (one, other) -> one.isAfter(other) ? one : other)));
+        } catch (KvException _) {
+            return UNKNOWN;
+        }
+    }
+
+    private static Map<Long, Instant> times(JsonObject json, ClusterView view, Instant now) {
+        JsonObject lost = json.getAsJsonObject("lost_ms");
+        return view.silentMembers().stream().filter(member -> lost.has(member.hexId()))
+                .collect(Collectors.toMap(MemberView::id,
+                        member -> now.minusMillis(lost.get(member.hexId()).getAsLong())));
+    }
+
+    /// One for each member, in the order of their names.
+    public List<String> sentences(ClusterView view, Instant now) {
+        return since.entrySet().stream().map(lost ->
+                view.member(lost.getKey()).orElseThrow().shownName() + " has been down since "
+                + lost.getValue().truncatedTo(ChronoUnit.SECONDS) + ", for "
+                + Sentences.span(Duration.between(lost.getValue(), now).toMillis()) + ".")
+                .sorted().toList();
+    }
+}

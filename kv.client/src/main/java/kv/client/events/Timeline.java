@@ -1,0 +1,98 @@
+package kv.client.events;
+
+import com.google.gson.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kv.client.local.Answers;
+import kv.client.local.MemberCalls;
+import kv.client.local.Unknown;
+
+/// The events of a cluster, each once, from the records of all members that answer. Immutable.
+///
+/// @param events the oldest first
+/// @param clocks a sentence for each member whose times were corrected
+/// @param answered the number of members that have answered
+/// @param unknown the members whose records are missing
+public record Timeline(
+        List<Event> events, List<String> clocks, int answered, List<Unknown> unknown) {
+
+    private static final Duration TOLERANCE = Duration.ofMillis(500);
+
+    /// @param time when it was first seen, by the reader's clock
+    /// @param kind such as `election`
+    /// @param trouble whether something has gone wrong
+    /// @param witnesses the names of the members that have recorded it
+    public record Event(
+            Instant time, String kind, boolean trouble, String sentence, List<String> witnesses) {
+    }
+
+    /// One member's answer.
+    ///
+    /// @param ahead how far its clock is ahead of the reader's
+    record Report(String member, Duration ahead, List<Sighting> sightings) {
+
+        /// A clock is taken to be right if its time lies between the question and the answer.
+        static Report of(String member, JsonObject json, Instant asked, Instant answered) {
+            Instant now = Instant.parse(json.get("now").getAsString());
+            Duration ahead = now.isBefore(asked.minus(TOLERANCE))
+                    || now.isAfter(answered.plus(TOLERANCE))
+                    ? Duration.ofMillis(now.toEpochMilli() - answered.toEpochMilli())
+                    : Duration.ZERO;
+            return new Report(member, ahead, json.getAsJsonArray("events").asList().reversed()
+                    .stream().flatMap(one -> Sighting.of(one, member, ahead).stream()).toList());
+        }
+
+        private String clock() {
+            return "The clock of " + member + " is " + Sentences.span(ahead.abs().toMillis())
+                    + (ahead.isNegative() ? " behind" : " ahead") + "; its times are corrected.";
+        }
+    }
+
+    /// Asks all members. Needs no quorum.
+    ///
+    /// @throws kv.api.KvException if the caller is not root
+    public static Timeline read(MemberCalls calls, InstantSource clock) {
+        Instant asked = clock.instant();
+        return of(calls.askAll("events", new JsonObject(),
+                (member, json) -> Report.of(member, json, asked, clock.instant())));
+    }
+
+    static Timeline of(Answers<Report> answers) {
+        List<Report> reports = answers.values();
+        List<Sighting> all = reports.stream().flatMap(report -> report.sightings().stream())
+                .sorted(Comparator.comparing(Sighting::time)).toList();
+        Map<String, String> names = new HashMap<>();
+        all.stream().filter(one -> !one.name().isEmpty())
+                .forEach(one -> names.put(one.subject(), one.name()));
+        answers.all().forEach(answer -> names.put(Long.toHexString(answer.id()), answer.member()));
+        return new Timeline(merge(all).stream().map(new Sentences(names)::event).toList(),
+                reports.stream().filter(one -> !one.ahead().isZero()).map(Report::clock).toList(),
+                reports.size(), answers.unknown());
+    }
+
+    private static List<List<Sighting>> merge(List<Sighting> all) {
+        List<List<Sighting>> events = new ArrayList<>();
+        Map<String, List<List<Sighting>>> byKind = new HashMap<>();
+        for (Sighting one : all) {
+            List<List<Sighting>> like = byKind.computeIfAbsent(one.kind(), _ -> new ArrayList<>());
+            like.reversed().stream().filter(event -> belongs(one, event)).findFirst()
+                    .ifPresentOrElse(event -> event.add(one), () -> {
+                        like.add(new ArrayList<>(List.of(one)));
+                        events.add(like.getLast());
+                    });
+        }
+        return events;
+    }
+
+    /// A member sees an event once, except that it finds the leader again after each start.
+    private static boolean belongs(Sighting one, List<Sighting> event) {
+        return event.getFirst().matches(one) && (one.term() > 0
+                || event.stream().noneMatch(other -> other.witness().equals(one.witness())));
+    }
+}

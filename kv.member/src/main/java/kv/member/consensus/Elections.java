@@ -1,0 +1,84 @@
+package kv.member.consensus;
+
+import java.util.ArrayList;
+import java.util.List;
+import kv.raft.model.Message;
+
+/// Notes each new leader with what this member knows of the cause. Written on kvd-raft; any thread
+/// may read [#latest()].
+public final class Elections {
+
+    /// More than can happen between two looks of the reader.
+    private static final int KEPT = 8;
+
+    private volatile List<Election> latest = List.of();
+    private RaftView known = RaftView.UNKNOWN;
+    private long transferTerm;
+    private long diskTerm;
+    private boolean gone;
+    private long goneNs;
+
+    /// Why the leader before has ended.
+    public enum Cause { UNKNOWN, SILENT, GONE, TRANSFER, DISK }
+
+    /// @param before the leader before; 0 if this member has known none since its start
+    /// @param leaderlessNs the time since that one was last heard, to within a tick
+    public record Election(
+            long atNs, long term, long leader, long before, Cause cause, long leaderlessNs) {
+    }
+
+    Elections() {
+    }
+
+    /// The newest elections, the oldest first.
+    public List<Election> latest() {
+        return latest;
+    }
+
+    void received(Message message) {
+        if (message instanceof Message.Vote vote && vote.transfer()) {
+            transferTerm = vote.term();
+        } else if (message instanceof Message.TimeoutNow order) {
+            transferTerm = order.term() + 1;
+        }
+    }
+
+    void leavesForItsDisk() {
+        diskTerm = known.term() + 1;
+    }
+
+    void gone(long member, RaftView view, long nowNs) {
+        if (member == view.leader() && !gone) {
+            gone = true;
+            goneNs = nowNs;
+        }
+    }
+
+    /// @param heardNs when a leader was last heard
+    void follows(RaftView view, long heardNs, long nowNs) {
+        if (!view.hasLeader()) {
+            return;
+        }
+        if (view.term() != known.term()) {
+            List<Election> all = new ArrayList<>(latest);
+            if (all.size() == KEPT) {
+                all.removeFirst();
+            }
+            all.add(new Election(nowNs, view.term(), view.leader(), known.leader(), cause(view),
+                    known.hasLeader() ? nowNs - (gone ? goneNs : heardNs) : 0));
+            latest = List.copyOf(all);
+        }
+        known = view;
+        gone = false;
+    }
+
+    private Cause cause(RaftView view) {
+        if (!known.hasLeader()) {
+            return Cause.UNKNOWN;
+        }
+        if (view.term() == transferTerm) {
+            return view.term() == diskTerm ? Cause.DISK : Cause.TRANSFER;
+        }
+        return gone ? Cause.GONE : Cause.SILENT;
+    }
+}

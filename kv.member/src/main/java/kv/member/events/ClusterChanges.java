@@ -1,0 +1,78 @@
+package kv.member.events;
+
+import java.util.List;
+import kv.api.pb.etcdserverpb.AlarmMember;
+import kv.member.cluster.Membership;
+import kv.member.consensus.apply.Alarms;
+import kv.store.schema.MemberRow;
+
+/// Finds changes of members, alarms and the cluster version. Each event names the part of the log
+/// that has its entry, by which a reader knows it at all members, however late one has applied it.
+/// Confined to kvd-events.
+final class ClusterChanges {
+
+    private final Observed member;
+    private final Events events;
+    private State known;
+
+    /// @param applied read first, so that every later change has a higher index
+    /// @param commit read last, so that no change so far has a higher index
+    private record State(long applied, Membership members, List<AlarmMember> alarms, long commit) {
+    }
+
+    /// Created when the member has caught up, because the changes that it replays are old.
+    ClusterChanges(Observed member, Events events) {
+        this.member = member;
+        this.events = events;
+        known = read();
+    }
+
+    private State read() {
+        return new State(member.store().view().appliedIndex(), member.cluster().membership(),
+                member.alarms().active(), member.consensus().commitIndex());
+    }
+
+    void look(long nowNs) {
+        State now = read();
+        Change change = (kind, subject, detail) -> events.add(nowNs, kind, subject,
+                "detail", detail, "first", known.applied() + 1, "last", now.commit());
+        if (known.members() != now.members()) {
+            members(known.members(), now.members(), change);
+        }
+        if (known.alarms() != now.alarms()) {
+            alarms("alarm-cleared", known.alarms(), now.alarms(), change);
+            alarms("alarm", now.alarms(), known.alarms(), change);
+        }
+        known = now;
+    }
+
+    private interface Change {
+        void add(String kind, long subject, String detail);
+    }
+
+    private static void alarms(
+            String kind, List<AlarmMember> all, List<AlarmMember> except, Change change) {
+        all.stream().filter(alarm -> !except.contains(alarm))
+                .forEach(alarm -> change.add(kind, alarm.getMemberID(), Alarms.name(alarm)));
+    }
+
+    private static void members(Membership before, Membership now, Change change) {
+        before.members().stream().filter(row -> now.find(row.id()).isEmpty())
+                .forEach(row -> change.add("removed", row.id(), ""));
+        for (MemberRow row : now.members()) {
+            MemberRow old = before.find(row.id()).orElse(row);
+            if (before.find(row.id()).isEmpty()) {
+                change.add("added", row.id(), row.learner() ? "learner" : "voter");
+            }
+            if (old.learner() && !row.learner()) {
+                change.add("promoted", row.id(), "");
+            }
+            if (!old.peerUrls().equals(row.peerUrls())) {
+                change.add("moved", row.id(), String.join(",", row.peerUrls()));
+            }
+        }
+        if (!before.version().isEmpty() && !before.version().equals(now.version())) {
+            change.add("version", 0, now.version());
+        }
+    }
+}

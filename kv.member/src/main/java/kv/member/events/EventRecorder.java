@@ -1,0 +1,163 @@
+package kv.member.events;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import kv.api.text.Secrets;
+import kv.member.call.local.LocalCall;
+import kv.member.cluster.Membership;
+import kv.member.config.Version;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+import kv.net.FileThreads;
+
+/// Records the events of one run of a member, on the thread `kvd-events`, and answers the calls
+/// about them from memory. A fault in it is logged and does not stop the member. Any thread.
+public final class EventRecorder {
+
+    private static final Log LOG = Log.of(EventRecorder.class);
+    private static final int MAX_TEXT_CHARS = 300;
+    private static final int MAX_ANSWERED = 1_000;
+    private static final long STOP_MS = 2_000;
+
+    private final Observed member;
+    private final Clock clock;
+    private final EventLog log;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("kvd-events").factory());
+    private volatile Optional<Lookout> lookout = Optional.empty();
+    private volatile OptionalLong stopNs = OptionalLong.empty();
+    private Optional<ClusterChanges> changes = Optional.empty();
+    /// As of the look before, for the name of a member that was just removed.
+    private Membership known = Membership.EMPTY;
+
+    /// @param directory `member`, in which etcd and earlier releases ignore unknown files
+    public EventRecorder(Observed member, Path directory, Clock clock) {
+        this.member = member;
+        this.clock = clock;
+        log = new EventLog(directory.resolve("events.log"), FileThreads.serial("kvd-events-file"));
+    }
+
+    /// Records the start, and begins to look.
+    ///
+    /// @param forced whether the member was forced to be a cluster of its own
+    /// @param ready completes when the member has caught up
+    public void start(boolean forced, CompletableFuture<Void> ready) {
+        long startNs = clock.nowNs();
+        thread.execute(logged(() -> started(startNs, forced)));
+        ready.thenRunAsync(
+                () -> changes = Optional.of(new ClusterChanges(member, this::add)), thread);
+        thread.scheduleWithFixedDelay(
+                logged(this::look), Lookout.EVERY_MS, Lookout.EVERY_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static Runnable logged(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | OutOfMemoryError e) {
+                LOG.failure("failed to record events", e);
+            }
+        };
+    }
+
+    private void started(long startNs, boolean forced) {
+        log.load();
+        String before = switch (log.all().isEmpty() ? ""
+                : log.all().getLast().get("kind").getAsString()) {
+            case "" -> "unknown";
+            case "stop" -> "stop";
+            case "failure" -> "failure";
+            default -> "crash";
+        };
+        add(startNs, "start", member.id(), "detail", Version.own(), "cause", before);
+        if (forced) {
+            add(startNs, "forced", member.id());
+        }
+        lookout = Optional.of(new Lookout(member, this::add, clock.nowNs()));
+    }
+
+    private void look() {
+        if (stopNs.isEmpty()) {
+            Membership members = member.cluster().membership();
+            lookout.ifPresent(one -> one.look(clock.nowNs()));
+            changes.ifPresent(one -> one.look(clock.nowNs()));
+            known = members;
+        }
+    }
+
+    private void add(long atNs, String kind, long subject, Object... fields) {
+        var event = new JsonObject();
+        event.addProperty("time", Instant.ofEpochMilli(
+                clock.unixMs() - TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - atNs)).toString());
+        event.addProperty("kind", kind);
+        event.addProperty("subject", Long.toHexString(subject));
+        member.cluster().membership().find(subject).or(() -> known.find(subject))
+                .ifPresent(row -> event.add("name", value(row.name())));
+        for (int at = 0; at < fields.length; at += 2) {
+            event.add(fields[at].toString(), value(fields[at + 1]));
+        }
+        log.add(event);
+    }
+
+    private static JsonPrimitive value(Object field) {
+        String text = Secrets.inText(field.toString());
+        return field instanceof Number number ? new JsonPrimitive(number)
+                : new JsonPrimitive(text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)));
+    }
+
+    /// The calls `events` and `lost-members`.
+    public List<LocalCall> calls() {
+        return List.of(LocalCall.forRoot("events", (_, _) -> report()),
+                LocalCall.forUsers("lost-members", (_, _) -> lost()));
+    }
+
+    private JsonObject report() {
+        var events = new JsonArray();
+        log.all().reversed().stream().limit(MAX_ANSWERED).forEach(events::add);
+        var report = new JsonObject();
+        report.addProperty("now", Instant.ofEpochMilli(clock.unixMs()).toString());
+        report.add("events", events);
+        return report;
+    }
+
+    private JsonObject lost() {
+        var report = new JsonObject();
+        report.add("lost_ms", lookout.map(one -> one.lost(clock.nowNs())).orElse(new JsonObject()));
+        return report;
+    }
+
+    /// Called when the member begins to stop. The links that it then closes are no events.
+    public void stopping() {
+        stopNs = OptionalLong.of(clock.nowNs());
+    }
+
+    /// Records the end of the run, and waits for the file for at most two seconds.
+    ///
+    /// @param failure empty after an orderly stop
+    public void stopped(Optional<Throwable> failure) {
+        if (thread.isShutdown()) {
+            return;
+        }
+        CompletableFuture.runAsync(logged(() -> {
+            long atNs = stopNs.orElseThrow();
+            lookout.ifPresent(one -> one.elections(stopNs));
+            changes.ifPresent(one -> one.look(atNs));
+            failure.ifPresentOrElse(cause -> add(atNs, "failure", member.id(), "detail",
+                            Objects.requireNonNullElse(cause.getMessage(), cause)),
+                    () -> add(atNs, "stop", member.id()));
+            log.close();
+        }), thread).completeOnTimeout(null, STOP_MS, TimeUnit.MILLISECONDS).join();
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,121 @@
+package kv.member.events;
+
+import com.google.gson.JsonObject;
+import java.util.IdentityHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import kv.member.backup.BackupMetrics;
+import kv.member.cluster.Membership;
+import kv.member.consensus.Elections;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerLinks;
+
+/// Finds the events that this member sees for itself: elections, and the troubles of its links, its
+/// disk and its backup. Confined to kvd-events, except [#lost].
+final class Lookout {
+
+    static final long EVERY_MS = 250;
+    private static final long PAUSE_MS = 2_000;
+    private static final Trouble.Kind CONTACT = new Trouble.Kind("lost", 4, "back", 20);
+    private static final Trouble.Kind LEADER = new Trouble.Kind("no-leader", 12, "has-leader", 1);
+    /// Members do not start at the same moment, so a short wait for the first leader is usual.
+    private static final Trouble.Kind START = new Trouble.Kind("no-leader", 120, "has-leader", 1);
+    private static final Trouble.Kind DISK = new Trouble.Kind("disk-stalled", 4, "disk-works", 12);
+    private static final Trouble.Kind DATA = new Trouble.Kind("data-differs", 1, "data-agrees", 1);
+    private static final Trouble.Kind BACKUP =
+            new Trouble.Kind("backup-fails", 20, "backup-works", 4);
+
+    private final Observed member;
+    private final Events events;
+    private final Map<Trouble.Kind, Trouble> own = new IdentityHashMap<>();
+    /// Only members that have announced themselves, and were reached since the start.
+    private final Map<Long, Trouble> contacts = new ConcurrentHashMap<>();
+    private long beforeNs;
+    private long term;
+    private long batch;
+    private long snapshotIndex;
+    private long gaps;
+
+    Lookout(Observed member, Events events, long nowNs) {
+        this.member = member;
+        this.events = events;
+        beforeNs = nowNs;
+    }
+
+    void look(long nowNs) {
+        long pauseMs = TimeUnit.NANOSECONDS.toMillis(nowNs - beforeNs) - EVERY_MS;
+        if (pauseMs >= PAUSE_MS) {
+            events.add(beforeNs, "paused", member.id(), "ms", pauseMs);
+            beforeNs = nowNs;
+        }
+        elections(OptionalLong.empty());
+        contacts(nowNs);
+        long current = member.wal().currentBatch();
+        look(DISK, current != 0 && current == batch, nowNs);
+        batch = current;
+        look(START, term == 0, nowNs);
+        look(LEADER, term > 0 && !member.consensus().view().hasLeader(), nowNs);
+        look(DATA, member.contradicted().getAsBoolean(), nowNs);
+        member.backup().ifPresent(backup -> backup(backup, nowNs));
+        member.snapshots().installed().filter(one -> one.snapshot().index() > snapshotIndex)
+                .ifPresent(one -> {
+                    snapshotIndex = one.snapshot().index();
+                    events.add(nowNs, "snapshot", one.from());
+                });
+        beforeNs = nowNs;
+    }
+
+    private void look(Trouble.Kind kind, boolean bad, long nowNs) {
+        own.computeIfAbsent(kind, _ -> new Trouble(kind, member.id(), events))
+                .look(bad, beforeNs, nowNs);
+    }
+
+    /// @param stopNs when the member has begun to stop
+    void elections(OptionalLong stopNs) {
+        for (Elections.Election one : member.consensus().contact().elections().latest()) {
+            if (one.term() > term) {
+                term = one.term();
+                boolean stops = stopNs.isPresent() && one.atNs() - stopNs.getAsLong() > 0
+                        && one.before() == member.id() && one.cause() == Elections.Cause.TRANSFER;
+                events.add(one.atNs(), "election", one.leader(), "term", term,
+                        "before", Long.toHexString(one.before()),
+                        "cause", stops ? "stop" : one.cause().name().toLowerCase(Locale.ROOT),
+                        "ms", TimeUnit.NANOSECONDS.toMillis(one.leaderlessNs()));
+            }
+        }
+    }
+
+    private void contacts(long nowNs) {
+        Membership members = member.cluster().membership();
+        for (MemberRow row : members.members()) {
+            if (reaches(row.id()) && !row.clientUrls().isEmpty()) {
+                contacts.computeIfAbsent(row.id(), id -> new Trouble(CONTACT, id, events));
+            }
+        }
+        contacts.keySet().removeIf(id -> members.find(id).isEmpty());
+        contacts.forEach((id, contact) -> contact.look(!reaches(id), beforeNs, nowNs));
+    }
+
+    private boolean reaches(long id) {
+        return member.links().activeSinceNs(id) != PeerLinks.NEVER;
+    }
+
+    private void backup(BackupMetrics backup, long nowNs) {
+        backup.failing().ifPresent(fails -> look(BACKUP, fails, nowNs));
+        if (backup.gaps() > gaps) {
+            gaps = backup.gaps();
+            events.add(nowNs, "backup-gap", member.id());
+        }
+    }
+
+    /// For how many milliseconds each lost member has been lost, by its id. Any thread.
+    JsonObject lost(long nowNs) {
+        var lost = new JsonObject();
+        contacts.forEach((id, contact) -> contact.sinceNs().ifPresent(sinceNs -> lost.addProperty(
+                Long.toHexString(id), TimeUnit.NANOSECONDS.toMillis(nowNs - sinceNs))));
+        return lost;
+    }
+}

@@ -1,0 +1,21 @@
+package kv.member.events;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import kv.member.backup.BackupMetrics;
+import kv.member.cluster.Cluster;
+import kv.member.consensus.ConsensusState;
+import kv.member.consensus.WalLoop;
+import kv.member.consensus.apply.Alarms;
+import kv.member.storage.snapshot.SnapshotInstall;
+import kv.store.mvcc.MvccStore;
+import kv.transport.peer.PeerLinks;
+
+/// The parts of a member whose published state shows events. Reading it never blocks.
+///
+/// @param id the member's id
+/// @param contradicted whether a majority contradicts the member's data
+public record Observed(long id, ConsensusState consensus, WalLoop wal, PeerLinks links,
+        Cluster cluster, Alarms alarms, MvccStore store, SnapshotInstall snapshots,
+        BooleanSupplier contradicted, Optional<BackupMetrics> backup) {
+}

@@ -1,0 +1,50 @@
+package kv.member.events;
+
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/// A bad state whose beginning and end are events. Each counts only after some looks in a row, so
+/// that a state which comes and goes is one trouble. Written on kvd-events; any thread may read.
+final class Trouble {
+
+    private final Kind kind;
+    private final long subject;
+    private final Events events;
+    private volatile OptionalLong sinceNs = OptionalLong.empty();
+    private int looks;
+    private long changeNs;
+
+    /// The kinds of the two events, each with the number of looks that it needs.
+    record Kind(String begin, int beginLooks, String end, int endLooks) {
+    }
+
+    Trouble(Kind kind, long subject, Events events) {
+        this.kind = kind;
+        this.subject = subject;
+        this.events = events;
+    }
+
+    /// A beginning gets the time of the look before, so that it is listed before its effects.
+    void look(boolean bad, long beforeNs, long nowNs) {
+        looks = bad == sinceNs.isPresent() ? 0 : looks + 1;
+        if (looks == 1) {
+            changeNs = bad ? beforeNs : nowNs;
+        }
+        if (looks < (bad ? kind.beginLooks() : kind.endLooks())) {
+            return;
+        }
+        if (bad) {
+            events.add(changeNs, kind.begin(), subject);
+        } else {
+            events.add(changeNs, kind.end(), subject,
+                    "ms", TimeUnit.NANOSECONDS.toMillis(changeNs - sinceNs.getAsLong()));
+        }
+        sinceNs = bad ? OptionalLong.of(changeNs) : OptionalLong.empty();
+        looks = 0;
+    }
+
+    /// Empty while all is well.
+    OptionalLong sinceNs() {
+        return sinceNs;
+    }
+}

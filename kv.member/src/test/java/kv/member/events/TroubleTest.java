@@ -1,0 +1,23 @@
+package kv.member.events;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TroubleTest {
+
+    @Test
+    void aStateThatComesAndGoesIsOneTroubleWithItsTrueTimes() {
+        long msNs = 1_000_000;
+        List<String> found = new ArrayList<>();
+        var trouble = new Trouble(new Trouble.Kind("lost", 2, "back", 3), 1,
+                (atNs, kind, _, fields) -> found.add(kind + " " + atNs / msNs + List.of(fields)));
+        String looks = ".x.xx..x.x....x.";
+        for (int at = 0; at < looks.length(); at++) {
+            trouble.look(looks.charAt(at) == 'x', (at - 1) * msNs, at * msNs);
+        }
+        assertEquals(List.of("lost 2[]", "back 10[ms, 8]"), found);
+    }
+}
