@@ -96,3 +96,6 @@ nodeSelector: {}
 tolerations: []
 # Empty: members prefer different nodes.
 affinity: {}
+
+# Do not set this. It tells these defaults from the older ones that --reuse-values keeps.
+valuesVersion: 2

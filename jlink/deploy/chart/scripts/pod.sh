@@ -4,13 +4,14 @@
 # signs.
 set -eu
 
-# holds NUMBER: whether the marker has not yet withdrawn what the revision with this number permits.
-holds() { [ "$1" = always ] || [ "$1" -gt "${KVD_FOUNDED-0}" ]; }
+# holds NUMBER: whether no marker has withdrawn what the revision with this number permits.
+holds() { [[ $1 == always || $1 -gt ${KVD_FOUNDED-0} && $1 -gt ${KVD_ROLLED_BACK-0} ]]; }
 
 # permitted ACTION END: logs and returns whether the permission of the ConfigMap holds.
 permitted() {
     if ! holds "$KVD_PERMIT"; then
-        echo "$1 has ended, as the ConfigMap $RELEASE-founded records: an empty volume only joins"
+        echo "$1 has ended, so an empty volume only joins." \
+            "The ConfigMap $RELEASE-founded or $RELEASE-rolled-back records that"
         return 1
     fi
     echo "$1 is permitted: an empty volume starts a new cluster." \
@@ -100,8 +101,15 @@ restore() {
     fi
 }
 
+advise() {
+    echo "While no voter is ready, Kubernetes gives changed values to one pod only. If the others" \
+        "need them, run after the change is applied: kubectl delete pod --namespace $NAMESPACE" \
+        "--selector app.kubernetes.io/instance=$RELEASE,app.kubernetes.io/name=kvd"
+}
+
 await_founders() {
     local url
+    advise
     for url in ${ETCD_JOIN//,/ }; do
         echo "waiting for $url"
         until ready "$url"; do sleep 1; done
@@ -161,8 +169,9 @@ survey() {
     done
 }
 
-# prepare MEMBERS REPLICAS RESTORES OVERRIDES: runs before a change, so the variables have the
+# prepare MEMBERS REPLICAS RESTORES OVERRIDES BLIND: runs before a change, so the variables have the
 # former sizes. A change that takes no pod away needs no quorum, because it may be meant to mend it.
+# The last three are for `holds`; BLIND is a permission that was rendered without the cluster.
 prepare() {
     local former serving blocker
     IFS=, read -ra former <<<"${ETCD_INITIAL_CLUSTER-}"
@@ -175,10 +184,15 @@ prepare() {
             "Mend that voter first, or upgrade with allowUnreadyVoters=true" >&2
         exit 1
     elif [ -z "$serving" ]; then
-        echo "No voter is ready. Kubernetes then gives changed values to one pod only. If the" \
-            "others need them, run after this Job: kubectl delete pod --namespace $NAMESPACE" \
-            "--selector app.kubernetes.io/instance=$RELEASE,app.kubernetes.io/name=kvd"
+        advise
         ! holds "$3" || return 0 # the restored cluster has none of the former members
+    fi
+    ! holds "$4" || echo "allowUnreadyVoters is set: the voters need not be ready"
+    # An older chart has founded the cluster, or further pods would found a second one.
+    if holds "$5" && [[ -z ${KVD_PERMIT-} || ${#former[@]} != "$1" ]]; then
+        echo "refused: these values would let empty volumes start a second cluster." \
+            "Set clusterState=existing, and clear backup.restore" >&2
+        exit 1
     fi
     [ "${#former[@]}" -le "$1" ] || remove_surplus "$RELEASE" "$1" require_ready
     [ "${KVD_REPLICAS-0}" -le "$2" ] || remove_surplus "$RELEASE-replica" "$2" true

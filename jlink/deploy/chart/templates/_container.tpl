@@ -1,11 +1,10 @@
 {{/*
 Arguments: the values, the key of a security context, and its defaults as in values.yaml. After
---reuse-values from an older chart, the values lack those defaults, and the other newer keys.
+--reuse-values from an older chart, the values lack those defaults, and valuesVersion.
 */}}
 {{- define "kvd.securityContext" -}}
 {{- $values := first . }}
-{{- $newer := pick $values "allowUnreadyVoters" "priorityClassName" "extraInitContainers" }}
-{{- $context := ternary dict (fromYaml (last .)) (eq (len $newer) 3) }}
+{{- $context := ternary dict (fromYaml (last .)) (hasKey $values "valuesVersion") }}
 {{- range $key, $value := get $values (index . 1) | default dict }}
   {{- $_ := set $context $key $value }}
   {{- if kindIs "invalid" $value }}{{ $_ = unset $context $key }}{{ end }}
@@ -54,6 +53,7 @@ command:
 envFrom:
   - configMapRef: {name: {{ .Release.Name }}-plan, optional: true}
   - configMapRef: {name: {{ .Release.Name }}-founded, optional: true}
+  - configMapRef: {name: {{ .Release.Name }}-rolled-back, optional: true}
   # After the markers, so that they override nothing.
   - configMapRef: {name: {{ quote .Release.Name }}}
   {{- with $backup.credentialsSecret }}

@@ -41,8 +41,9 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{ if . }}https{{ else }}http{{ end }}
 {{- end }}
 
+{{/* The peer URLs of the voters, or of the first "count". */}}
 {{- define "kvd.initialCluster" -}}
-{{- range $index := until (int .Values.members) }}
+{{- range $index := until (int (get . "count" | default .Values.members)) }}
 {{- $name := printf "%s-%d" $.Release.Name $index }}
 {{- if $index }},{{ end }}
 {{- $name }}={{ include "kvd.scheme" $.Values.tls.peerSecret }}://

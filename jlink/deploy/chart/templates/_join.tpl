@@ -35,7 +35,7 @@ script can withhold them, and so that an image of 0.3, which cannot join, still 
     "join-tls" (.Values.join).certSecret "login" (.Values.join).passwordSecret }}
 {{- with $secret }}
 - name: {{ $name }}
-  secret: {secretName: {{ quote . }}, defaultMode: 0440}
+  secret: {secretName: {{ quote . }}, defaultMode: 0440{{ if $.optional }}, optional: true{{ end }}}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -1,7 +1,8 @@
 {{- /*
-Hooks check, remove members, and write two markers, which only withdraw what the ordinary ConfigMap
+Hooks check, remove members, and write markers, which only withdraw what the ordinary ConfigMap
 permits. The markers outlive the release. A rollback runs the stored hooks of its target, so those
-must be right in any later state of the cluster.
+must be right in any later state of the cluster. The Jobs stay for their logs: Flux cannot handle
+Helm's annotation that would print them.
 */}}
 {{- define "kvd.hook" -}}
 name: {{ .root.Release.Name }}-{{ .name }}
@@ -9,8 +10,7 @@ labels: {{- include "kvd.labels" .root | nindent 2 }}
 annotations:
   helm.sh/hook: {{ .events }}
   helm.sh/hook-weight: {{ quote .weight }}
-  helm.sh/hook-delete-policy: before-hook-creation{{ if .args }},hook-succeeded
-  helm.sh/hook-output-log-policy: hook-succeeded,hook-failed{{ end }}
+  helm.sh/hook-delete-policy: before-hook-creation
 {{- end }}
 
 {{- define "kvd.job" -}}
@@ -19,6 +19,7 @@ kind: Job
 metadata: {{- include "kvd.hook" . | nindent 2 }}
 spec:
   backoffLimit: 0
+  ttlSecondsAfterFinished: 86400
   activeDeadlineSeconds: {{ .seconds }}
   template:
     {{- with .root }}
@@ -29,7 +30,8 @@ spec:
       {{- include "kvd.pod" . | nindent 6 }}
       restartPolicy: Never
       automountServiceAccountToken: false
-      volumes: {{- include "kvd.joinVolumes" . | nindent 8 }}
+      # Only removals read the secrets, which the same change may have yet to create.
+      volumes: {{- include "kvd.joinVolumes" (dict "Values" .Values "optional" true) | nindent 8 }}
       containers:
         - name: hook
           {{- include "kvd.image" . | nindent 10 }}
@@ -38,6 +40,7 @@ spec:
           envFrom:
             - configMapRef: {name: {{ quote .Release.Name }}, optional: true}
             - configMapRef: {name: {{ .Release.Name }}-founded, optional: true}
+            - configMapRef: {name: {{ .Release.Name }}-rolled-back, optional: true}
           env:
             - {name: RELEASE, value: {{ quote .Release.Name }}}
             - {name: NAMESPACE, value: {{ quote .Release.Namespace }}}
@@ -73,15 +76,23 @@ data:
 {{- $overrides := ternary "0" (ternary $founding.number "always" $founding.online)
     (empty .Values.allowUnreadyVoters) }}
 # Its time is less than Helm's, so that it removes nobody after Helm has given up. Before an
-# installation it shows that the image runs, unless a parent chart may have yet to create secrets.
+# installation it shows that the image runs, unless a parent chart has yet to create its account.
 {{ include "kvd.job" (dict "root" . "name" "shrink" "weight" 1 "seconds" 240
     "events" (ternary $before "pre-upgrade,pre-rollback" .Chart.IsRoot)
     "args" (list "prepare" (toString (int .Values.members)) (toString (int .Values.replicas))
-    $restores $overrides)) }}
+    $restores $overrides (ternary "0" $founding.permit $founding.online))) }}
 {{- if and $founding.online $permits }}
 ---
 {{ include "kvd.job" (dict "root" . "name" "founded" "events" $after "weight" -1
     "seconds" 86400 "args" (list "await_founders")) }}
+---
+# For a rollback to this revision after it has failed. NAME-founded must never be lowered.
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- include "kvd.hook" (dict "root" . "name" "rolled-back" "events" "pre-rollback"
+    "weight" 2) | nindent 2 }}
+data:
+  KVD_ROLLED_BACK: {{ quote $founding.number }}
 {{- end }}
 {{- /* kubectl applies hooks at once, which would end a founding before it has begun. */}}
 {{- if or $founding.online (not $permits) }}

@@ -124,12 +124,18 @@ final class ChartCluster implements AutoCloseable {
         assertTrue(end.output().contains(reason), () -> end.output() + kubelet.describe());
     }
 
+    /// Requires that a command fails, and that the Job before the change logs the reason.
+    void requireRefusalByJob(String line, String reason) throws IOException {
+        requireRefusal(line + " || { kubectl logs job/kvd-shrink; false; }", reason);
+    }
+
     /// Ends the Job that waits for the members, in place of a long timeout.
     void failFounding(Running helm) throws IOException {
-        succeed("kubectl wait job/kvd-founded --for create; kubectl patch job/kvd-founded"
+        await("the Job runs", () -> shell("kubectl get job/kvd-founded"
+                + " --output jsonpath={.status.active}").run().out().equals("1"));
+        succeed("kubectl patch job/kvd-founded"
                 + " --patch '{\"spec\": {\"activeDeadlineSeconds\": 1}}'");
         assertNotEquals(0, helm.awaitEnd(), helm::log);
-        succeed("kubectl delete job/kvd-founded");
     }
 
     /// Deletes a pod, whose successor finds no node until the kubelet releases it.

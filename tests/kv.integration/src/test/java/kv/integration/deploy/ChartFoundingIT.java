@@ -44,7 +44,14 @@ class ChartFoundingIT {
             continueKeptVolumes();
             cluster.succeed(DELETE_ALL);
             rollBackToTheFounding();
-            cluster.succeed(DELETE_ALL + "; kubectl delete configmap kvd-founded");
+        }
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void foundsOnlyOnceWithKubectl(@TempDir Path directory) throws Exception {
+        try (var started = new ChartCluster(directory)) {
+            cluster = started;
             applyRenderings(directory);
         }
     }
@@ -52,11 +59,12 @@ class ChartFoundingIT {
     private void mendFailedInstallation() throws IOException {
         cluster.requireRefusal(INSTALL + "image=mistyped --timeout 2s", "pre-install");
         failAfterPodsStart(UPGRADE + "image=kvd");
+        cluster.requireRefusal(UPGRADE + "members=1", "finish it with members=3");
         String mend = UPGRADE + "'extraArgs={--log-level=info}'";
         try (Running helm = cluster.shell("exec " + mend).start()) {
-            String advice = find("(kubectl delete pod .*name=kvd)", helm.awaitLine("No voter is"));
-            cluster.awaitLine(2, "start-up plan");
-            cluster.succeed(advice);
+            cluster.awaitLine(2, "serving peer traffic");
+            cluster.succeed(find("(kubectl delete pod .*)",
+                    cluster.succeed("kubectl logs job/kvd-shrink")));
             assertEquals(0, helm.awaitEnd(), helm::log);
         }
         cluster.awaitMembers(3, 0);
@@ -95,12 +103,16 @@ class ChartFoundingIT {
 
     private void applyRenderings(Path directory) throws IOException {
         try (var page = new PageCommands("docs/kubernetes.md", directory)) {
-            page.replace("--values values.yaml", "--set " + ChartCluster.VALUES
+            page.replace("$NAMESPACE", "default").replace("--values values.yaml", "--set "
+                    + ChartCluster.VALUES
                     + ",members=1,podSecurityContext.runAsUser=54321,clusterState=$STATE");
             cluster.succeed("STATE=new; " + page.take(KUBECTL));
             cluster.awaitMembers(1, 0);
-            String change = String.join("\n", page.take(KUBECTL), page.take(KUBECTL),
-                    page.take(KUBECTL), page.take(KUBECTL));
+            String hooks = page.take(KUBECTL) + "\n" + page.take(KUBECTL);
+            cluster.succeed("STATE=new,members=3; " + hooks
+                    + "\nkubectl wait job/kvd-shrink --for condition=Failed --timeout 90s"
+                    + "\nkubectl logs job/kvd-shrink | grep 'a second cluster'");
+            String change = String.join("\n", hooks, page.take(KUBECTL), page.take(KUBECTL));
             page.requireAllRun(KUBECTL);
             for (String state : List.of("existing", "new")) {
                 cluster.succeed("STATE=" + state + "; " + change);

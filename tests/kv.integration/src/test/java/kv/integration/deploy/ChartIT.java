@@ -100,7 +100,7 @@ class ChartIT {
     }
 
     /// Argo CD compares no hooks, kustomize refuses two objects with one name, and kubectl would
-    /// apply the marker at once.
+    /// apply the marker at once. Flux fails on a hook whose log Helm is to print.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             clusterState=new                              | false | 1
@@ -113,6 +113,7 @@ class ChartIT {
         List<String> names = release.objects().stream()
                 .map(object -> object.text("kind") + "/" + object.text("metadata.name")).toList();
 
+        assertFalse(release.objects().toString().contains("hook-output-log-policy"));
         assertEquals(names.stream().distinct().toList(), names);
         assertFalse(release.object("ConfigMap", "kvd").has("metadata.annotations"));
         assertEquals(permit, release.object("ConfigMap", "kvd").number("data.KVD_PERMIT"));

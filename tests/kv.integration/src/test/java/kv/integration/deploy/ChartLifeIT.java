@@ -38,21 +38,25 @@ class ChartLifeIT {
 
     @Test
     @ExtendWith(OwnNetwork.class)
-    void losesNoWrite(@TempDir Path directory) throws Exception {
+    void changesItsMembers(@TempDir Path directory) throws Exception {
         try (var started = new ChartCluster(directory)) {
-            cluster = started;
-            cluster.createSecret("login", Map.of("password", ChartCluster.PASSWORD + "\n"));
-            cluster.succeed(INSTALL + "join.user=admin,join.passwordSecret=login");
-            cluster.awaitMembers(3, 0);
-            cluster.startWritesAsUser();
+            install(started);
             cluster.step("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
             cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
             cluster.step("5 to 3", UPGRADE + "members=3", 3, 0);
             cluster.step("a rollback to 5", "helm rollback kvd 2", 5, 0);
             shrinkWhileVotersAreDown();
-            cluster.step("a restart in turn", UPGRADE + "podLabels.changed=once", 3, 0);
             cluster.step("a replica", UPGRADE + "replicas=1", 3, 1);
             cluster.step("no replica", UPGRADE + "replicas=0", 3, 0);
+            cluster.requireAllWrites();
+        }
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void keepsAndRecoversItsQuorum(@TempDir Path directory) throws Exception {
+        try (var started = new ChartCluster(directory)) {
+            install(started);
             rollBackMistypedFlag();
             upgradeWhileVoterIsDown();
             cluster.requireAllWrites();
@@ -60,16 +64,24 @@ class ChartLifeIT {
         }
     }
 
+    private void install(ChartCluster started) throws IOException {
+        cluster = started;
+        cluster.createSecret("login", Map.of("password", ChartCluster.PASSWORD + "\n"));
+        cluster.succeed(INSTALL + "join.user=admin,join.passwordSecret=login");
+        cluster.awaitMembers(3, 0);
+        cluster.startWritesAsUser();
+    }
+
     private void shrinkWhileVotersAreDown() throws IOException {
         long fourth = cluster.members().stream().filter(member -> member.getName().equals("kvd-3"))
                 .findAny().orElseThrow().getID();
         cluster.takeDown("kvd-2");
-        cluster.requireRefusal(UPGRADE + "members=3", "is to stay and is not ready");
+        cluster.requireRefusalByJob(UPGRADE + "members=3", "is to stay and is not ready");
         cluster.kubelet().release("kvd-2");
         cluster.awaitMembers(5, 0);
 
         cluster.takeDown("kvd-3");
-        String removals = cluster.succeed("helm rollback kvd 1");
+        String removals = cluster.succeed("helm rollback kvd 1; kubectl logs job/kvd-shrink");
         assertEquals(Long.toHexString(fourth), find("Member +(\\w+) removed", removals));
         cluster.awaitMembers(3, 0);
     }
@@ -88,10 +100,10 @@ class ChartLifeIT {
     private void upgradeWhileVoterIsDown() throws IOException {
         Pod last = cluster.pod(2);
         cluster.takeDown("kvd-0");
-        cluster.requireRefusal(UPGRADE + "podLabels.changed=twice", "refused: https://kvd-0.");
+        cluster.requireRefusalByJob(UPGRADE + "podLabels.team=other", "refused: https://kvd-0.");
         cluster.succeed(UPGRADE + "allowUnreadyVoters=true");
         String overridden = find("REVISION: (\\d+)", cluster.succeed("helm status kvd"));
-        cluster.requireRefusal("helm rollback kvd " + overridden, "refused: https://kvd-0.");
+        cluster.requireRefusalByJob("helm rollback kvd " + overridden, "refused: https://kvd-0.");
         assertFalse(last.deleted());
     }
 

@@ -193,7 +193,7 @@ class LostDisksIT {
     }
 
     /// Helm fails because the third pod has no node. That pod starts when the others have written
-    /// a new history, and a second upgrade ends the restore.
+    /// a new history, and a rollback to the failed revision ends the restore.
     private void restoreWithChart(String upgrade) throws IOException {
         sentBeforeRestore = writer.sent();
         cluster.kubelet().hold("kvd-2");
@@ -205,20 +205,20 @@ class LostDisksIT {
         cluster.await("the new cluster has a backup", this::restorable);
         cluster.kubelet().release("kvd-2");
         cluster.awaitLine(2, "nothing is restored");
-        cluster.succeed(upgrade);
         cluster.awaitMembers(3, 0);
+        cluster.succeed("helm rollback kvd 2");
+        cluster.step("a lost volume", "kubectl delete pvc/data-kvd-2 pod/kvd-2", 3, 0);
+        cluster.awaitLine(2, "restoring has ended");
         restoredKeys = oldKeys(cluster.pod(0).container());
         assertTrue(restoredKeys.containsAll(promised), restoredKeys + " lacks some of " + promised);
         // The backup need not have the writes of the last seconds.
         writer.acknowledged().removeIf(key -> isOld(key) && !restoredKeys.contains(key));
     }
 
-    /// The rollback must remove members, and must not permit the restore again.
+    /// The rollback must remove members.
     private void rollBackToTheRestore() throws IOException {
         cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
         cluster.step("a rollback to the restore", "helm rollback kvd 2", 3, 0);
-        cluster.step("a lost volume", "kubectl delete pvc/data-kvd-2 pod/kvd-2", 3, 0);
-        cluster.awaitLine(2, "restoring has ended");
         cluster.requireAllWrites();
         MEMBERS.forEach(ordinal -> requireRestored(cluster.pod(ordinal).container()));
     }

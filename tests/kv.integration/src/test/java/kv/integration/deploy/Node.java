@@ -72,7 +72,7 @@ final class Node implements AutoCloseable {
                 ip link add name pods type bridge
                 ip address add "$1/24" dev pods
                 ip link set pods address 02:00:00:00:00:01 up
-                mkdir "$2" && cd "$2"
+                mkdir "$2"; cd "$2"
                 mkdir usr bin lib lib64 dev proc sys etc image commands
                 printf 'nameserver %s\\nsearch default.svc.cluster.local svc.cluster.local' "$1" \\
                     >etc/resolv.conf
