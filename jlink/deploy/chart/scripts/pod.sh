@@ -37,7 +37,7 @@ ask() (
         ETCDCTL_PASSWORD=$(<"$ETCD_JOIN_PASSWORD_FILE")
         export ETCDCTL_PASSWORD ETCDCTL_USER=$ETCD_JOIN_USER
     fi
-    kvsh --endpoints "$ETCD_JOIN" --dial-timeout 10s "$@"
+    kvsh --endpoints "$ETCD_JOIN" --dial-timeout 30s --command-timeout 30s "$@"
 )
 
 # Deletes the data of a removed member, once a quorum confirms that it is none of theirs.
