@@ -44,6 +44,7 @@ class GuidanceTest {
     @CsvSource(delimiter = '|', textBlock = """
             put a C:\\temp                | a backslash before a letter was dropped
             put a {"a":yes}               | its quotes were dropped
+            put a {"a":"\\"","b":None}    | its quotes were dropped
             get /f                        | /f is a folder
             get /g                        | There is no key /g.
             get web-*                     | use --prefix or find

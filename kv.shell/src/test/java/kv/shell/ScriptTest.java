@@ -168,6 +168,12 @@ class ScriptTest {
     }
 
     @Test
+    void aBackslashProtectsAVariableInJson() {
+        assertEquals(0, run("n=1; put a [\"\\$n\", \"\\\\$n\", \"\\$m\"]", false));
+        assertEquals(List.of("a=[\"$n\", \"\\\\1\", \"\\$m\"]"), sent);
+    }
+
+    @Test
     void jsonMayHaveVariablesAndManyLines() {
         String json = "{\n" + "  \"a\": [\"$n\", ${n}],\n\n".repeat(5_000) + "  \"b\": {}\n}";
         assertEquals(0, run("n=1; put a " + json + "; put b 2", false));

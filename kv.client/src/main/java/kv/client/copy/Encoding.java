@@ -29,12 +29,17 @@ public enum Encoding {
             return Optional.of(TEXT);
         }
         // A word such as "name" is base64 too, but rarely that of a text.
-        boolean likely = record.get("key").getAsString().endsWith("=") || key.get().isValidUtf8()
+        boolean likely = isPadded(record.get("key")) || key.get().isValidUtf8()
                 && key.get().toStringUtf8().chars().noneMatch(Character::isISOControl);
         if (record.has("create_revision") && record.has("mod_revision")) {
             return likely ? Optional.of(BASE64) : earlier;
         }
-        return likely ? earlier : earlier.or(() -> Optional.of(TEXT));
+        return likely || isPadded(record.get("value"))
+                ? earlier : earlier.or(() -> Optional.of(TEXT));
+    }
+
+    private static boolean isPadded(JsonElement field) {
+        return isText(field) && field.getAsString().endsWith("=");
     }
 
     private static boolean isText(JsonElement field) {

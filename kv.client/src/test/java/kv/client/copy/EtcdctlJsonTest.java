@@ -57,6 +57,7 @@ class EtcdctlJsonTest {
     @Test
     void theUserDecidesWhatIsAmbiguous() throws IOException {
         assertRefused("--base64", BARE);
+        assertRefused("--base64", "{'key':'AAAAAAAB','value':'aGVsbG8='}");
         assertRefused("--base64", RED + "{'key':'a','value':'b'}");
         assertEquals(List.of("/bb=red 0"), read(BARE, Encoding.BASE64));
         assertEquals(List.of("L2Ji=cmVk 0"), read(BARE, Encoding.TEXT));

@@ -62,6 +62,10 @@ final class PutCommand implements Callable<Integer> {
             throw Kvsh.badArguments(
                     "put takes a key and a value: put quotes around text with blanks");
         }
+        if (arguments.size() > 2 && (kvsh.onTerminal() || arguments.get(1).matches("[\\[{].*"))) {
+            kvsh.err().println("Warning: put stores only the first word of the value: put quotes"
+                    + " around text with blanks");
+        }
         if (ignoreValue && arguments.size() > 1) {
             throw Kvsh.badArguments("put command needs only 1 argument when 'ignore-value' is set");
         }

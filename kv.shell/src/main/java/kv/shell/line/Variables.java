@@ -18,10 +18,21 @@ public record Variables(Map<String, String> values) {
 
     private static final Pattern REFERENCE =
             Pattern.compile("\\$(?:([A-Za-z_][A-Za-z0-9_]*)|\\{([A-Za-z_][A-Za-z0-9_]*)})");
+    /// JSON's escaped backslash, or a reference with or without a backslash before it.
+    private static final Pattern IN_JSON = Pattern.compile("\\\\\\\\|\\\\?" + REFERENCE.pattern());
 
     /// Replaces all variables by their values.
     public String expand(String text) {
         return REFERENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(value(found)));
+    }
+
+    /// Like [#expand], but a backslash protects a variable, as it does in double quotes.
+    String expandInJson(String json) {
+        return IN_JSON.matcher(json).replaceAll(found -> {
+            String text = found.group();
+            return Matcher.quoteReplacement(text.startsWith("$") ? value(found)
+                    : at(text, 1).map(MatchResult::group).orElse(text));
+        });
     }
 
     /// Finds a variable that exists, at the index of its `$`.

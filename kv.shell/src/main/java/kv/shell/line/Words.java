@@ -33,6 +33,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
     private static final char NONE = 0;
     private static final Pattern ASSIGNED = Pattern.compile("[A-Za-z_]\\w*=");
+    private static final Pattern BARE_QUOTE = Pattern.compile("[^\\\\'\"]*+\"");
     /// The beginning of a line that can continue JSON, well-formed or not, but is no command.
     private static final Pattern JSON_LINE =
             Pattern.compile("\\s*+(?:[\"'\\[\\]{}/,\\d]|\\w++:|true|false|null)");
@@ -153,7 +154,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
             }
             json.ifPresent(found -> {
                 begin(false);
-                word.append(variables.expand(found));
+                word.append(variables.expandInJson(found));
                 at += found.length() - 1;
             });
             return json.isPresent();
@@ -286,8 +287,9 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
         private void endWord() {
             if (start >= 0) {
-                // Whoever has protected some quotes knows the rules.
-                if (word.indexOf("\"") >= 0) {
+                // Whoever has protected the first quote knows the rules.
+                if (losses.contains(Loss.QUOTES) && word.indexOf("\"") >= 0
+                        && !BARE_QUOTE.matcher(text).region(start, text.length()).lookingAt()) {
                     losses.remove(Loss.QUOTES);
                 }
                 words.add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
