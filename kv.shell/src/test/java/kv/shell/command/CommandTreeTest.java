@@ -96,6 +96,12 @@ class CommandTreeTest {
     }
 
     @Test
+    void putWarnsWhenItCutsAValueThatResemblesJson() {
+        run(Kvsh.Source.COMMAND_LINE, "put a {b: 1} --lease=none");
+        assertTrue(printed().contains("only the first word"), printed());
+    }
+
+    @Test
     void otherArgumentsNeedAllCommands() {
         for (String line : List.of("--help get", "gte get", "--user get", "-c get", "--hex",
                 "completion bash", "manual get")) {
