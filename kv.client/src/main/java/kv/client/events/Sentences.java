@@ -16,7 +16,7 @@ record Sentences(Map<String, String> names) {
     /// Kinds and causes.
     private static final Set<String> TROUBLES = Set.of("lost", "no-leader", "failure", "forced",
             "paused", "disk-stalled", "alarm", "data-differs", "backup-fails", "backup-gap",
-            "crash", "silent", "gone", "disk");
+            "unreached", "crash", "silent", "gone", "disk");
 
     /// @param seen the records of one event, the earliest first
     Timeline.Event event(List<Sighting> seen) {
@@ -42,6 +42,7 @@ record Sentences(Map<String, String> names) {
             case "no-leader" -> witnesses + " had no leader, and could serve no writes";
             case "has-leader" -> witnesses + " had a leader again" + after;
             case "lost" -> witnesses + " lost contact with " + who;
+            case "unreached" -> witnesses + " could not reach " + who + " after starting";
             case "back" -> witnesses + " reached " + who + " again" + after;
             case "start" -> who + " started with kvd " + one.detail() + runBefore(one);
             case "stop" -> who + " was stopped in an orderly way";

@@ -53,7 +53,7 @@ record Sighting(Instant time, String witness, String kind, String subject, Strin
         return switch (kind) {
             case "election" -> same && term == other.term;
             case "added", "removed", "promoted" -> same;
-            case "lost", "back" -> same && isNear(other);
+            case "lost", "unreached", "back" -> same && isNear(other);
             case "no-leader", "has-leader" -> isNear(other);
             default -> same && last > 0 && detail.equals(other.detail)
                     && first <= other.last && other.first <= last;

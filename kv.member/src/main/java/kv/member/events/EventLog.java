@@ -108,7 +108,9 @@ final class EventLog implements AutoCloseable {
         @Override
         public void write(List<String> lines) throws IOException {
             if (appended < MAX_APPENDED && Files.isRegularFile(file)) {
-                Files.write(file, bytes(lines), StandardOpenOption.APPEND);
+                // A start that a power failure erases would make the next one look orderly.
+                Files.write(
+                        file, bytes(lines), StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
                 appended = appended + lines.size();
                 return;
             }

@@ -27,7 +27,6 @@ public final class EventRecorder {
 
     private static final Log LOG = Log.of(EventRecorder.class);
     private static final int MAX_TEXT_CHARS = 300;
-    private static final int MAX_ANSWERED = 1_000;
     private static final long STOP_MS = 2_000;
 
     private final Observed member;
@@ -124,7 +123,7 @@ public final class EventRecorder {
 
     private JsonObject report() {
         var events = new JsonArray();
-        log.all().reversed().stream().limit(MAX_ANSWERED).forEach(events::add);
+        log.all().reversed().forEach(events::add);
         var report = new JsonObject();
         report.addProperty("now", Instant.ofEpochMilli(clock.unixMs()).toString());
         report.add("events", events);

@@ -1,6 +1,7 @@
 package kv.member.events;
 
 import com.google.gson.JsonObject;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +24,7 @@ final class Lookout {
     private static final Trouble.Kind LEADER = new Trouble.Kind("no-leader", 12, "has-leader", 1);
     /// Members do not start at the same moment, so a short wait for the first leader is usual.
     private static final Trouble.Kind START = new Trouble.Kind("no-leader", 120, "has-leader", 1);
+    private static final Trouble.Kind FIRST_CONTACT = new Trouble.Kind("unreached", 120, "back", 1);
     private static final Trouble.Kind DISK = new Trouble.Kind("disk-stalled", 4, "disk-works", 12);
     private static final Trouble.Kind DATA = new Trouble.Kind("data-differs", 1, "data-agrees", 1);
     private static final Trouble.Kind BACKUP =
@@ -33,6 +35,7 @@ final class Lookout {
     private final Map<Trouble.Kind, Trouble> own = new IdentityHashMap<>();
     /// Only members that have announced themselves, and were reached since the start.
     private final Map<Long, Trouble> contacts = new ConcurrentHashMap<>();
+    private final Map<Long, Trouble> firstContacts = new HashMap<>();
     private long beforeNs;
     private long term;
     private long batch;
@@ -91,10 +94,16 @@ final class Lookout {
     private void contacts(long nowNs) {
         Membership members = member.cluster().membership();
         for (MemberRow row : members.members()) {
-            if (reaches(row.id()) && !row.clientUrls().isEmpty()) {
+            if (row.id() == member.id() || row.clientUrls().isEmpty()) {
+                continue;
+            }
+            if (reaches(row.id())) {
                 contacts.computeIfAbsent(row.id(), id -> new Trouble(CONTACT, id, events));
             }
+            firstContacts.computeIfAbsent(row.id(), id -> new Trouble(FIRST_CONTACT, id, events))
+                    .look(!contacts.containsKey(row.id()), beforeNs, nowNs);
         }
+        firstContacts.keySet().removeIf(id -> members.find(id).isEmpty());
         contacts.keySet().removeIf(id -> members.find(id).isEmpty());
         contacts.forEach((id, contact) -> contact.look(!reaches(id), beforeNs, nowNs));
     }

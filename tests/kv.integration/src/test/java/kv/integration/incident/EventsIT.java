@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `kvsh events` tells what was done to a cluster.
 @Tag("slow")
-@Timeout(180)
+@Timeout(300)
 class EventsIT {
 
     private static String kvsh(Member at, Object... words) throws IOException {
@@ -57,6 +57,9 @@ class EventsIT {
             others.getLast().kill();
             Await.until("the survivor tells of the lost quorum", () ->
                     kvsh(last, "events", "--limit=3").contains(last.name() + " had no leader,"));
+
+            killed.start();
+            tellsOnce(last, killed.name() + " could not reach " + others.getLast().name());
         }
     }
 }
