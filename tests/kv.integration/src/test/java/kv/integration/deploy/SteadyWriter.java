@@ -25,12 +25,11 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.harness.Await;
 import kv.harness.Rpc;
 
-/// Puts a new key every 10 ms, at the ready members in turn, like clients behind a service. It does
+/// Puts a new key every 50 ms, at the ready members in turn, like clients behind a service. It does
 /// not wait for responses, so a gap between them does not depend on its time limit.
-/// On a slow machine, `-Dkvd.chart.period=MS` lowers the rate.
 final class SteadyWriter implements AutoCloseable {
 
-    private static final long PERIOD_MS = Long.getLong("kvd.chart.period", 10);
+    private static final long PERIOD_MS = 50;
     private static final long LIMIT_S = 20L * Await.PATIENCE;
 
     private final ChannelCredentials credentials;
