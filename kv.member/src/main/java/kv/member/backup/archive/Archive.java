@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
@@ -111,8 +112,9 @@ public final class Archive {
     public Optional<Moment> momentAt(History history, long timeMs) throws IOException {
         Optional<Moment> found = storedMomentAt(history, timeMs);
         if (found.isPresent() && found.get().timeMs() < timeMs) {
+            long reached = Math.max(found.get().index(), endedIndex(history, timeMs));
             for (History.Gap gap : history.gaps()) {
-                if (gap.first() - 1 == found.get().index()) {
+                if (gap.first() - 1 == reached) {
                     throw DamagedPiece.missing(history, gap.first(), gap.last());
                 }
             }
@@ -121,23 +123,41 @@ public final class Archive {
     }
 
     private Optional<Moment> storedMomentAt(History history, long timeMs) throws IOException {
-        if (history.snapshotAtTime(timeMs).isEmpty()) {
+        Optional<Piece> snapshot = history.snapshotAtTime(timeMs);
+        if (snapshot.isEmpty()) {
             return Optional.empty();
         }
-        Moment ended = history.pieces().map(Piece::end).filter(end -> end.timeMs() <= timeMs)
-                .max(PROGRESS).orElseThrow();
-        List<Moment> known = new ArrayList<>(List.of(ended));
-        for (Piece log : continuing(history, ended, timeMs)) {
-            known.addAll(header(log).moments());
+        Moment found = snapshot.get().end();
+        for (Piece log : continuing(history, endedIndex(history, timeMs), timeMs)) {
+            found = newest(found, log, timeMs);
         }
-        return known.stream().filter(moment -> moment.timeMs() <= timeMs).max(PROGRESS);
+        for (Piece log : history.logs().stream().filter(one -> one.timeMs() <= timeMs)
+                .sorted(Comparator.comparing(Piece::end, PROGRESS.reversed())).toList()) {
+            if (PROGRESS.compare(log.end(), found) > 0) {
+                found = newest(found, log, timeMs);
+            }
+        }
+        return Optional.of(found);
+    }
+
+    /// Only the header tells the moments of a piece. One that has reached its size goes on after
+    /// its newest moment, so its last entries are later than the time in its name.
+    private Moment newest(Moment known, Piece log, long timeMs) throws IOException {
+        return header(log).moments().stream().filter(moment -> moment.timeMs() <= timeMs)
+                .reduce(known, BinaryOperator.maxBy(PROGRESS));
+    }
+
+    /// The last entry of the pieces that have no moment after a time.
+    private static long endedIndex(History history, long timeMs) {
+        return history.pieces().filter(piece -> piece.timeMs() <= timeMs)
+                .mapToLong(Piece::last).max().orElse(0);
     }
 
     /// Finds the moment after that of a time, if writes between the two may have been before the
     /// time. A new leader does not know when the entries of its predecessor were applied.
     public Optional<Moment> untimedAfter(History history, Moment found, long timeMs)
             throws IOException {
-        for (Piece log : continuing(history, found, timeMs)) {
+        for (Piece log : continuing(history, found.index(), timeMs)) {
             Optional<Moment> untimed = header(log).moments().stream()
                     .filter(next -> next.index() > found.index()).findFirst()
                     .filter(next -> next.sinceMs() < timeMs && next.revision() > found.revision());
@@ -148,11 +168,12 @@ public final class Archive {
         return Optional.empty();
     }
 
-    /// The pieces that have the entry after a moment, and end after a time. There are several if a
-    /// deposed leader has stored its last entries late, with later times than its successor.
-    private static List<Piece> continuing(History history, Moment moment, long timeMs) {
+    /// The first pieces that have entries after an index, and end after a time. There are several
+    /// if a deposed leader has stored its last entries late, with later times than its successor.
+    private static List<Piece> continuing(History history, long index, long timeMs) {
+        long reached = Math.max(index, endedIndex(history, timeMs));
         return history.logs().stream().filter(log -> log.timeMs() > timeMs
-                && log.first() - 1 <= moment.index() && moment.index() < log.last()).toList();
+                && log.first() - 1 <= reached && index < log.last()).toList();
     }
 
     /// Checks that the last piece that was written before an entry is of the same log as those that

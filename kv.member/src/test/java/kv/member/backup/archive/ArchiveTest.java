@@ -144,6 +144,32 @@ class ArchiveTest {
     }
 
     @Test
+    void theEntriesAfterTheLastMomentOfAFullPieceAreLaterThanIt() throws IOException {
+        samples.snapshot(3);
+        Moment last = samples.moment(5);
+        Moment untimed = new Moment(12, samples.moment(12).revision(), 12_000, 5000);
+        keepMoments(samples.log(1, 7), last);
+        keepMoments(samples.log(8, 9), last);
+        assertEquals(Optional.of(last), archive.momentAt(history(), 5500));
+
+        samples.log(13, 15);
+        assertDamage("entries 10 to 12", () -> archive.momentAt(history(), 5500));
+
+        keepMoments(samples.log(10, 12), last, untimed);
+        assertEquals(Optional.of(last), archive.momentAt(history(), 5500));
+        assertEquals(Optional.of(untimed), archive.untimedAfter(history(), last, 5500));
+    }
+
+    private void keepMoments(Piece piece, Moment... moments) throws IOException {
+        LogPiece log = archive.readLog(piece);
+        Moment newest = moments[moments.length - 1];
+        archive.delete(piece);
+        archive.writeLog(new LogPiece(new Piece(piece.history(), piece.kind(), piece.first(),
+                piece.last(), newest.revision(), newest.timeMs(), piece.fingerprint()),
+                log.origin(), List.of(moments), log.previous(), log.entries()));
+    }
+
+    @Test
     void aPieceThatADeposedLeaderHasStoredLateHidesNoMoment() throws IOException {
         samples.log(1, 5);
         samples.log(6, 9);
