@@ -57,6 +57,7 @@ record Use(String name, String line, Probe running, Probe working) {
     /// The uses of the commands that only kvsh has.
     static final List<Use> OWN = List.of(
             of("ls", "{key}/"), of("tree", "{key}/"), of("cd", "{key}/"), of("pwd", ""),
+            of("find", "{key}"),
             of("cp", "{key}/k {key}/copy"), of("mv", "{key}/k {key}/copy"),
             of("export", "{key}/ {folder}/keys"), of("import", "{folder}/.export"),
             of("diff", "{key}/k {key}/taken/0"), of("log", "{key}/k"), of("log, folder", "{key}/"),
