@@ -34,6 +34,15 @@ cp "$base/../LICENSE" "$image/LICENSE"
 "$image/bin/kvsh" manual "$image/share"
 wait $!
 
+# The manual and the files for deployment keep their paths, so that the links between them work.
+# Messages name a page as docs/PAGE, which the symbolic link makes a path of the image.
+for path in README.md CHANGELOG.md SECURITY.md docs bench/README.md jlink/deploy; do
+    to=$image/share/doc/kvd/$(dirname "$path")
+    mkdir -p "$to"
+    cp -R "$base/../$path" "$to/"
+done
+ln -sfn share/doc/kvd/docs "$image/docs"
+
 # Licence texts: those in the jar, and those that licences.txt lists for the artifact.
 mkdir -p "$target/licences/aws-sdk-jar"
 cp "$target"/native/aws/META-INF/* "$target/licences/aws-sdk-jar/"

@@ -58,6 +58,7 @@ mkdir -p "$root/DEBIAN" "$root/etc/default" "$root/usr/bin" "$root/usr/lib/syste
 cp -R "$image" "$home"
 rm "$home/LICENSE"
 mv "$home/share" "$root/usr/share"
+ln -sfn ../../share/doc/kvd/docs "$home/docs"
 mv "$root/usr/share/zsh/site-functions" "$root/usr/share/zsh/vendor-completions"
 gzip --no-name -9 "$root"/usr/share/man/man1/*
 ln -s ../lib/kvd/bin/kvd ../lib/kvd/bin/kvsh "$root/usr/bin/"

@@ -11,6 +11,9 @@ class LinksTest {
 
     /// The file and the anchor of a link without a scheme.
     private static final Pattern LINK = Pattern.compile("]\\(([^):#\\s]*)(?:#([^)]+))?\\)");
+    /// A page that a message names, and the section in "see SECTION in docs/PAGE".
+    private static final Pattern PAGE = Pattern.compile(
+            "(?:[Ss]ee \"?([A-Z][\\w ]*)\"? in )?(?<![\\w/])(docs/[\\w-]+\\.md)");
 
     @Test
     void linksOfMarkdownFilesLeadToAFileAndAHeading() {
@@ -27,13 +30,36 @@ class LinksTest {
         findings.assertNone();
     }
 
+    @Test
+    void pagesAndSectionsThatMessagesNameExist() {
+        Findings findings = new Findings("the manual lacks a page or section: correct its name");
+        for (Path file : Repository.files(Repository.root(), LinksTest::hasMessages)) {
+            String text = String.join("\n", Repository.lines(file));
+            for (MatchResult named : PAGE.matcher(text).results().toList()) {
+                Path page = Repository.root().resolve(named.group(2));
+                findings.addIf(!Files.exists(page)
+                        || named.group(1) != null && !hasHeading(page, anchor(named.group(1))),
+                        Repository.name(file) + ": " + named.group());
+            }
+        }
+        findings.assertNone();
+    }
+
+    private static boolean hasMessages(Path file) {
+        return Repository.name(file).matches("jlink/.*|.*/src/main/.*\\.(java|js|html)");
+    }
+
     private static boolean isMarkdown(Path file) {
         return file.toString().endsWith(".md");
     }
 
     private static boolean hasHeading(Path page, String anchor) {
         return Repository.lines(page).stream().filter(line -> line.startsWith("#"))
-                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip())
-                .anyMatch(heading -> heading.replace(' ', '-').equals(anchor));
+                .map(LinksTest::anchor).anyMatch(anchor::equals);
+    }
+
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip()
+                .replace(' ', '-');
     }
 }

@@ -34,7 +34,7 @@ class PackagesIT {
         ExternalProgram.require("dpkg-deb", "dpkg");
         Path image = directory.resolve("image");
         run("sh", "-c", "mkdir -p \"$2/lib\" && cd \"$1\""
-                + " && cp -R bin conf legal plugins share LICENSE release \"$2\""
+                + " && cp -R bin conf docs legal plugins share LICENSE release \"$2\""
                 + " && cp lib/*.sh \"$2/lib\"",
                 "sh", Image.BUILT.home(), image);
         Files.writeString(directory.resolve("bom.json"), """
@@ -72,6 +72,23 @@ class PackagesIT {
         List<String> unit = Files.readAllLines(root.resolve("usr/lib/systemd/system/kvd.service"));
         assertTrue(unit.contains("ExecStart=/usr/bin/kvd $DAEMON_ARGS"), unit.toString());
         assertTrue(Files.exists(root.resolve("etc/default/kvd")));
+    }
+
+    @Test
+    void containEachPageOfTheManualWhereMessagesNameIt() throws Exception {
+        Path unpacked = Files.createDirectory(directory.resolve("manual-of-tarball"));
+        run("tar", "-C", unpacked, "--strip-components=1", "-xf", tarball);
+        Path root = directory.resolve("manual-of-package");
+        run("dpkg-deb", "--extract", debian, root);
+        List<Path> pages = files(JLINK.resolveSibling("docs"));
+        for (Path home : List.of(Image.BUILT.home(), unpacked, root.resolve("usr/lib/kvd"))) {
+            Path docs = home.resolve("docs");
+            assertEquals(pages.stream().map(page -> docs.resolve(page.getFileName())).toList(),
+                    files(docs));
+            for (String linked : List.of("../CHANGELOG.md", "../jlink/deploy/alerts.yaml")) {
+                assertTrue(Files.exists(docs.resolve(linked)), docs + " lacks " + linked);
+            }
+        }
     }
 
     @Test
