@@ -24,7 +24,7 @@ x-settings: &settings
   ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
   ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
   ETCD_INITIAL_CLUSTER: m1=http://m1:2380,m2=http://m2:2380,m3=http://m3:2380
-  # Keeps as much history as fits; see docs/maintenance.md.
+  # Keeps as much key history as fits; see docs/maintenance.md.
   ETCD_AUTO_COMPACTION_MODE: space
 
 services:

@@ -30,7 +30,7 @@ tls:
   clientSecret: ""
   peerSecret: ""
 
-# If the cluster has users: one with the role root, as whom members are added and removed. Without
+# With authentication: a user with the role root, as whom members are added and removed. Without
 # a secret here, that is the common name of tls.clientSecret.
 join:
   user: root

@@ -142,7 +142,7 @@ remove_surplus() {
         fi
         sleep 1
     done
-    echo "cannot remove the members; with users, check the values of join" >&2
+    echo "cannot remove the members; with authentication, check the values of join" >&2
     exit 1
 }
 

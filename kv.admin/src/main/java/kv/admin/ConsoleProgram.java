@@ -29,7 +29,7 @@ public final class ConsoleProgram implements ProgramProvider {
     private static final List<ProgramFlag> FLAGS = List.of(
             new ProgramFlag("endpoints", Kind.WORDS, "127.0.0.1:2379",
                     "comma separated endpoints of the cluster"),
-            new ProgramFlag("cacert", Kind.TEXT, "", "authorities that verify the members"),
+            new ProgramFlag("cacert", Kind.TEXT, "", "CAs that verify the members"),
             new ProgramFlag("cert", Kind.TEXT, "", "client certificate for the cluster"),
             new ProgramFlag("key", Kind.TEXT, "", "private key of --cert"),
             new ProgramFlag("allow-guests", Kind.SWITCH, "false",
@@ -39,7 +39,7 @@ public final class ConsoleProgram implements ProgramProvider {
             new ProgramFlag("cert-file", Kind.TEXT, "", "certificate of the console, for https"),
             new ProgramFlag("key-file", Kind.TEXT, "", "private key of --cert-file"),
             new ProgramFlag("trusted-ca-file", Kind.TEXT, "",
-                    "authorities of the certificates that browsers must present"),
+                    "CAs of the certificates that browsers must present"),
             new ProgramFlag("environment", Kind.TEXT, "",
                     "name and colour on every page, such as production:red"),
             new ProgramFlag("read-only", Kind.SWITCH, "false", "refuse all changes"),
@@ -86,7 +86,7 @@ public final class ConsoleProgram implements ProgramProvider {
             throw new ProgramRefusal(e.getCause().getMessage());
         }
         if (!guests) {
-            log.info("users must log in; for a cluster without users, set --allow-guests");
+            log.info("users must log in; if authentication is disabled, set --allow-guests");
         }
     }
 

@@ -77,7 +77,7 @@ final class Answers {
         if (Logins.needed(refusal)) {
             return new Refusal(401, Logins.outdated(refusal)
                     ? "Your login is no longer valid. Log in again."
-                    : "This cluster has users. Log in.");
+                    : "This cluster requires authentication. Log in.");
         }
         String text = refusal.getMessage().replaceFirst("^etcdserver: ", "");
         return new Refusal(STATUS.getOrDefault(refusal.status(), 502), switch (refusal.status()) {

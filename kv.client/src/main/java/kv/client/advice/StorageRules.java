@@ -74,7 +74,7 @@ final class StorageRules {
             double kept = newest.orElse(0) - Math.max(0, compacted);
             return member.id() != evidence.view().answeringId() || kept < MANY_REVISIONS
                     ? Optional.empty() : Optional.of(new Advice(Level.TIP,
-                            "The history has " + Math.round(kept / MANY_REVISIONS)
+                            "The key history has " + Math.round(kept / MANY_REVISIONS)
                                     + " million revisions.",
                             "Remove it once, or regularly with --auto-compaction-retention. kvd can"
                                     + " keep as much as fits, with --auto-compaction-mode=space.",

@@ -15,7 +15,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 public record Verdict(Level level, String sentence, String advice, List<String> commands) {
 
     /// The last resort after the loss of the quorum.
-    static final String LOST = "Only if they are lost for good, restart the survivor with"
+    static final String LOST = "Only if they are permanently lost, restart the survivor with"
             + " --force-new-cluster, as docs/recovery.md describes.";
     /// The beginning of the error of a kvd member whose memory for data is full.
     private static final String NO_MEMORY = ErrorCode.NO_SPACE.text() + ": ";
@@ -98,7 +98,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 .filter(error -> error.startsWith(NO_MEMORY)).findFirst()
                 .ifPresent(error -> faults.add(new Verdict(Level.DEGRADED,
                         "Writes fail, reads work: " + error.substring(NO_MEMORY.length()) + ".",
-                        "After deleting keys that are not needed, remove the history:",
+                        "After deleting keys that are not needed, remove the key history:",
                         List.of("compact now"))));
     }
 
@@ -108,7 +108,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 "The space quota is used up (alarm NOSPACE): writes fail, reads work.",
                 "du --history shows what takes the space; kvd removes old history by itself with"
                         + " --auto-compaction-mode=space. Delete values that are not needed, then"
-                        + " remove the history and clear the alarm:", List.of("reclaim"));
+                        + " remove the key history and clear the alarm:", List.of("reclaim"));
     }
 
     private static boolean has(ClusterView view, String kind) {
@@ -198,7 +198,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 Level.CONCERN,
                 "The cluster works; " + member.shownName() + " has used "
                         + Math.round(100 * member.quotaUsed()) + " % of its space quota.",
-                "Remove the history and release the space, or raise --quota-backend-bytes.",
+                "Remove the key history and release the space, or raise --quota-backend-bytes.",
                 noSpace().commands())));
     }
 

@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /// The command `backup list`. It reads the names of the objects, and one header of each history.
-@Command(name = "list", description = "Shows the histories and the moments that can be restored.")
+@Command(name = "list",
+        description = "Shows the backup histories and the moments that can be restored.")
 final class BackupList implements Callable<Integer> {
 
     private final Providers providers;

@@ -19,7 +19,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The command `backup prune`. It stores nothing, so it works on a full target.
-@Command(name = "prune", description = "Deletes a history, or its moments before a time. Without"
+@Command(name = "prune",
+        description = "Deletes a backup history, or its moments before a time. Without"
         + " --yes, only shows what would be deleted.")
 final class BackupPrune implements Callable<Integer> {
 

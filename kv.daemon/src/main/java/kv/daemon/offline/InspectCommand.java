@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /// The command `kvd inspect`, which prints a [MemberReport]. What is unknown is left out.
 @Command(name = "inspect", description = "Shows the ids, members, versions and log positions of a"
-        + " stopped member of kvd or etcd. Ends with 1 if a part cannot be read.")
+        + " stopped member of kvd or etcd. The exit code is 1 if a part cannot be read.")
 final class InspectCommand implements Callable<Integer> {
 
     private final Providers providers;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /// The command `kvd verify`, which runs a [Verification].
 @Command(name = "verify", description = "Checks every checksum of a stopped member of kvd or etcd,"
-        + " or of a snapshot file. Ends with 1 if it finds damage.")
+        + " or of a snapshot file. The exit code is 1 if it finds damage.")
 final class VerifyCommand implements Callable<Integer> {
 
     private final Providers providers;

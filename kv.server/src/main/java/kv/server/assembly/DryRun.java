@@ -205,7 +205,7 @@ public final class DryRun {
         if (preview.indexBytes() <= plan.bytes(Share.DATA)) {
             findings.ok("memory", sizes);
         } else {
-            findings.warn("memory", sizes + "; compact etcd's history and check again, or set a"
+            findings.warn("memory", sizes + "; compact etcd's key history and check again, or set a"
                     + " larger -Xmx in KVD_JVM_OPTS");
         }
     }

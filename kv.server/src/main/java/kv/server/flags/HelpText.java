@@ -57,6 +57,7 @@ final class HelpText {
 
     private static final String ABOUT = """
             kvd is a replicated key-value server that is compatible with etcd 3.7.
+            The manual is in the folder docs of the installation, such as /usr/lib/kvd/docs.
 
             """;
 

@@ -215,7 +215,7 @@ final class RemoteMemberApi implements MemberApi {
             return leave(reason, "start the voters that are down, or remove them if they are lost");
         }
         Obstacle obstacle = leave(reason, "check --join and its certificates, and that more than"
-                + " half of the voters run; if they are lost for good, see docs/recovery.md");
+                + " half of the voters run; if they are permanently lost, see docs/recovery.md");
         // With a user, this error means that authentication was turned on during the round.
         boolean anonymous = is(failure, ErrorCode.USER_EMPTY) && settings.user().isEmpty();
         if (anonymous || is(failure, ErrorCode.AUTH_FAILED)

@@ -28,7 +28,7 @@ record Replacement(PeerPorts peers, int maxLearners) {
         if (others.size() - silent.size() < Roster.quorum(others.size())) {
             throw new Obstacle("without the lost member there would be no quorum, because these"
                     + " do not answer: " + Roster.names(silent),
-                    "start them; if they are lost for good, see docs/recovery.md");
+                    "start them; if they are permanently lost, see docs/recovery.md");
         }
     }
 

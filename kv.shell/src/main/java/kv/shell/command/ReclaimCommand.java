@@ -10,7 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// The command `reclaim`, which makes a cluster with the alarm `NOSPACE` writable again.
-@Command(name = "reclaim", description = "Removes all history, defragments each member, and clears"
+@Command(name = "reclaim",
+        description = "Removes all key history, defragments each member, and clears"
         + " the alarm NOSPACE. Current values stay. Cannot be undone.")
 final class ReclaimCommand implements Callable<Integer> {
 

@@ -59,7 +59,7 @@ final class ClusterFlags {
             served("auto-compaction-retention", TEXT, "0",
                     "History to keep: hours, a duration, or revisions; 0 for all."),
             served("auto-compaction-mode", TEXT, "periodic",
-                    "periodic, revision, or space to keep as much history as fits."),
+                    "periodic, revision, or space to keep as much key history as fits."),
             withoutEffect("v2-deprecation", TEXT, "write-only", "Phase of etcd's v2 store.",
                     "etcd 3.7 ignores it too")
                     .of("not-yet", "write-only", "write-only-skip-check", "write-only-drop-data",

@@ -70,7 +70,7 @@ public final class EditCommand implements Callable<Integer> {
                 "sh", file.toString())).inheritIO().start().waitFor();
         if (status != 0) {
             Files.delete(file);
-            throw new CommandFailure(ExitCode.ERROR, "the editor ended with status " + status
+            throw new CommandFailure(ExitCode.ERROR, "the editor exited with status " + status
                     + "; nothing was changed. EDITOR names another one");
         }
         ByteString after = ByteString.copyFrom(Files.readAllBytes(file));

@@ -44,7 +44,7 @@ public final class OidcProvider implements AuthenticatorProvider {
             "URL of the issuer's keys, which are then fetched without discovery",
             OidcProvider::https).optional();
     private static final Setting<Optional<Path>> CA_FILE = Setting.<Path>of("ca-file",
-            "authorities of the issuer's certificate, instead of the system's", Path::of)
+            "CAs of the issuer's certificate, instead of the system's", Path::of)
             .optional();
     private static final Setting<Optional<Path>> TOKEN_FILE = Setting.<Path>of("token-file",
             "bearer token for the requests to the issuer", Path::of).optional();

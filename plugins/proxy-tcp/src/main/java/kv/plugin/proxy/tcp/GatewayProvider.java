@@ -36,7 +36,7 @@ public final class GatewayProvider implements ProgramProvider {
             new ProgramFlag("insecure-discovery", Kind.SWITCH, "false",
                     "use discovered endpoints without TLS, and without a check"),
             new ProgramFlag("trusted-ca-file", Kind.TEXT, "",
-                    "authorities for the check of discovered endpoints"),
+                    "CAs for the check of discovered endpoints"),
             new ProgramFlag("endpoints", Kind.WORDS, "127.0.0.1:2379",
                     "comma separated endpoints of the cluster"),
             new ProgramFlag("retry-delay", Kind.DURATION, "1m0s",
