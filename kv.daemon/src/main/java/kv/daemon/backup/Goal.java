@@ -50,7 +50,7 @@ record Goal(Scale scale, long value) {
         if (history.snapshots().isEmpty()) {
             throw withoutSnapshot(history, histories);
         }
-        requireNoGap(history);
+        requireNoGap(archive, history);
         if (scale == Scale.TIME) {
             requireNoRival(new Ancestry(archive, histories), history);
             requireNotInGap(new Ancestry(archive, histories), history);
@@ -132,8 +132,7 @@ record Goal(Scale scale, long value) {
             return found.index();
         } catch (DamagedPiece damaged) {
             throw RestorePoint.unreachable(damaged.getMessage(), history,
-                    history.pieces().map(Piece::end).filter(end -> end.timeMs() < value)
-                            .max(Comparator.comparingLong(Moment::index)).orElse(first(history)));
+                    archive.intactMomentBefore(history, value).orElse(first(history)));
         }
     }
 
@@ -198,15 +197,18 @@ record Goal(Scale scale, long value) {
                         + (histories.size() > 1 ? ", and choose with --history." : ".")));
     }
 
-    private void requireNoGap(History history) {
+    private void requireNoGap(Archive archive, History history) throws IOException {
         Moment reached = history.spans().reversed().stream()
                 .filter(span -> scale.of(span.from()) <= value).findFirst().orElseThrow().to();
         Optional<History.Gap> gap =
                 history.gaps().stream().filter(one -> one.last() > reached.index()).findFirst();
         if (scale.of(reached) < value && gap.isPresent()) {
+            // The entries after the last moment of a full piece may be beyond the goal.
+            Moment before = scale == Scale.INDEX || equals(END) ? reached
+                    : archive.intactMomentBefore(history, reached.timeMs()).orElse(reached);
             throw RestorePoint.unreachable("the entries " + gap.get().first() + " to "
                     + gap.get().last() + " of history " + history.id() + " are missing", history,
-                    reached);
+                    before);
         }
     }
 

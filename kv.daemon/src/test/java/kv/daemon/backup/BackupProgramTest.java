@@ -314,6 +314,20 @@ class BackupProgramTest {
     }
 
     @Test
+    void advisesNoEntryThatIsDamagedOrMayBeBeyondTheGoal() throws IOException {
+        Path full = history.log(41, 47, List.of(history.moment(40), history.moment(43)));
+        Path later = history.log(51, 55);
+        String time = "--to-time=2026-01-31T09:00:44Z";
+        assertHas(restoreFile(1, time), "entries 48 to 50", "--to-index 43.");
+        assertHas(restoreFile(1, "--to-revision=45"), "--to-index 43.");
+        assertHas(restoreFile(1), "--to-index 47.");
+
+        Files.delete(later);
+        Files.write(full, new byte[3]);
+        assertHas(restoreFile(1, time), full.getFileName().toString(), "--to-index 40.");
+    }
+
+    @Test
     void namesBothBoundsOfWritesWithoutATime() throws IOException {
         Moment known = history.moment(40);
         Moment next = new Moment(50, 51, history.moment(50).timeMs(), known.timeMs());

@@ -106,8 +106,12 @@ record WrittenHistory(Path directory, String id, long beginMs, Notes notes, long
 
     /// Writes a piece of the log up to the last of these moments.
     Path log(long first, List<Moment> moments) throws IOException {
+        return log(first, moments.getLast().index(), moments);
+    }
+
+    /// Writes a piece of the log, which may go on after the last of these moments.
+    Path log(long first, long last, List<Moment> moments) throws IOException {
         Moment end = moments.getLast();
-        long last = end.index();
         Piece piece = new Piece(id, Piece.Kind.FIRST_LOG_OF_HOUR, first, last, end.revision(),
                 end.timeMs(), fingerprint(last));
         try (BackupTarget target = target()) {

@@ -131,13 +131,40 @@ public final class Archive {
         for (Piece log : continuing(history, endedIndex(history, timeMs), timeMs)) {
             found = newest(found, log, timeMs);
         }
-        for (Piece log : history.logs().stream().filter(one -> one.timeMs() <= timeMs)
-                .sorted(Comparator.comparing(Piece::end, PROGRESS.reversed())).toList()) {
+        for (Piece log : ended(history, timeMs)) {
             if (PROGRESS.compare(log.end(), found) > 0) {
                 found = newest(found, log, timeMs);
             }
         }
         return Optional.of(found);
+    }
+
+    /// Finds a substitute for the moment of a time that damage hides: the newest one in an intact
+    /// header of the pieces before that time.
+    ///
+    /// @return empty if the history's oldest snapshot is later
+    public Optional<Moment> intactMomentBefore(History history, long timeMs) throws IOException {
+        Optional<Moment> found = history.snapshotAtTime(timeMs).map(Piece::end);
+        for (Piece log : ended(history, timeMs)) {
+            if (found.isPresent() && PROGRESS.compare(log.end(), found.get()) > 0) {
+                found = Optional.of(newestIfIntact(found.get(), log, timeMs));
+            }
+        }
+        return found;
+    }
+
+    private Moment newestIfIntact(Moment known, Piece log, long timeMs) throws IOException {
+        try {
+            return newest(known, log, timeMs);
+        } catch (DamagedPiece _) {
+            return known;
+        }
+    }
+
+    /// The pieces of the log that have no moment after a time, newest first.
+    private static List<Piece> ended(History history, long timeMs) {
+        return history.logs().stream().filter(log -> log.timeMs() <= timeMs)
+                .sorted(Comparator.comparing(Piece::end, PROGRESS.reversed())).toList();
     }
 
     /// Only the header tells the moments of a piece. One that has reached its size goes on after
