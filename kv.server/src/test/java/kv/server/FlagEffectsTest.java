@@ -178,6 +178,17 @@ class FlagEffectsTest {
     }
 
     @Test
+    void keepsTheLogInItsOwnDirectory(@TempDir Path other) {
+        Path data = other.resolve("data");
+        Path log = other.resolve("log");
+        try (var apart = TestServer.start(data, "--wal-dir=" + log)) {
+            apart.url();
+            assertTrue(Files.exists(log.resolve("0000000000000000-0000000000000000.wal")));
+            assertFalse(Files.exists(data.resolve("member/wal")));
+        }
+    }
+
+    @Test
     void servesHttpApartAndWithoutTheGateway(@TempDir Path other) throws IOException {
         URI http = URI.create(TestServer.freeUrl());
         try (var apart = TestServer.start(

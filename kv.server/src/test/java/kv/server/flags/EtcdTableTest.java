@@ -71,7 +71,7 @@ class EtcdTableTest {
         }
         return switch (flag.treatment()) {
             case SERVED, FORMER -> flag.difference().isEmpty()
-                    ? verdict("--" + flag.name(), "implemented; effect not tested")
+                    ? verdict("--" + flag.name(), "implemented; no test of the effect is listed")
                     : "differs: " + flag.difference();
             case WITHOUT_EFFECT -> "no effect: " + flag.difference();
             case LEGACY -> "ignored, as in etcd";
@@ -102,7 +102,8 @@ class EtcdTableTest {
 
                 Search this page for a name. "Same" means that a test shows the effect of the flag \
                 or the value of the metric.
-                `tests/golden/ops/tested-effects.tsv` names that test.
+                `tests/golden/ops/tested-effects.tsv` names that test. For the other flags no such \
+                test is listed, although tests may use them.
                 """;
         Map<String, List<String>> flags = new TreeMap<>();
         Map<String, List<String>> keys = new TreeMap<>();
