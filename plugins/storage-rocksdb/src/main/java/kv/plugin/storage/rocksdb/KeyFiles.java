@@ -57,8 +57,9 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
     }
 
     /// Has RocksDB remove the deleted rows that a snapshot has kept in the last level. It looks for
-    /// them only when a snapshot is released, and so forgets them in a restart. It then rewrites
-    /// files without deletions too, so it is not asked in vain.
+    /// them only when a snapshot is released. So it forgets them in a restart, and misses those of
+    /// a merge that ends after the release. It then rewrites files without deletions too, so it is
+    /// not asked in vain.
     void dropKeptRows() throws RocksDBException {
         Map<String, TableProperties> tables = db.getPropertiesOfAllTables(family);
         if (db.getColumnFamilyMetaData(family).levels().get(LAST_LEVEL).files().stream()

@@ -1,6 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -26,6 +27,8 @@ final class Upkeep {
     private final UpkeepThread thread;
     /// Held during a defragmentation or a turn.
     private final Lock working = new ReentrantLock(true);
+    /// Whether a snapshot was released, for which a running flush or merge may still keep rows.
+    private final AtomicBoolean released = new AtomicBoolean();
     /// The last blob file that the present cleaning takes; 0 before it has begun.
     private long newest;
     /// The free space that the steps of this turn have lacked.
@@ -73,6 +76,7 @@ final class Upkeep {
 
     /// Called when a snapshot was released, whose deleted rows can go now. Any thread.
     void released() {
+        released.set(true);
         thread.wake();
     }
 
@@ -99,6 +103,7 @@ final class Upkeep {
         newest = woken ? 0 : newest;
         lackedBytes = 0;
         awaitFlushed();
+        dropReleasedRows();
         // Asked first, because a compaction that ends during the turn may leave garbage.
         boolean unsettled = files.unsettled();
         if (room.missingFor(files.scale().fileBytes()) == 0) {
@@ -107,7 +112,7 @@ final class Upkeep {
         boolean merged = mergeDeletions();
         Next next = clean();
         publish();
-        boolean waits = unsettled || !merged || garbage.missingBytes() > 0;
+        boolean waits = unsettled || released.get() || !merged || garbage.missingBytes() > 0;
         return next == Next.REST && waits ? Next.LATER : next;
     }
 
@@ -116,6 +121,18 @@ final class Upkeep {
     private void awaitFlushed() throws RocksDBException {
         int before = files.flushed();
         compactions.await(() -> files.flushed() < Math.max(1, before) || !files.unsettled());
+    }
+
+    private void dropReleasedRows() throws RocksDBException {
+        if (!released.getAndSet(false)) {
+            return;
+        }
+        // In this order, because a flush ends with a merge that is pending.
+        if (files.property("num-running-flushes") > 0 || files.unsettled()) {
+            released.set(true);
+        } else {
+            files.dropKeptRows();
+        }
     }
 
     /// @return false if a merge is due but has to wait

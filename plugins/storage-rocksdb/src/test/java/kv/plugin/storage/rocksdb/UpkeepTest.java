@@ -146,6 +146,22 @@ class UpkeepTest {
         }
     }
 
+    /// The digest of a compaction reads a snapshot, often for less time than the merge takes.
+    @Test
+    void rowsGoIfTheirSnapshotIsReleasedDuringTheirMerge() {
+        put(0, 3_000, row -> row % 10 == 0 ? LARGE : SMALL);
+        for (int round = 0; round < 10; round++) {
+            int residue = 10 * round;
+            long before = engine.sizes().inUseBytes();
+            try (StorageSnapshot snapshot = engine.snapshot()) {
+                delete(IntStream.range(0, 3_000).filter(row -> row % 100 == residue));
+                // Reads of different lengths, so that some end while RocksDB merges the deletions.
+                snapshot.scan(Table.KEY, key(0), key(10 * residue), (_, _) -> true);
+            }
+            await(() -> engine.sizes().inUseBytes() < before - 28 * LARGE, this::state);
+        }
+    }
+
     @Test
     void aLongScanDoesNotMakeACleaningCopyTheStore() {
         put(0, 900, _ -> LARGE);
