@@ -106,9 +106,10 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     public static Verdict noSpace() {
         return new Verdict(Level.DEGRADED,
                 "The space quota is used up (alarm NOSPACE): writes fail, reads work.",
-                "du --history shows what takes the space; kvd removes old history by itself with"
-                        + " --auto-compaction-mode=space. Delete values that are not needed, then"
-                        + " remove the key history and clear the alarm:", List.of("reclaim"));
+                "In kvsh, du --history shows what takes the space. Members of kvd with"
+                        + " --auto-compaction-mode=space compact by themselves. To write again now,"
+                        + " delete values that are not needed, then remove the key history and"
+                        + " clear the alarm:", List.of("reclaim"));
     }
 
     private static boolean has(ClusterView view, String kind) {

@@ -91,7 +91,7 @@ record Sentences(Map<String, String> names) {
             case "stop" -> ", after an orderly stop";
             case "failure" -> ", after an error had stopped it";
             case "crash" -> ", after a crash, a kill or a power failure: it had recorded no stop";
-            default -> ", and has no record of an earlier run";
+            default -> ", and has recorded no earlier start";
         };
     }
 

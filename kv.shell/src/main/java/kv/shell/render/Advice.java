@@ -26,7 +26,8 @@ public final class Advice {
             ErrorCode.INVALID_AUTH_TOKEN, "The token has expired or is wrong: log in with --user.",
             ErrorCode.PERMISSION_DENIED, "No role of this user allows that: user get NAME --detail"
                     + " shows the rights.",
-            ErrorCode.COMPACTED, "This part of the history was removed: choose a later revision.",
+            ErrorCode.COMPACTED, "This part of the key history was removed: choose a later"
+                    + " revision, or see After a compaction in docs/recovery.md.",
             ErrorCode.NOT_SUPPORTED_FOR_LEARNER,
             "This member is a learner: choose another endpoint.");
     /// Time limit for the query. It is short, because the user waits for the advice.

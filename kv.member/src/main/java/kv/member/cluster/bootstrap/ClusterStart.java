@@ -85,8 +85,8 @@ public final class ClusterStart {
             throw FoundingCheck.refused("member " + Long.toHexString(id)
                     + " has already been bootstrapped")
                     .advise("check --data-dir and --wal-dir. If its files are lost, restore its"
-                            + " data directory; or remove it from the cluster, add it again, and"
-                            + " start it with --initial-cluster-state=existing");
+                            + " data directory, or start it with --join-replace and the client URL"
+                            + " of another member in --join");
         }
     }
 
