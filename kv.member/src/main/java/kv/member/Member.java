@@ -165,9 +165,13 @@ public final class Member {
         all.addAll(integrity.loops());
         all.add(new StepDown(() -> quarantine.contradicted() && loops.raft().view().leads(),
                 loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
+        var space = new SpaceMode(
+                state.store(), services.quota(), services.growth(), services.versions().survey());
         if (config.compaction().enabled()) {
-            all.addAll(newCompaction(thread));
+            all.add(newCompaction(space, thread));
         }
+        all.add(space.alarm(config.compaction().mode() == CompactionConfig.Mode.SPACE,
+                loops.engine(), world.files(), config.member().dataDirectory()));
         if (config.timing().initialTickAdvance() && !loops.raft().campaignsAtStart()) {
             all.add(new TickAdvance(
                     loops.peers().links(), config.timing().electionTicks(), loops.raft()::tell));
@@ -175,19 +179,14 @@ public final class Member {
         return List.copyOf(all);
     }
 
-    private List<Loop> newCompaction(Wakeup thread) {
+    private Loop newCompaction(SpaceMode space, Wakeup thread) {
         BooleanSupplier leads = () -> loops.leadingTerm() != 0;
-        var space = new SpaceMode(
-                state.store(), services.quota(), services.growth(), services.versions().survey());
-        var compactor = new AutoCompactor(CompactionSchedule.of(config.compaction(),
+        return new AutoCompactor(CompactionSchedule.of(config.compaction(),
                         retention -> space.schedule(retention, leads, sampler)),
                 new AutoCompactor.Member(leads, () -> state.store().view().revision(),
                         new CompactionProposals(
                                 context.proposer(), loops::leadingTerm, services.gate().audit())),
                 world.clock(), thread);
-        return config.compaction().mode() != CompactionConfig.Mode.SPACE ? List.of(compactor)
-                : List.of(compactor, space.alarm(
-                        loops.engine(), world.files(), config.member().dataDirectory()));
     }
 
     /// Connects to the members in the stored state, or, if there are none yet, to those in the

@@ -189,6 +189,14 @@ class FlagEffectsTest {
     }
 
     @Test
+    void notesItsAlarmForTheModeSpaceEvenIfItStopsAtOnce(@TempDir Path other) throws IOException {
+        try (var full = TestServer.start(other, "--quota-backend-bytes=1")) {
+            assertHas("space exceeded", full.ask("/v3/kv/put", "{'key':'YQ=='}"));
+        }
+        assertTrue(Files.exists(other.resolve("member/nospace.raised")));
+    }
+
+    @Test
     void servesHttpApartAndWithoutTheGateway(@TempDir Path other) throws IOException {
         URI http = URI.create(TestServer.freeUrl());
         try (var apart = TestServer.start(

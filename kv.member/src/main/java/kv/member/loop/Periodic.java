@@ -15,6 +15,7 @@ public final class Periodic implements Loop {
     private final long delayNs;
     private final long intervalNs;
     private final LongFunction<Future<?>> task;
+    private Runnable closing = () -> { };
     private Future<?> run = DONE;
     private long nextNs = Long.MAX_VALUE;
 
@@ -32,6 +33,17 @@ public final class Periodic implements Loop {
             task.accept(nowNs);
             return DONE;
         });
+    }
+
+    /// Adds a task for the end of the loop, and returns this loop.
+    public Periodic atClose(Runnable last) {
+        closing = last;
+        return this;
+    }
+
+    @Override
+    public void onClose() {
+        closing.run();
     }
 
     @Override

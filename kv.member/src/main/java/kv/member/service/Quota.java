@@ -88,17 +88,18 @@ public final class Quota {
         return raised.getAndSet(false);
     }
 
-    /// Proposes to clear the alarm that names this member.
-    ///
-    /// @return false if there is no such alarm, and no proposal that could raise it
-    public boolean disarm() {
-        boolean pending = proposing.get(); // first, because it ends after the alarm has changed
-        boolean active = alarms.active().contains(
+    /// Whether an alarm names this member, or a proposal could raise one.
+    public boolean alarmed() {
+        // In this order, because a proposal ends after the alarm has changed.
+        return proposing.get() || alarms.active().contains(
                 AlarmMember.newBuilder().setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build());
-        if (active && propose(AlarmRequest.AlarmAction.DEACTIVATE)) {
+    }
+
+    /// Proposes to clear the alarm that names this member.
+    public void disarm() {
+        if (propose(AlarmRequest.AlarmAction.DEACTIVATE)) {
             LOG.info("clearing alarm NOSPACE, because the members have room again");
         }
-        return active || pending;
     }
 
     /// Proposes to raise the alarm, unless it is raised.

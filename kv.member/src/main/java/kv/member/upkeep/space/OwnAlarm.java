@@ -10,7 +10,8 @@ import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 
 /// Clears the alarm `NOSPACE` that this member has raised. An alarm does not tell who has raised
-/// it, so the member notes that in a file, which outlasts a restart. Confined to kvd-engine.
+/// it, so the member notes that in a file, which outlasts a restart. It does so in every mode,
+/// because operators turn to the mode `space` after an alarm. Confined to kvd-engine.
 final class OwnAlarm {
 
     private static final Log LOG = Log.of(OwnAlarm.class);
@@ -27,12 +28,15 @@ final class OwnAlarm {
         raised = files.exists(path);
     }
 
-    /// @param room whether this member has replayed its log, and every member has room
-    void check(boolean room) {
+    /// @param replayed whether this member has replayed its log, and so knows the alarms
+    /// @param mayClear whether the mode is `space`, and every member has room
+    void check(boolean replayed, boolean mayClear) {
         if (quota.takeRaised()) {
             note(true);
-        } else if (raised && room && !quota.disarm()) {
+        } else if (raised && replayed && !quota.alarmed()) {
             note(false);
+        } else if (raised && replayed && mayClear) {
+            quota.disarm();
         }
     }
 
@@ -42,6 +46,7 @@ final class OwnAlarm {
                 files.replaceText(path, "");
             } else if (!now) {
                 files.delete(path);
+                files.syncDirectory(path.getParent());
             }
         } catch (BrokenStore | IOException | UncheckedIOException failed) {
             LOG.warn("could not note whether this member has raised the alarm NOSPACE",

@@ -27,15 +27,19 @@ public record SpaceMode(MvccStore store, Quota quota, DataGrowth growth, MemberS
                 new SpaceSchedule.Observed(store, leads, this::fills, times::revisionBefore));
     }
 
-    /// Creates the task of kvd-engine that clears this member's alarm. It also measures the engine,
-    /// which may release space long after the last write.
-    public Loop alarm(EngineLoop engine, FileAccess files, Path dataDirectory) {
+    /// Creates the task of kvd-engine that notes this member's alarm.
+    ///
+    /// @param chosen whether the member has this mode. The task then clears the alarm, and measures
+    ///     the engine, which may release space long after the last write.
+    public Loop alarm(boolean chosen, EngineLoop engine, FileAccess files, Path dataDirectory) {
         var alarm = new OwnAlarm(quota, files, dataDirectory);
         return Periodic.every(SpaceSchedule.CHECK_NS, _ -> {
-            engine.measure();
-            alarm.check(!growth.replaying()
-                    && fills().stream().allMatch(fill -> fill.share() < Fill.FULL));
-        });
+            if (chosen) {
+                engine.measure();
+            }
+            alarm.check(!growth.replaying(),
+                    chosen && fills().stream().allMatch(fill -> fill.share() < Fill.FULL));
+        }).atClose(() -> alarm.check(!growth.replaying(), false));
     }
 
     private List<Fill> fills() {

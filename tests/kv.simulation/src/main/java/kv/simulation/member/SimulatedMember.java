@@ -43,7 +43,7 @@ final class SimulatedMember {
     private final SimulatedDisk disk;
     private final CrashingHeap heap;
     private final ManualClock clock = new ManualClock();
-    private final ServerConfig config;
+    private ServerConfig config;
     private final ArrayDeque<Runnable> eventLoop = new ArrayDeque<>();
     /// Smaller than in production, because each start reads the zeros of the last segment.
     private long segmentBytes = 1 << 20;
@@ -120,6 +120,11 @@ final class SimulatedMember {
                         usual.valueCacheBytes(), usual.batchBytes(), unsavedBytes,
                         usual.consensus()),
                 memory, Map.of(), Trace.Starter.NONE);
+    }
+
+    /// Replaces the flags for the next start.
+    void useFlags(String... flags) {
+        config = configuration(flags);
     }
 
     /// Sets the size of the log's segments for the next start.

@@ -34,13 +34,25 @@ class SpaceModeTest {
 
     private static final int PERCENT_BYTES = 4_000;
     private static final int MAX_TURNS = 50_000;
+    private static final String SPACE = "--auto-compaction-mode=space";
+    private static final String PERIODIC = "--auto-compaction-retention=24h";
 
     private SimulatedMember world = withQuota(100 * PERCENT_BYTES);
 
-    /// Requests get a long timeout, because simulated time passes quickly.
     private static SimulatedMember withQuota(long quotaBytes) {
-        return new SimulatedMember(1, "--election-timeout", "50000",
-                "--auto-compaction-mode=space", "--quota-backend-bytes=" + quotaBytes);
+        return new SimulatedMember(1, flags(SPACE, quotaBytes));
+    }
+
+    /// Requests get a long timeout, because simulated time passes quickly.
+    private static String[] flags(String compaction, long quotaBytes) {
+        return new String[] {
+            "--election-timeout=50000", compaction, "--quota-backend-bytes=" + quotaBytes};
+    }
+
+    private void restartWith(String compaction, int quotaPercent) throws Exception {
+        world.loseAndRestorePower();
+        world.useFlags(flags(compaction, (long) quotaPercent * PERCENT_BYTES));
+        start();
     }
 
     @BeforeEach
@@ -88,10 +100,11 @@ class SpaceModeTest {
                 .join();
     }
 
-    private void raiseAsOperator(long memberId) {
+    private void alarmAsOperator(AlarmRequest.AlarmAction action) {
+        long memberId = world.member().state().id();
         var reply = new AwaitedReply<AlarmResponse>();
         world.services().find(MaintenanceService.class).orElseThrow().alarm(ClientCall.unlimited(),
-                AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                AlarmRequest.newBuilder().setAction(action)
                         .setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build(), reply);
         await(reply.future()::isDone);
     }
@@ -150,7 +163,30 @@ class SpaceModeTest {
         deleteThem();
         await(() -> !alarmed());
         rest(10);
-        raiseAsOperator(world.member().state().id());
+        alarmAsOperator(AlarmRequest.AlarmAction.ACTIVATE);
+        rest(90);
+        assertTrue(alarmed());
+    }
+
+    @Test
+    void anAlarmFromBeforeTheModeEndsOnlyWithTheMode() throws Exception {
+        restartWith(PERIODIC, 100);
+        fillWithCurrentValues();
+        restartWith(PERIODIC, 200);
+        rest(10);
+        assertTrue(alarmed());
+        restartWith(SPACE, 200);
+        await(() -> !alarmed());
+    }
+
+    @Test
+    void theAlarmOfAnOperatorFromBeforeTheModeStays() throws Exception {
+        restartWith(PERIODIC, 100);
+        fillWithCurrentValues();
+        alarmAsOperator(AlarmRequest.AlarmAction.DEACTIVATE);
+        rest(10);
+        alarmAsOperator(AlarmRequest.AlarmAction.ACTIVATE);
+        restartWith(SPACE, 200);
         rest(90);
         assertTrue(alarmed());
     }
