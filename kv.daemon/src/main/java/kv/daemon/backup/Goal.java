@@ -205,7 +205,8 @@ record Goal(Scale scale, long value) {
         if (scale.of(reached) < value && gap.isPresent()) {
             // The entries after the last moment of a full piece may be beyond the goal.
             Moment before = scale == Scale.INDEX || equals(END) ? reached
-                    : archive.intactMomentBefore(history, reached.timeMs()).orElse(reached);
+                    : archive.intactMomentBefore(history.upTo(reached.index()), reached.timeMs())
+                            .orElse(reached);
             throw RestorePoint.unreachable("the entries " + gap.get().first() + " to "
                     + gap.get().last() + " of history " + history.id() + " are missing", history,
                     before);

@@ -327,6 +327,14 @@ class BackupProgramTest {
         assertHas(restoreFile(1, time), full.getFileName().toString(), "--to-index 40.");
     }
 
+    /// Times stand still while the clock of a new leader is behind.
+    @Test
+    void advisesNoEntryBeyondAGapThoughItHasTheSameTime() throws IOException {
+        long timeMs = history.moment(40).timeMs();
+        history.log(51, List.of(new Moment(50, 51, timeMs), new Moment(55, 56, timeMs)));
+        assertHas(restoreFile(1, "--to-revision=45"), "entries 41 to 50", "--to-index 40.");
+    }
+
     @Test
     void namesBothBoundsOfWritesWithoutATime() throws IOException {
         Moment known = history.moment(40);

@@ -65,6 +65,11 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs) {
         return spans;
     }
 
+    /// This history without the pieces that end after an index.
+    public History upTo(long index) {
+        return of(id, pieces().filter(piece -> piece.last() <= index).toList());
+    }
+
     /// Whether the names of the pieces have all entries after one index, up to another.
     public boolean hasEntries(long after, long last) {
         return reachableFrom(new Moment(after, 0, 0)).index() >= last;
