@@ -120,7 +120,9 @@ final class Site {
     }
 
     boolean endProgram() throws IOException {
-        Files.deleteIfExists(folder.resolve(".program"));
+        if (programRuns()) { // otherwise sh would not find its script
+            Files.deleteIfExists(folder.resolve(".program"));
+        }
         return false;
     }
 

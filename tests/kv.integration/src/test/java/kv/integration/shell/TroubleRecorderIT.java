@@ -31,8 +31,6 @@ class TroubleRecorderIT {
     /// etcd has races, so a recorded result must occur in only one of these rounds. For example,
     /// `downgrade cancel` succeeds if the server's deadline passes before the client's.
     private static final int ROUNDS = 3;
-    /// The exit code is the verdict on the machine's speed so far. The record has the bad one.
-    private static final String INTERRUPTED_CHECK = "SIGINT\tcheck perf\tends ";
 
     @TempDir
     private Path folder;
@@ -68,7 +66,6 @@ class TroubleRecorderIT {
             Map<Use, String> results = round.run(Use.SHARED, runs -> await(runs, seconds));
             return Use.SHARED.stream()
                     .map(use -> trouble + "\t" + use.name() + "\t" + results.get(use).strip())
-                    .map(line -> line.replace(INTERRUPTED_CHECK + 0, INTERRUPTED_CHECK + 1))
                     .toList();
         }
     }

@@ -139,9 +139,15 @@ final class TroubleRound implements AutoCloseable {
             Attempt run = runs.get(use);
             await(use, "works or ends", run, use.working());
             results.put(use, (!run.ended() ? "goes on" : (ended.contains(use) ? "" : "then ")
-                    + "ends " + run.exitCode()) + "; " + String.join(" ", run.site().left()));
+                    + "ends " + exitCode(use, run)) + "; " + String.join(" ", run.site().left()));
             printed.put(use, run.printed());
         }
+    }
+
+    /// An interrupted `check perf` judges the machine's speed so far. Both verdicts count as 1.
+    private int exitCode(Use use, Attempt run) throws IOException {
+        boolean verdict = trouble == Trouble.SIGINT && use.name().equals("check perf");
+        return verdict && run.exitCode() == 0 ? 1 : run.exitCode();
     }
 
     private void await(Use use, String what, Attempt run, Use.Probe probe) throws IOException {
