@@ -145,7 +145,7 @@ final class TroubleRound implements AutoCloseable {
     }
 
     /// An interrupted `check perf` judges the machine's speed so far. Both verdicts count as 1.
-    private int exitCode(Use use, Attempt run) throws IOException {
+    private int exitCode(Use use, Attempt run) {
         boolean verdict = trouble == Trouble.SIGINT && use.name().equals("check perf");
         return verdict && run.exitCode() == 0 ? 1 : run.exitCode();
     }
