@@ -253,9 +253,10 @@ public final class Member {
 
     /// Begins to record events, with a thread and a file that a simulation must not have.
     EventRecorder recordEvents(CompletableFuture<Void> ready) {
-        var events = new EventRecorder(new Observed(state.id(), loops.raft().state(), loops.wal(),
-                loops.peers().links(), state.cluster(), state.alarms(), state.store(),
-                loops.install(), quarantine::contradicted, backupState),
+        var events = new EventRecorder(new Observed(state.id(), loops.raft().state(),
+                loops.raft().elections(), loops.wal(), loops.peers().links(), state.cluster(),
+                state.alarms(), state.store(), loops.install(), quarantine::contradicted,
+                backupState),
                 config.member().memberDirectory(), world.clock());
         events.calls().forEach(services.localCalls()::add);
         events.start(config.cluster().state() == ClusterState.FORCED, ready);

@@ -139,7 +139,6 @@ public final class ConsensusState {
         }
         elected = false;
         electedNs = nowNs;
-        contact.elections().follows(view, contact.latest().atNs(), nowNs);
         return true;
     }
 }

@@ -11,7 +11,6 @@ public final class LeaderContact {
     private volatile RaftView followed = RaftView.UNKNOWN;
     private volatile int silentTicks;
     private final int electionTicks;
-    private final Elections elections = new Elections();
     private boolean heard;
     private long leaderCommit;
 
@@ -28,11 +27,6 @@ public final class LeaderContact {
         this.electionTicks = electionTicks;
     }
 
-    /// How the leaders have followed each other.
-    public Elections elections() {
-        return elections;
-    }
-
     /// The last tick with a leader and with messages before it.
     public Heard latest() {
         return latest;
@@ -45,16 +39,14 @@ public final class LeaderContact {
     }
 
     /// Called before [#tick] if the tick counts towards the election timeout.
-    void count() {
+    void countTimeoutTick() {
         silentTicks = Math.min(silentTicks + 1, electionTicks);
     }
 
-    void received(Message message) {
+    void onMessage(Message message) {
         heard |= message instanceof Message.FromLeader;
         if (message instanceof Message.Append append) {
             leaderCommit = Math.max(leaderCommit, append.commit());
-        } else {
-            elections.received(message);
         }
     }
 

@@ -4,35 +4,15 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import kv.member.loop.Outbox;
-import kv.raft.RaftNode;
 
-/// Starts leader transfers, and keeps what waits for the new leader. Confined to kvd-raft.
+/// The requests for a leader transfer that wait for their outcome. Confined to kvd-raft.
 final class LeaderTransfers {
 
     private final List<RaftEvent.MoveLeader> waiting = new ArrayList<>();
-    private final HeldProposals forwarded = new HeldProposals();
-    private final SlowLeaderDisk disk;
 
-    LeaderTransfers(RaftLoop.Timing timing) {
-        disk = new SlowLeaderDisk(timing);
-    }
-
-    /// Starts a leader transfer if this member leads.
-    void begin(RaftEvent.MoveLeader move, RaftNode node) {
-        if (node.transferLeadership(move.target())) {
-            forwarded.holdUntil(move.deadlineNs(), node);
-        }
+    /// Adds a request, whether or not this member could start its transfer.
+    void add(RaftEvent.MoveLeader move) {
         waiting.add(move);
-    }
-
-    /// The proposals of other members, which wait during a transfer.
-    HeldProposals forwarded() {
-        return forwarded;
-    }
-
-    /// The transfer that a stalled disk causes.
-    SlowLeaderDisk disk() {
-        return disk;
     }
 
     /// Completes the requests whose target is the leader now, and fails those that have timed out.

@@ -46,7 +46,10 @@ public final class RaftLoop implements Loop {
     private final CommittedEntries committed;
     private long nextTickNs;
     private final ConsensusState state;
-    private final LeaderTransfers moves;
+    private final LeaderTransfers moves = new LeaderTransfers();
+    private final HeldProposals heldProposals = new HeldProposals();
+    private final SlowLeaderDisk slowDisk;
+    private final ElectionHistory elections = new ElectionHistory();
     private final Succession succession;
     private final LogRetention catchUp;
     /// Run when the other members know that this one was removed; null unless it was.
@@ -88,7 +91,7 @@ public final class RaftLoop implements Loop {
         this.committed = new CommittedEntries(
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.retention(), log.lastIndex());
-        this.moves = new LeaderTransfers(timing);
+        this.slowDisk = new SlowLeaderDisk(timing);
         this.succession = new Succession(node, timing);
         this.proposals = new ProposalFlow(node, outputs, state, outbox, registry, wakeup);
         this.reads = new Mailbox<>(wakeup);
@@ -128,6 +131,11 @@ public final class RaftLoop implements Loop {
         return state;
     }
 
+    /// The latest elections and their causes. Any thread.
+    public ElectionHistory elections() {
+        return elections;
+    }
+
     /// Whether the member campaigns at once, because no other member can lead.
     public boolean campaignsAtStart() {
         return timing.campaignAtStart();
@@ -148,7 +156,7 @@ public final class RaftLoop implements Loop {
             removalKnown.run();
             removalKnown = null;
         }
-        moves.forwarded().retry(nowNs, node);
+        heldProposals.retry(nowNs, node);
         work += proposals.offerAll(nowNs);
         work += reads.drain(MAX_READS, readIndex::join);
         if (readIndex.ask(nowNs, node::readIndex)) {
@@ -161,6 +169,7 @@ public final class RaftLoop implements Loop {
         log.committed(state.commitIndex());
         readBack();
         if (state.takeNewLeader(nowNs)) {
+            elections.onLeaderKnown(state.view(), state.contact().latest().atNs(), nowNs);
             readIndex.askAgain(nowNs);
         }
         moves.complete(nowNs, state.view(), outbox);
@@ -220,16 +229,16 @@ public final class RaftLoop implements Loop {
     /// disk lags is the exception, since it must notice a transfer that fails.
     private void tickNode() {
         writes.tick();
-        if (writes.stalled() && !writes.hangs(timing.electionTicks()) && !moves.disk().leaving()) {
+        if (writes.stalled() && !writes.hangs(timing.electionTicks()) && !slowDisk.leaving()) {
             node.tickWithoutTimeouts();
         } else {
             node.tick();
-            state.contact().count();
+            state.contact().countTimeoutTick();
             succession.tick();
         }
-        moves.disk().tick(node, log.lastIndex());
-        if (moves.disk().leaving()) {
-            state.contact().elections().leavesForItsDisk();
+        slowDisk.tick(node, log.lastIndex());
+        if (slowDisk.leaving()) {
+            elections.onSlowDiskTransfer();
         }
     }
 
@@ -268,29 +277,29 @@ public final class RaftLoop implements Loop {
             }
             case RaftEvent.Synced sync -> cutLog(sync);
             case RaftEvent.Received(Message.Append append, Runnable taken) -> {
-                state.contact().received(append);
+                state.contact().onMessage(append);
                 node.step(append);
                 writes.received(taken);
             }
             case RaftEvent.Received(Message.Propose propose, Runnable taken) -> {
-                moves.forwarded().received(propose, node);
+                heldProposals.received(propose, node);
                 taken.run();
             }
             case RaftEvent.Received(Message message, Runnable taken) -> received(message, taken);
             case RaftEvent.Forwarded(TermProposal proposal, Runnable taken) -> {
-                moves.forwarded().received(proposal, node);
+                heldProposals.received(proposal, node);
                 taken.run();
             }
             case RaftEvent.Gone(long peer) -> {
-                state.contact().elections().gone(peer, state.view(), nowNs);
-                succession.gone(peer, nowNs);
+                elections.onPeerExit(peer, state.view(), nowNs);
+                succession.onPeerExit(peer, nowNs);
             }
             case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);
             case RaftEvent.Unreachable(long peer) -> node.reportUnreachable(peer);
             case RaftEvent.SnapshotSent(long peer, boolean arrived) ->
                     node.reportSnapshot(peer, arrived);
             case RaftEvent.AdvanceTicks(int ticks) -> advance(ticks);
-            case RaftEvent.MoveLeader move -> moves.begin(move, node);
+            case RaftEvent.MoveLeader move -> beginTransfer(move);
             case RaftEvent.Loaded(List<Entry> entries) -> {
                 log.loaded(entries);
                 node.entriesLoaded();
@@ -300,12 +309,20 @@ public final class RaftLoop implements Loop {
     }
 
     private void received(Message message, Runnable taken) {
-        state.contact().received(message);
+        state.contact().onMessage(message);
+        elections.onMessage(message);
         node.step(message);
         taken.run();
         if (message instanceof Message.InstallSnapshot snapshot) {
             discardIfRejected(snapshot.snapshot());
         }
+    }
+
+    private void beginTransfer(RaftEvent.MoveLeader move) {
+        if (node.transferLeadership(move.target())) {
+            heldProposals.holdUntil(move.deadlineNs(), node);
+        }
+        moves.add(move);
     }
 
     private void readBack() {
@@ -437,7 +454,7 @@ public final class RaftLoop implements Loop {
 
     private void send(List<Message> messages) {
         if (!messages.isEmpty()) {
-            succession.sends(messages);
+            succession.onSend(messages);
             outputs.send(messages);
         }
     }

@@ -26,14 +26,14 @@ final class SlowLeaderDisk {
     private static final Log LOG = Log.of(SlowLeaderDisk.class);
     /// How many times faster the voter must be. On equal disks, a member that begins a new segment
     /// of its log needs several syncs in the time of one.
-    private static final int BETTER = 5;
+    private static final int MIN_SPEEDUP = 5;
 
     private final RaftLoop.Timing timing;
-    /// The entry for which the disk is waited for.
-    private long awaited;
+    /// The entry that another voter has synced, and for which this disk lags.
+    private long awaitedIndex;
     private int lagTicks;
     /// The index of the empty entry; 0 if none is under way.
-    private long probe;
+    private long probeIndex;
     private int probeTick;
     /// When the transfer is due; 0 if it is not.
     private int leaveTick;
@@ -54,10 +54,10 @@ final class SlowLeaderDisk {
     void tick(RaftNode node, long durable) {
         Optional<Status.Peer> best = node.leadingTerm() == 0 ? Optional.empty() : best(node);
         long ahead = best.map(Status.Peer::match).orElse(0L);
-        if (best.isEmpty() || durable >= awaited) {
-            awaited = ahead;
+        if (best.isEmpty() || durable >= awaitedIndex) {
+            awaitedIndex = ahead;
             lagTicks = 0;
-            probe = 0;
+            probeIndex = 0;
             leaveTick = 0;
             leaving = false;
             return;
@@ -65,11 +65,11 @@ final class SlowLeaderDisk {
         lagTicks++;
         if (lagTicks == leaveTick) {
             leave(node, best.get().id());
-        } else if (probe == 0) {
+        } else if (probeIndex == 0) {
             probeIfDue(node);
-        } else if (ahead >= probe) {
-            probe = 0;
-            if (BETTER * (lagTicks - probeTick) <= lagTicks) {
+        } else if (ahead >= probeIndex) {
+            probeIndex = 0;
+            if (MIN_SPEEDUP * (lagTicks - probeTick) <= lagTicks) {
                 leaveTick = lagTicks + Math.ceilDiv(timing.electionTicks(), 3);
             }
         }
@@ -87,7 +87,7 @@ final class SlowLeaderDisk {
             return;
         }
         if (node.propose(List.of(Payload.EMPTY)) instanceof Outcome.Accepted entry) {
-            probe = entry.lastIndex();
+            probeIndex = entry.lastIndex();
             probeTick = lagTicks;
         } else {
             leaving = true; // a requested transfer blocks all writes until it times out

@@ -22,8 +22,8 @@ final class Succession {
     private static final Log LOG = Log.of(Succession.class);
     private static final long NEVER = Long.MAX_VALUE;
     private static final int TURNS_PER_TICK = 5;
-    /// The part of a turn that the first voter waits, so that the others have noticed too.
-    private static final int PARTS_OF_FIRST_WAIT = 4;
+    /// The first voter waits for a turn divided by this, so that the others notice the exit too.
+    private static final int FIRST_DELAY_DIVISOR = 4;
 
     private final RaftNode node;
     private final RaftLoop.Timing timing;
@@ -37,7 +37,7 @@ final class Succession {
     }
 
     /// Called when the process of another member is gone.
-    void gone(long member, long nowNs) {
+    void onPeerExit(long member, long nowNs) {
         if (!timing.preVote() || member != node.leader()) {
             return;
         }
@@ -46,7 +46,7 @@ final class Succession {
         node.forgetLeader();
         term = node.term();
         long turnNs = timing.tickNs() / TURNS_PER_TICK;
-        nextNs = nowNs + turnNs / PARTS_OF_FIRST_WAIT + rank(node.status(), member) * turnNs;
+        nextNs = nowNs + turnNs / FIRST_DELAY_DIVISOR + rank(node.status(), member) * turnNs;
         // Members of etcd grant pre-votes only after their own timeout.
         ticksLeft = 2 * timing.electionTicks();
     }
@@ -63,7 +63,7 @@ final class Succession {
     }
 
     /// Called with the messages that the member sends.
-    void sends(List<Message> messages) {
+    void onSend(List<Message> messages) {
         if (nextNs != NEVER && messages.stream().anyMatch(message ->
                 message instanceof Message.PreVoteResponse response && !response.rejected())) {
             nextNs = NEVER;

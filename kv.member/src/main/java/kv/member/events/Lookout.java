@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import kv.member.backup.BackupMetrics;
 import kv.member.cluster.Membership;
-import kv.member.consensus.Elections;
+import kv.member.consensus.ElectionHistory;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerLinks;
 
@@ -78,11 +78,12 @@ final class Lookout {
 
     /// @param stopNs when the member has begun to stop
     void elections(OptionalLong stopNs) {
-        for (Elections.Election one : member.consensus().contact().elections().latest()) {
+        for (ElectionHistory.Election one : member.elections().latest()) {
             if (one.term() > term) {
                 term = one.term();
                 boolean stops = stopNs.isPresent() && one.atNs() - stopNs.getAsLong() > 0
-                        && one.before() == member.id() && one.cause() == Elections.Cause.TRANSFER;
+                        && one.before() == member.id()
+                        && one.cause() == ElectionHistory.Cause.TRANSFER;
                 events.add(one.atNs(), "election", one.leader(), "term", term,
                         "before", Long.toHexString(one.before()),
                         "cause", stops ? "stop" : one.cause().name().toLowerCase(Locale.ROOT),

@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import kv.member.backup.BackupMetrics;
 import kv.member.cluster.Cluster;
 import kv.member.consensus.ConsensusState;
+import kv.member.consensus.ElectionHistory;
 import kv.member.consensus.WalLoop;
 import kv.member.consensus.apply.Alarms;
 import kv.member.storage.snapshot.SnapshotInstall;
@@ -15,7 +16,7 @@ import kv.transport.peer.PeerLinks;
 ///
 /// @param id the member's id
 /// @param contradicted whether a majority contradicts the member's data
-public record Observed(long id, ConsensusState consensus, WalLoop wal, PeerLinks links,
-        Cluster cluster, Alarms alarms, MvccStore store, SnapshotInstall snapshots,
+public record Observed(long id, ConsensusState consensus, ElectionHistory elections, WalLoop wal,
+        PeerLinks links, Cluster cluster, Alarms alarms, MvccStore store, SnapshotInstall snapshots,
         BooleanSupplier contradicted, Optional<BackupMetrics> backup) {
 }

@@ -16,7 +16,7 @@ class LeaderContactTest {
     private final LeaderContact contact = new LeaderContact(10);
 
     private Heard hear(long now, long term, long leaderCommit) {
-        contact.received(
+        contact.onMessage(
                 new Message.Append(1, 2, term, new EntryId(0, 0), List.of(), leaderCommit));
         contact.tick(now, SILENCE, new RaftView(term, 2, RoleKind.FOLLOWER), 3);
         return contact.latest();

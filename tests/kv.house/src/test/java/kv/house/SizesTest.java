@@ -28,7 +28,7 @@ class SizesTest {
     /// Classes that create parts and connect them. Each part is a field; a limit would only hide
     /// some in holder classes.
     private static final Set<String> WIRING = Set.of("kv.member.Member",
-            "kv.member.MemberServices", "kv.member.ThreadedMember",
+            "kv.member.MemberServices", "kv.member.ThreadedMember", "kv.member.consensus.RaftLoop",
             "kv.server.assembly.ServerAssembler");
 
     @Test

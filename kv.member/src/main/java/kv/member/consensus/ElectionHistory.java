@@ -6,7 +6,7 @@ import kv.raft.model.Message;
 
 /// Notes each new leader with what this member knows of the cause. Written on kvd-raft; any thread
 /// may read [#latest()].
-public final class Elections {
+public final class ElectionHistory {
 
     /// More than can happen between two looks of the reader.
     private static final int KEPT = 8;
@@ -27,7 +27,7 @@ public final class Elections {
             long atNs, long term, long leader, long before, Cause cause, long leaderlessNs) {
     }
 
-    Elections() {
+    ElectionHistory() {
     }
 
     /// The newest elections, the oldest first.
@@ -35,7 +35,7 @@ public final class Elections {
         return latest;
     }
 
-    void received(Message message) {
+    void onMessage(Message message) {
         if (message instanceof Message.Vote vote && vote.transfer()) {
             transferTerm = vote.term();
         } else if (message instanceof Message.TimeoutNow order) {
@@ -43,11 +43,11 @@ public final class Elections {
         }
     }
 
-    void leavesForItsDisk() {
+    void onSlowDiskTransfer() {
         diskTerm = known.term() + 1;
     }
 
-    void gone(long member, RaftView view, long nowNs) {
+    void onPeerExit(long member, RaftView view, long nowNs) {
         if (member == view.leader() && !gone) {
             gone = true;
             goneNs = nowNs;
@@ -55,7 +55,7 @@ public final class Elections {
     }
 
     /// @param heardNs when a leader was last heard
-    void follows(RaftView view, long heardNs, long nowNs) {
+    void onLeaderKnown(RaftView view, long heardNs, long nowNs) {
         if (!view.hasLeader()) {
             return;
         }

@@ -5,39 +5,39 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import kv.raft.model.Message;
 import org.junit.jupiter.api.Test;
 
-class ElectionsTest {
+class ElectionHistoryTest {
 
-    private final Elections elections = new Elections();
+    private final ElectionHistory elections = new ElectionHistory();
 
     private static RaftView view(long term, long leader) {
         return new RaftView(term, leader, RaftView.UNKNOWN.role());
     }
 
     private String elect(long term, long leader) {
-        elections.follows(view(term, leader), 10, 100);
-        Elections.Election last = elections.latest().getLast();
+        elections.onLeaderKnown(view(term, leader), 10, 100);
+        ElectionHistory.Election last = elections.latest().getLast();
         return last.cause() + " " + last.before() + " " + last.leaderlessNs();
     }
 
     @Test
     void namesTheCauseAndTheTimeWithoutALeader() {
         assertEquals("UNKNOWN 0 0", elect(2, 1));
-        elections.gone(1, view(2, 1), 70);
+        elections.onPeerExit(1, view(2, 1), 70);
         assertEquals("GONE 1 30", elect(3, 2));
-        elections.received(new Message.TimeoutNow(3, 2, 3));
+        elections.onMessage(new Message.TimeoutNow(3, 2, 3));
         assertEquals("TRANSFER 2 90", elect(4, 3));
-        elections.leavesForItsDisk();
-        elections.received(new Message.Vote(3, 1, 5, null, true));
+        elections.onSlowDiskTransfer();
+        elections.onMessage(new Message.Vote(3, 1, 5, null, true));
         assertEquals("DISK 3 90", elect(5, 1));
     }
 
     @Test
     void aFalseReportOrAFailedTransferIsNotTheCauseOfALaterElection() {
         elect(2, 1);
-        elections.gone(1, view(2, 1), 70);
+        elections.onPeerExit(1, view(2, 1), 70);
         elect(2, 1);
-        elections.gone(3, view(2, 1), 70);
-        elections.received(new Message.TimeoutNow(2, 1, 2));
+        elections.onPeerExit(3, view(2, 1), 70);
+        elections.onMessage(new Message.TimeoutNow(2, 1, 2));
         assertEquals("SILENT 1 90", elect(4, 2));
         assertEquals(2, elections.latest().size());
     }
