@@ -72,6 +72,11 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
         return anonymous ? Identity.NONE : now == users ? caller : null;
     }
 
+    /// Whether the member makes the call for a client that no longer waits.
+    public final boolean cleansUp() {
+        return context instanceof CleanUpCall;
+    }
+
     /// Makes further checks ignore the call's token and certificate.
     public final TrackedCall anonymize() {
         anonymous = true;

@@ -15,8 +15,8 @@ import kv.member.consensus.command.ProposalRegistry;
 ///
 /// 1. A proposal fails at its deadline.
 /// 2. When this member has applied the first entry of a new leader, a proposal that was meant for
-///    an earlier term is lost, because it was not among the entries before that one. It does not
-///    fail, but is proposed again.
+///    an earlier term is lost, because it was not among the entries before that one. If a client
+///    waits for it, it does not fail, but is proposed again.
 /// 3. Any other proposal to an earlier leader fails shortly after that. It was probably lost too,
 ///    but it may still be on its way to the new leader, or a snapshot may contain its result. In
 ///    etcd, the client waits until the deadline.

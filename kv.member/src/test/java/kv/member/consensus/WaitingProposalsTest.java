@@ -82,10 +82,20 @@ class WaitingProposalsTest {
 
         waiting.skipped(PendingProposal::run);
         PendingProposal later = enter(4);
+        later.madeBy(ClientCall.unlimited());
         later.handOver(2, true);
 
         assertEquals(List.of("2: etcdserver: request timed out"), outcomes);
         assertEquals(List.of(later), waiting.applied(3));
+    }
+
+    @Test
+    void aLostWriteOfTheMemberItselfIsNotRepeated() {
+        enter(1).handOver(2, true);
+
+        assertEquals(List.of(), waiting.applied(3));
+        tick(5);
+        assertEquals(1, outcomes.size(), "its maker must decide again");
     }
 
     @Test

@@ -113,10 +113,11 @@ public final class PendingProposal implements Runnable {
         handing = new Handing(term, repeatable);
     }
 
-    /// Whether the proposal is certainly lost if it has no result when an entry of a later term
-    /// than [#handedTerm()] is applied. Called on kvd-raft.
+    /// Whether the proposal is made again if it has no result when an entry of a later term than
+    /// [#handedTerm()] is applied. It must then be certainly lost, and a client must wait for it:
+    /// any other write could overtake what a client has done since. Called on kvd-raft.
     public boolean repeatable() {
-        return handing.repeatable();
+        return handing.repeatable() && call != null && !call.cleansUp();
     }
 
     /// The term in which the raft core has accepted the proposal, 0 while it waits for a leader.

@@ -3,14 +3,17 @@ package kv.member.service.concurrency;
 import com.google.protobuf.ByteString;
 import java.util.function.Consumer;
 import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.mvccpb.Event;
+import kv.api.pb.mvccpb.KeyValue;
 
 /// The queue of a lock or an election: all keys with the name as their prefix, ordered by create
 /// revision. Each waiting client has one key, attached to its lease. Confined to the event loop of
@@ -20,6 +23,7 @@ final class KeyQueue {
     private final LocalServices services;
     private final ByteString prefix;
     private NestedCall watching;
+    private boolean stopped;
 
     /// @param name the name of the lock or election; may be empty
     KeyQueue(LocalServices services, ByteString name) {
@@ -57,6 +61,51 @@ final class KeyQueue {
                 .setStartRevision(fromRevision).build();
     }
 
+    /// Creates the transaction that adds a key to the queue, unless it is there. Its first
+    /// operation then reads the key. The second always reads the first key of the queue.
+    TxnRequest enter(ByteString key, ByteString value, long lease) {
+        return TxnRequest.newBuilder().addCompare(createdAt(key, 0))
+                .addSuccess(put(key, value, lease)).addSuccess(get(first()))
+                .addFailure(get(RangeRequest.newBuilder().setKey(key).build()))
+                .addFailure(get(first())).build();
+    }
+
+    /// Creates the transaction that writes a key again, if it has not changed since it was read.
+    static TxnRequest rewrite(KeyValue read, ByteString value) {
+        return TxnRequest.newBuilder().addCompare(modifiedAt(read.getKey(), read.getModRevision()))
+                .addSuccess(put(read.getKey(), value, read.getLease())).build();
+    }
+
+    /// Creates the transaction that deletes a key, if it has not changed since a revision.
+    static TxnRequest remove(ByteString key, long modRevision) {
+        return TxnRequest.newBuilder().addCompare(modifiedAt(key, modRevision))
+                .addSuccess(delete(key)).build();
+    }
+
+    /// Like [#remove], but leaves the key if no older one is in the queue.
+    TxnRequest removeUnlessFirst(ByteString key, long createRevision, long modRevision) {
+        Compare.Builder noneOlder = Compare.newBuilder().setKey(prefix).setRangeEnd(end())
+                .setTarget(Compare.CompareTarget.CREATE).setResult(Compare.CompareResult.GREATER)
+                .setCreateRevision(createRevision - 1);
+        return TxnRequest.newBuilder().addCompare(noneOlder)
+                .addFailure(RequestOp.newBuilder().setRequestTxn(remove(key, modRevision))).build();
+    }
+
+    /// Finds out whether the key that a revision has created was first in the queue at once.
+    ///
+    /// @param otherwise runs if it was not, or if the revision cannot be read, as after a
+    ///     compaction
+    void ifFirstAtCreation(long createRevision, Runnable then, Runnable otherwise) {
+        RangeRequest older = before(createRevision).setRevision(createRevision).build();
+        services.onError(_ -> otherwise.run())
+                .range(older, found -> (found.getKvsCount() == 0 ? then : otherwise).run());
+    }
+
+    /// Creates the request for the newest key that was created before a revision.
+    private RangeRequest.Builder before(long createRevision) {
+        return all().setSortOrder(SortOrder.DESCEND).setMaxCreateRevision(createRevision - 1);
+    }
+
     /// Waits until a client's key is the first.
     ///
     /// @param lost runs instead of `first` if the key has lost its place meanwhile: its lease has
@@ -76,12 +125,10 @@ final class KeyQueue {
     /// Runs `turn` when all keys that were created before a revision are deleted. Watches only the
     /// newest of them, so that the deletion of a key wakes one waiting client and not all of them.
     private void awaitTurn(long createRevision, Runnable turn) {
-        RangeRequest before = all().setSortOrder(SortOrder.DESCEND)
-                .setMaxCreateRevision(createRevision - 1).build();
-        services.range(before, found -> {
+        services.range(before(createRevision).build(), found -> {
             if (found.getKvsCount() == 0) {
                 turn.run();
-            } else {
+            } else if (!stopped) {
                 awaitDeletion(found.getKvs(0).getKey(), found.getHeader().getRevision(),
                         () -> awaitTurn(createRevision, turn));
             }
@@ -95,17 +142,17 @@ final class KeyQueue {
             boolean gone = response.getEventsList().stream()
                     .anyMatch(event -> event.getType() == Event.EventType.DELETE);
             if (gone) {
-                stopWaiting();
+                watching.end();
                 deleted.run();
             }
         }, LocalServices.Flow.unlimited());
     }
 
-    /// Cancels the current watch, if there is one.
+    /// Cancels the current watch, if there is one, and begins no other.
     void stopWaiting() {
+        stopped = true;
         if (watching != null) {
             watching.end();
-            watching = null;
         }
     }
 
@@ -116,16 +163,22 @@ final class KeyQueue {
                 .setResult(Compare.CompareResult.EQUAL).setCreateRevision(revision).build();
     }
 
+    private static Compare modifiedAt(ByteString key, long revision) {
+        return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL).setModRevision(revision).build();
+    }
+
     static RequestOp put(ByteString key, ByteString value, long lease) {
         return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
                 .setKey(key).setValue(value).setLease(lease)).build();
     }
 
-    static RequestOp get(RangeRequest request) {
+    private static RequestOp get(RangeRequest request) {
         return RequestOp.newBuilder().setRequestRange(request).build();
     }
 
-    static RequestOp get(ByteString key) {
-        return get(RangeRequest.newBuilder().setKey(key).build());
+    static RequestOp delete(ByteString key) {
+        return RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)).build();
     }
 }

@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.pb.etcdserverpb.DeleteRangeRequest;
-import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.v3electionpb.LeaderKey;
@@ -43,11 +41,9 @@ final class LeaderKeys {
     /// another candidate.
     static void resign(
             LocalServices services, LeaderKey leader, Consumer<ResponseHeader> resigned) {
-        RequestOp delete = RequestOp.newBuilder().setRequestDeleteRange(
-                DeleteRangeRequest.newBuilder().setKey(leader.getKey())).build();
         TxnRequest change = TxnRequest.newBuilder()
                 .addCompare(KeyQueue.createdAt(leader.getKey(), leader.getRev()))
-                .addSuccess(delete).build();
+                .addSuccess(KeyQueue.delete(leader.getKey())).build();
         services.txn(change, response -> resigned.accept(response.getHeader()));
     }
 }

@@ -80,10 +80,15 @@ final class LocalServices {
         this.refused = refused;
     }
 
-    /// The services for the clean-up of a call that has ended. They have the client's rights, but
-    /// do not depend on its patience.
-    LocalServices forCleanUp() {
-        return new LocalServices(backend, NestedCall.detached(call), refused);
+    /// The same services with another callback for errors.
+    LocalServices onError(Consumer<KvException> other) {
+        return new LocalServices(backend, call, other);
+    }
+
+    /// Cleans up after a call that has ended: with the client's rights, without its deadline, and
+    /// in one attempt whose result is ignored.
+    void cleanUp(TxnRequest request) {
+        start(() -> backend.kv().txn(NestedCall.cleanUp(call), request, reply(_ -> { })));
     }
 
     void range(RangeRequest request, Consumer<RangeResponse> answered) {

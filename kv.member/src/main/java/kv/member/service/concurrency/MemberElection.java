@@ -29,7 +29,7 @@ public final class MemberElection implements ElectionService {
     @Override
     public void campaign(
             CallContext call, CampaignRequest request, Reply<CampaignResponse> reply) {
-        new Campaign(backend, call, request, reply);
+        new Campaign(backend, call, request, reply).start(request.getLease());
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class MemberLock implements LockService {
 
     @Override
     public void lock(CallContext call, LockRequest request, Reply<LockResponse> reply) {
-        new LockAttempt(backend, call, request, reply);
+        new LockAttempt(backend, call, request, reply).start(request.getLease());
     }
 
     /// Releases a lock by deleting its key. As in etcd, does not check who holds the lock, and

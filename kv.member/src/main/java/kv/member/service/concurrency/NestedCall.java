@@ -3,17 +3,25 @@ package kv.member.service.concurrency;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import kv.api.service.CallContext;
+import kv.member.call.CleanUpCall;
 
 /// A call to one of this member's services, made on behalf of a client's call. It has the same
 /// caller and event loop, and can be cancelled separately. Confined to that event loop, except
 /// [#cancelled].
-final class NestedCall implements CallContext {
+sealed class NestedCall implements CallContext {
 
     private final CallContext whole;
     /// Whether it continues when the client gives up.
     private final boolean detached;
     private Runnable onCancel;
     private volatile boolean ended;
+
+    private static final class CleanUp extends NestedCall implements CleanUpCall {
+
+        CleanUp(CallContext whole) {
+            super(whole, true);
+        }
+    }
 
     private NestedCall(CallContext whole, boolean detached) {
         this.whole = whole;
@@ -28,6 +36,11 @@ final class NestedCall implements CallContext {
     /// Creates a call without a deadline, which only [#end] cancels.
     static NestedCall detached(CallContext whole) {
         return new NestedCall(whole, true);
+    }
+
+    /// Creates a detached call whose write is not proposed again.
+    static NestedCall cleanUp(CallContext whole) {
+        return new CleanUp(whole);
     }
 
     /// Cancels this call, but not the client's call. Does nothing if it has already ended.

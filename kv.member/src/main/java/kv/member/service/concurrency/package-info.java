@@ -5,8 +5,9 @@
 ///
 /// Read [KeyQueue] first: the keys under a prefix are a queue, ordered by create revision. The
 /// first key holds the lock or is the leader. [MemberLock] and [MemberElection] are the services;
-/// [LockAttempt], [Campaign] and [LeaderFeed] each handle one call. They call this member's KV,
-/// lease and watch services through [LocalServices], with the caller's identity.
+/// [QueuedCall] handles one `Lock` or `Campaign` call, and [LeaderFeed] one `Observe` call. They
+/// call this member's KV, lease and watch services through [LocalServices], with the caller's
+/// identity.
 ///
 /// Errors reach the client with code `UNKNOWN` and only their text, as with etcd.
 package kv.member.service.concurrency;

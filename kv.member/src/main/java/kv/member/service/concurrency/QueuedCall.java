@@ -1,0 +1,165 @@
+package kv.member.service.concurrency;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.pb.mvccpb.KeyValue;
+import kv.api.service.CallContext;
+import kv.api.service.Reply;
+
+/// One `Lock` or `Campaign` call. It puts the client's key into the queue, or adopts the key that
+/// an earlier call with the same lease has left there. It responds when the key is first, and
+/// removes the key if the client gives up before that. Confined to the call's event loop.
+///
+/// The client may meanwhile have called again, at any member. "Locks and elections" in
+/// `docs/consensus.md` shows why the removal never takes a key that such a call was granted.
+///
+/// @param <R> the response of the call
+abstract class QueuedCall<R extends MessageLite> {
+
+    private final LocalServices services;
+    private final KeyQueue queue;
+    private final Reply<R> reply;
+    private boolean leaseNamed;
+    /// Removes the key as this call has written it; null if the key must stay.
+    private TxnRequest removal;
+    private boolean ended;
+
+    /// The place of a client in the queue.
+    ///
+    /// @param header the header of the transaction that has created or found the key
+    record Place(ByteString key, long lease, long createRevision, ResponseHeader header) {
+    }
+
+    QueuedCall(LocalServices.Backend backend, CallContext call, ByteString name, Reply<R> reply) {
+        services = new LocalServices(backend, call, this::onRefused);
+        queue = new KeyQueue(services, name);
+        this.reply = reply;
+        call.onCancel(this::onCancelled);
+    }
+
+    /// The value that the key must have, given its present one, which is empty for a new key.
+    abstract ByteString value(ByteString present);
+
+    /// @param header the header of the read that has found the key to be first
+    abstract R response(Place place, ResponseHeader header);
+
+    /// The error for a call whose key was deleted while it waited.
+    abstract KvException keyLost();
+
+    /// Whether a call that fails while it waits removes its key.
+    abstract boolean removesKeyAfterError();
+
+    /// Begins the call.
+    ///
+    /// @param lease the client's lease; 0 if the member must grant one
+    final void start(long lease) {
+        leaseNamed = lease != 0;
+        services.session(lease, this::enter);
+    }
+
+    private void enter(long lease) {
+        ByteString key = queue.key(lease);
+        services.txn(queue.enter(key, value(ByteString.EMPTY), lease), response -> {
+            ResponseHeader header = response.getHeader();
+            long firstRevision = row(response, 1).getCreateRevision();
+            if (response.getSucceeded()) {
+                onCreated(new Place(key, lease, header.getRevision(), header), firstRevision);
+            } else if (!ended) {
+                KeyValue found = row(response, 0);
+                adopt(new Place(key, lease, found.getCreateRevision(), header), found,
+                        found.getCreateRevision() == firstRevision);
+            }
+        });
+    }
+
+    private static KeyValue row(TxnResponse response, int operation) {
+        return response.getResponses(operation).getResponseRange().getKvs(0);
+    }
+
+    /// A call that was cancelled meanwhile leaves its key, as in etcd, because a retry may have
+    /// been granted it without a write. No retry can name a lease that the member has granted.
+    private void onCreated(Place place, long firstRevision) {
+        removal = KeyQueue.remove(place.key(), place.createRevision());
+        if (!ended) {
+            await(place, place.createRevision() == firstRevision);
+        } else if (!leaseNamed) {
+            services.cleanUp(removal);
+        }
+    }
+
+    /// A key that was first from its creation is never removed by its creator, so it needs no
+    /// claim. That keeps etcd's revisions for a client that asks again for an uncontended lock.
+    private void adopt(Place place, KeyValue found, boolean first) {
+        Runnable claim = () -> claim(place, found, first);
+        if (first && value(found.getValue()).equals(found.getValue())) {
+            queue.ifFirstAtCreation(
+                    place.createRevision(), () -> complete(place, place.header()), claim);
+        } else {
+            claim.run();
+        }
+    }
+
+    /// Writes the key again, so that the removal by an earlier call no longer matches it.
+    private void claim(Place place, KeyValue found, boolean first) {
+        services.txn(KeyQueue.rewrite(found, value(found.getValue())), response -> {
+            if (ended) {
+                return;
+            }
+            if (!response.getSucceeded()) {
+                enter(place.lease());
+                return;
+            }
+            removal = queue.removeUnlessFirst(
+                    place.key(), place.createRevision(), response.getHeader().getRevision());
+            await(place, first);
+        });
+    }
+
+    private void await(Place place, boolean first) {
+        if (first) {
+            complete(place, place.header());
+        } else {
+            queue.awaitFirst(place.key(), place.createRevision(),
+                    header -> complete(place, header), this::onKeyLost);
+        }
+    }
+
+    private void complete(Place place, ResponseHeader header) {
+        if (end(false)) {
+            reply.complete(response(place, header));
+        }
+    }
+
+    private void onKeyLost() {
+        if (end(false)) {
+            reply.fail(keyLost());
+        }
+    }
+
+    private void onRefused(KvException refusal) {
+        if (end(removesKeyAfterError())) {
+            reply.fail(refusal);
+        }
+    }
+
+    private void onCancelled() {
+        end(true);
+    }
+
+    /// Returns false if the call has already ended.
+    private boolean end(boolean removeKey) {
+        if (ended) {
+            return false;
+        }
+        ended = true;
+        queue.stopWaiting();
+        if (removeKey && removal != null) {
+            services.cleanUp(removal);
+        }
+        return true;
+    }
+}
