@@ -52,6 +52,7 @@
     <module>kv.shell</module>
     <module>kv.admin</module>
     <module>tests/kv.simulation</module>
+    <module>tests/kv.mutation</module>
     <module>bench</module>
     <module>jlink</module>
     <module>tests/kv.harness</module>
@@ -131,6 +132,8 @@
     <playwright.version>1.64.0</playwright.version>
     <japicmp.version>0.27.0</japicmp.version>
     <checkstyle.version>14.5.0</checkstyle.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit.version>1.2.3</pitest-junit.version>
     <junit.version>6.1.3</junit.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
@@ -172,6 +175,10 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+
+      <!-- The mutation tests. -->
+      <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version></dependency>
+      <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest-junit.version}</version></dependency>
 
       <!-- The linter, which a house test runs. -->
       <dependency>

@@ -1,0 +1,24 @@
+package kv.mutation;
+
+/// One change that PIT has made to the code, and what came of it.
+///
+/// @param key identifies the mutant without a line number, as `Class.method | mutator | line's
+///     text`. The second mutant with the same three parts has `mutator 2`, and so on
+/// @param location the source file and the line number
+/// @param status PIT's result, such as `KILLED`, `SURVIVED` or `NO_COVERAGE`
+record Mutant(String key, String location, String status) {
+
+    /// Whether no test has failed, or none has reached the change.
+    boolean survived() {
+        return !failedTest() && !ranAway();
+    }
+
+    /// Whether a test has failed, or the JVM has refused the changed class.
+    boolean failedTest() {
+        return status.equals("KILLED") || status.equals("NON_VIABLE");
+    }
+
+    private boolean ranAway() {
+        return status.equals("TIMED_OUT") || status.equals("MEMORY_ERROR");
+    }
+}

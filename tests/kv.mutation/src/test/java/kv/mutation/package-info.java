@@ -1,0 +1,5 @@
+/// Mutation tests: PIT changes the code in one place at a time, and some test must then fail.
+///
+/// [kv.mutation.MutationTest] lets [kv.mutation.Pit] work on each [kv.mutation.MutationArea], and
+/// compares the surviving mutants with the area's [kv.mutation.AcceptedSurvivors].
+package kv.mutation;
