@@ -36,6 +36,7 @@ import kv.member.call.local.LocalCall;
 import kv.member.call.local.LocalCalls;
 import kv.member.call.traffic.Traffic;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.peer.LeaderChanges;
 import kv.member.cluster.peer.MemberSurvey;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.peer.RuleAgreement;
@@ -77,6 +78,7 @@ import kv.member.service.auth.plugin.PluginCallers;
 import kv.member.service.auth.plugin.PluginChecks;
 import kv.member.service.concurrency.MemberElection;
 import kv.member.service.concurrency.MemberLock;
+import kv.member.service.lease.LeaderRoutes;
 import kv.member.service.lease.LeaseRouting;
 import kv.member.service.lease.LeaseTimes;
 import kv.member.service.lease.ReplicatedLease;
@@ -140,15 +142,16 @@ public final class MemberServices {
                 survey, agreement, loops::leadingTerm, state.cluster(), context.proposer());
         leases = newLeases(leaseThread);
         var times = new LeaseTimes(context, leases);
-        leaseRouting = new LeaseRouting(
-                context, times, loops.raft(), world.network(), world.clock(), timeoutNs);
+        LeaderChanges leaderChanges = newLeaderChanges();
+        leaseRouting = new LeaseRouting(context, times, loops.raft(),
+                new LeaderRoutes(world.network(), leaderChanges), world.clock(), timeoutNs);
         snapshots = new SnapshotStreams(loops.apply(), state.store(), pool::run,
                 MemberMetrics.snapshots(world), loops.snapshotGate());
         leadership = new Leadership(loops.raft(), state.cluster()::membership,
                 loops.peers().links(), world.clock(), config.timing());
         var reconfiguration = new Reconfiguration(context.proposer());
         ReconfigurationRules rules = reconfigurationRules();
-        promotion = newPromotion(reconfiguration, rules);
+        promotion = newPromotion(reconfiguration, rules, leaderChanges);
         var passwords = new Passwords(
                 pool.threads(ReadLane.PASSWORD), new SecureRandom(), config.auth().bcryptCost());
         var logins = new Logins(context, passwords, state.tokens());
@@ -290,11 +293,18 @@ public final class MemberServices {
                 id -> links.activeSinceNs(id) != PeerLinks.NEVER);
     }
 
-    private Promotion newPromotion(Reconfiguration reconfiguration, ReconfigurationRules rules) {
+    private LeaderChanges newLeaderChanges() {
+        var changes = new LeaderChanges(loops.raft()::view, world.clock());
+        loops.raft().setNewLeaderListener(changes::onNewLeader);
+        return changes;
+    }
+
+    private Promotion newPromotion(Reconfiguration reconfiguration, ReconfigurationRules rules,
+            LeaderChanges leaderChanges) {
         RemoteCluster remote = new RemoteCluster(
                 world.network(), config.timing().requestTimeoutMs());
-        return new Promotion(loops.raft(), state.cluster()::membership,
-                reconfiguration, remote,
+        return new Promotion(loops.raft(), state.cluster()::membership, reconfiguration,
+                new Promotion.Forwarding(remote, leaderChanges, context.reads()::catchUp),
                 config.cluster().strictReconfigCheck() ? rules::checkPromote : _ -> { },
                 new PromotionCounts(world.metrics()));
     }

@@ -54,6 +54,7 @@ public final class RaftLoop implements Loop {
     private final LogRetention catchUp;
     /// Run when the other members know that this one was removed; null unless it was.
     private Runnable removalKnown;
+    private volatile Runnable newLeaderListener = () -> { };
 
     /// Time limits, how elections begin, and how much of the log to keep.
     ///
@@ -121,6 +122,11 @@ public final class RaftLoop implements Loop {
         return state.view();
     }
 
+    /// Sets the one listener that runs on kvd-raft when the [#view()] has a new leader. Any thread.
+    public void setNewLeaderListener(Runnable listener) {
+        newLeaderListener = listener;
+    }
+
     /// Index of the newest entry known to be committed. Any thread.
     public long commitIndex() {
         return state.commitIndex();
@@ -171,6 +177,7 @@ public final class RaftLoop implements Loop {
         if (state.takeNewLeader(nowNs)) {
             elections.onLeaderKnown(state.view(), state.contact().latest().atNs(), nowNs);
             readIndex.askAgain(nowNs);
+            newLeaderListener.run();
         }
         moves.complete(nowNs, state.view(), outbox);
         outbox.flush();

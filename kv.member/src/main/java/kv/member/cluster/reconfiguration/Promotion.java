@@ -11,9 +11,11 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.member.cluster.Membership;
+import kv.member.cluster.peer.LeaderChanges;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
+import kv.member.consensus.RaftView;
 import kv.raft.Status;
 import kv.raft.model.ConfChange;
 import kv.store.schema.MemberRow;
@@ -27,18 +29,27 @@ public final class Promotion {
     private final RaftLoop raft;
     private final Supplier<Membership> membership;
     private final Reconfiguration changes;
-    private final RemoteCluster remote;
+    private final Forwarding forwarding;
     private final Consumer<Membership> rules;
     private final PromotionCounts counts;
+
+    /// What a follower needs to forward a promotion.
+    ///
+    /// @param remote sends it to the leader
+    /// @param leaderChanges ends the wait for a leader that was replaced
+    /// @param catchUp completes when this member has applied all that is committed
+    public record Forwarding(RemoteCluster remote, LeaderChanges leaderChanges,
+            Supplier<CompletableFuture<Void>> catchUp) {
+    }
 
     /// @param rules checks whether a promotion could cost the cluster its quorum; empty if these
     ///     checks are turned off
     public Promotion(RaftLoop raft, Supplier<Membership> membership, Reconfiguration changes,
-            RemoteCluster remote, Consumer<Membership> rules, PromotionCounts counts) {
+            Forwarding forwarding, Consumer<Membership> rules, PromotionCounts counts) {
         this.raft = raft;
         this.membership = membership;
         this.changes = changes;
-        this.remote = remote;
+        this.forwarding = forwarding;
         this.rules = rules;
         this.counts = counts;
     }
@@ -54,7 +65,8 @@ public final class Promotion {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             boolean elsewhere = cause instanceof KvException refusal
                     && refusal.code().filter(ErrorCode.NOT_LEADER::equals).isPresent();
-            return elsewhere ? promoteAtLeader(id, token) : CompletableFuture.failedFuture(cause);
+            return elsewhere ? promoteAtLeader(call, id, token)
+                    : CompletableFuture.failedFuture(cause);
         });
     }
 
@@ -97,19 +109,49 @@ public final class Promotion {
         return status.peers().stream().filter(peer -> peer.id() == id).findFirst().orElse(null);
     }
 
-    private CompletableFuture<List<MemberRow>> promoteAtLeader(long id, Optional<String> token) {
-        List<URI> urls = membership.get().find(raft.view().leader())
+    private CompletableFuture<List<MemberRow>> promoteAtLeader(
+            CallContext call, long id, Optional<String> token) {
+        RaftView view = raft.view();
+        boolean wasVoter = isVoter(id);
+        List<URI> urls = membership.get().find(view.leader())
                 .map(leader -> leader.peerUrls().stream().map(URI::create).toList())
                 .orElse(List.of());
         if (urls.isEmpty()) {
             return CompletableFuture.failedFuture(new KvException(ErrorCode.NO_LEADER));
         }
-        return remote.promote(urls, id, token).thenCompose(answer -> switch (answer) {
+        return forwarding.leaderChanges()
+                .untilNewLeader(view, forwarding.remote().promote(urls, id, token))
+                .handle((answer, replaced) -> replaced == null
+                        ? result(answer) : promoteAgain(call, id, token, wasVoter))
+                .thenCompose(result -> result);
+    }
+
+    /// The old leader may have appended the promotion. Once this member has caught up with the new
+    /// one, that entry is applied or lost for good.
+    private CompletableFuture<List<MemberRow>> promoteAgain(
+            CallContext call, long id, Optional<String> token, boolean wasVoter) {
+        return forwarding.catchUp().get().thenCompose(_ -> {
+            if (isVoter(id) && !wasVoter) {
+                return CompletableFuture.completedFuture(membership.get().members());
+            }
+            return call.cancelled()
+                    ? CompletableFuture.failedFuture(
+                            new KvException(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL))
+                    : promote(call, id, token);
+        });
+    }
+
+    private boolean isVoter(long id) {
+        return membership.get().find(id).filter(member -> !member.learner()).isPresent();
+    }
+
+    private static CompletableFuture<List<MemberRow>> result(RemoteCluster.PromotionAnswer answer) {
+        return switch (answer) {
             case RemoteCluster.Promoted promoted ->
                     CompletableFuture.completedFuture(promoted.members());
             case RemoteCluster.Refused refused -> CompletableFuture.failedFuture(
                     refusal(refused));
-        });
+        };
     }
 
     private static KvException refusal(RemoteCluster.Refused refused) {

@@ -2,35 +2,41 @@ package kv.member.service.lease;
 
 import java.net.URI;
 import java.util.List;
+import kv.member.cluster.peer.LeaderChanges;
 import kv.member.cluster.peer.Network;
+import kv.member.consensus.RaftView;
 
 /// Keeps the route to the newest leader for its term. So what a [RenewalLane] has learned about
 /// the leader's program ends with the term, and a leader that hangs holds up no batch for the next
 /// one. Any thread.
-final class LeaderRoutes {
-
-    /// Time limit for one request to the leader.
-    static final long ASK_MS = 2_000;
+public final class LeaderRoutes {
 
     private final Network network;
+    private final LeaderChanges changes;
     /// Null until a request is forwarded.
     private Route newest;
 
     /// The way to the leader of a term.
     ///
     /// @param peerUrls as in the member list
-    /// @param urls the same, parsed
-    record Route(long term, List<String> peerUrls, List<URI> urls, RenewalLane lane) {
+    record Route(List<String> peerUrls, LeaderClient client, RenewalLane lane) {
     }
 
-    LeaderRoutes(Network network) {
+    public LeaderRoutes(Network network, LeaderChanges changes) {
         this.network = network;
+        this.changes = changes;
     }
 
-    synchronized Route to(long term, List<String> peerUrls) {
-        if (newest == null || newest.term() != term || !newest.peerUrls().equals(peerUrls)) {
+    LeaderChanges changes() {
+        return changes;
+    }
+
+    synchronized Route to(RaftView view, List<String> peerUrls) {
+        if (newest == null || !newest.client().view().equals(view)
+                || !newest.peerUrls().equals(peerUrls)) {
             List<URI> urls = peerUrls.stream().map(URI::create).toList();
-            newest = new Route(term, peerUrls, urls, new RenewalLane(urls, network, ASK_MS));
+            var client = new LeaderClient(view, urls, network, changes);
+            newest = new Route(peerUrls, client, new RenewalLane(client));
         }
         return newest;
     }

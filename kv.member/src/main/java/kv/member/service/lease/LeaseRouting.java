@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,7 +22,6 @@ import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.member.cluster.peer.LeaseMessages;
-import kv.member.cluster.peer.Network;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftView;
 import kv.member.loop.Clock;
@@ -34,11 +32,11 @@ import kv.member.service.lease.expiry.LeaseLoop;
 import kv.member.service.lease.expiry.Renewal;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.client.PeerAnswer;
-import kv.transport.peer.client.PeerRequest;
 
 /// Answers requests about the remaining time of leases, which only the leader knows: here if this
 /// member leads, otherwise by a request to the leader's peer port, for renewals in batches.
-/// Repeats the request until it succeeds or times out. Any thread.
+/// Repeats the request until it succeeds or times out: after a pause, or at once if there is a new
+/// leader. Any thread.
 public final class LeaseRouting implements LeaderLeases {
 
     private static final long PAUSE_MS = 50;
@@ -47,13 +45,13 @@ public final class LeaseRouting implements LeaderLeases {
     /// A renewal that waits for the leader takes more than a kilobyte.
     private static final int MANY_RENEWALS = 2_048;
     private static final int MAX_KEY_LISTS = 4;
+    private static final String PROTOBUF = "application/protobuf";
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
     private final ServiceContext context;
     private final LeaseTimes times;
     private final RaftLoop raft;
-    private final Network network;
     private final Clock clock;
     private final long timeoutNs;
     private final AtomicInteger renewing = new AtomicInteger();
@@ -64,15 +62,14 @@ public final class LeaseRouting implements LeaderLeases {
 
     /// @param times creates the responses if this member leads
     /// @param raft identifies the leader
-    /// @param network sends requests to the leader
+    /// @param routes sends requests to the leader
     /// @param timeoutNs time limit for a request
-    public LeaseRouting(ServiceContext context, LeaseTimes times, RaftLoop raft, Network network,
-            Clock clock, long timeoutNs) {
+    public LeaseRouting(ServiceContext context, LeaseTimes times, RaftLoop raft,
+            LeaderRoutes routes, Clock clock, long timeoutNs) {
         this.context = context;
         this.times = times;
         this.raft = raft;
-        this.network = network;
-        this.routes = new LeaderRoutes(network);
+        this.routes = routes;
         this.clock = clock;
         this.timeoutNs = timeoutNs;
     }
@@ -91,14 +88,15 @@ public final class LeaseRouting implements LeaderLeases {
                 refused -> renewHere(new Renewal(renewal.leaseId(), renewal.loop(),
                         new Attempt(outcome, refused))),
                 (query, leader) -> leader.lane().forward(new RenewalLane.Forwarded(counted,
-                        () -> renewAlone(counted, query, leader), () -> retryLater(query))),
+                        () -> renewAlone(counted, query, leader.client()),
+                        () -> retry(query, leader.client().view()))),
                 clock.nowNs() + timeoutNs));
     }
 
-    private void renewAlone(Renewal renewal, Query query, Route leader) {
+    private void renewAlone(Renewal renewal, Query query, LeaderClient leader) {
         byte[] body = LeaseKeepAliveRequest.newBuilder()
                 .setID(renewal.leaseId()).build().toByteArray();
-        await(query, post(leader, "/leases", body),
+        await(query, leader.view(), leader.post("/leases", PROTOBUF, body),
                 answer -> renewal.outcome().renewed(answer.status() == NOT_FOUND ? 0
                         : LeaseKeepAliveResponse.parseFrom(answer.body()).getTTL()));
     }
@@ -146,17 +144,18 @@ public final class LeaseRouting implements LeaderLeases {
                 : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body())));
         ask(new Query(call.loop(), refused,
                 failed -> timeToLiveHere(call, request, answer, failed),
-                (query, leader) -> timeToLiveThere(request, query, leader, done),
+                (query, leader) -> timeToLiveThere(request, query, leader.client(), done),
                 clock.nowNs() + timeoutNs));
     }
 
     private void timeToLiveThere(
-            LeaseTimeToLiveRequest request, Query query, Route leader, Done done) {
+            LeaseTimeToLiveRequest request, Query query, LeaderClient leader, Done done) {
         if (request.getKeys() && (context.pool().memory().scarce() || !keyLists.tryAcquire())) {
-            retryLater(query);
+            retry(query, leader.view());
             return;
         }
-        await(query, post(leader, "/leases/internal", LeaseMessages.wrap(request))
+        byte[] body = LeaseMessages.wrap(request);
+        await(query, leader.view(), leader.post("/leases/internal", PROTOBUF, body)
                 .whenComplete((_, _) -> keyLists.release(request.getKeys() ? 1 : 0)), done);
     }
 
@@ -234,41 +233,36 @@ public final class LeaseRouting implements LeaderLeases {
         }
         RaftView view = raft.view();
         if (view.leads()) {
-            query.here().accept(reason -> refusedHere(query, reason));
+            query.here().accept(reason -> refusedHere(query, view, reason));
             return;
         }
         List<String> urls = context.cluster().membership().find(view.leader())
                 .map(MemberRow::peerUrls).orElse(List.of());
         if (urls.isEmpty()) {
-            retryLater(query);
+            retry(query, view);
         } else {
-            query.there().accept(query, routes.to(view.term(), urls));
+            query.there().accept(query, routes.to(view, urls));
         }
     }
 
-    private CompletableFuture<PeerAnswer> post(Route leader, String path, byte[] body) {
-        return network.askAny(leader.urls(), url -> new PeerRequest("POST", url, path,
-                Map.of("Content-Type", "application/protobuf"), body, LeaderRoutes.ASK_MS)
-                .asRepeatable());
-    }
-
-    private void await(Query query, CompletableFuture<PeerAnswer> response, Done done) {
+    private void await(
+            Query query, RaftView asked, CompletableFuture<PeerAnswer> response, Done done) {
         response.whenComplete((answer, failure) -> {
             if (failure == null && (answer.status() == OK || answer.status() == NOT_FOUND)) {
                 query.loop().execute(() -> take(query, done, answer));
             } else {
-                retryLater(query);
+                retry(query, asked);
             }
         });
     }
 
     /// Tries again if this member is no longer the leader. The error must not reach the client,
     /// which would conclude that the lease is lost although the next leader still renews it.
-    private void refusedHere(Query query, KvException reason) {
+    private void refusedHere(Query query, RaftView asked, KvException reason) {
         boolean leaderChanged = reason.getMessage().equals(LeaseLoop.NOT_PRIMARY)
                 || reason.code().filter(MOVED::contains).isPresent();
         if (leaderChanged) {
-            retryLater(query);
+            retry(query, asked);
         } else {
             query.loop().execute(() -> query.refused().accept(reason));
         }
@@ -283,7 +277,7 @@ public final class LeaseRouting implements LeaderLeases {
         }
     }
 
-    private void retryLater(Query query) {
-        clock.after(PAUSE_MS, () -> ask(query));
+    private void retry(Query query, RaftView asked) {
+        routes.changes().afterDelayOrNewLeader(asked, PAUSE_MS, () -> ask(query));
     }
 }

@@ -1,16 +1,12 @@
 package kv.member.service.lease;
 
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RenewalBatch;
 import kv.member.loop.Outbox;
 import kv.member.service.lease.expiry.Renewal;
 import kv.transport.peer.client.PeerAnswer;
-import kv.transport.peer.client.PeerRequest;
 
 /// Sends renewals in batches to the leader of one term. Any thread.
 ///
@@ -23,12 +19,8 @@ final class RenewalLane {
 
     private static final int OK = 200;
     private static final int FIRST_SERVER_ERROR = 500;
-    private static final Map<String, String> HEADERS =
-            Map.of("Content-Type", "application/octet-stream");
 
-    private final List<URI> leader;
-    private final Network network;
-    private final long timeoutMs;
+    private final LeaderClient leader;
     private List<Forwarded> next = new ArrayList<>();
     private int underWay;
     private volatile boolean batches = true;
@@ -36,16 +28,12 @@ final class RenewalLane {
     /// A renewal, and the other ways for it. It gets its result, or exactly one of them runs.
     ///
     /// @param alone sends it in a request of its own
-    /// @param again starts over after a pause, because the leader has failed or changed
+    /// @param again starts over, because the leader has failed or changed
     record Forwarded(Renewal renewal, Runnable alone, Runnable again) {
     }
 
-    /// @param leader the peer URLs of the leader
-    /// @param timeoutMs time limit for one request
-    RenewalLane(List<URI> leader, Network network, long timeoutMs) {
+    RenewalLane(LeaderClient leader) {
         this.leader = leader;
-        this.network = network;
-        this.timeoutMs = timeoutMs;
     }
 
     void forward(Forwarded renewal) {
@@ -86,8 +74,7 @@ final class RenewalLane {
         }
         byte[] body = RenewalBatch.encode(
                 batch.stream().mapToLong(one -> one.renewal().leaseId()).toArray());
-        network.askAny(leader, url -> new PeerRequest(
-                        "POST", url, RenewalBatch.PATH, HEADERS, body, timeoutMs).asRepeatable())
+        leader.post(RenewalBatch.PATH, "application/octet-stream", body)
                 .whenComplete((answer, failure) -> {
                     if (failure != null || answer.status() >= FIRST_SERVER_ERROR) {
                         List<Forwarded> behind = ended(false);

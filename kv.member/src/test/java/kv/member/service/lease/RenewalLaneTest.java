@@ -13,9 +13,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import kv.api.KvException;
+import kv.member.cluster.peer.LeaderChanges;
 import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RenewalBatch;
+import kv.member.consensus.RaftView;
+import kv.member.loop.Clock;
 import kv.member.service.lease.expiry.Renewal;
+import kv.raft.model.SoftState;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
@@ -30,6 +34,23 @@ class RenewalLaneTest {
 
     private final ArrayDeque<Asked> asked = new ArrayDeque<>();
     private final List<String> results = new ArrayList<>();
+    private long term = 1;
+    private final LeaderChanges changes = new LeaderChanges(this::view, new Clock() {
+        @Override
+        public long nowNs() {
+            return 0;
+        }
+
+        @Override
+        public long unixMs() {
+            return 0;
+        }
+
+        @Override
+        public void after(long delayMs, Runnable task) {
+            task.run();
+        }
+    });
     private final LeaderRoutes routes = new LeaderRoutes(new Network() {
         @Override
         public PeerLinks links(PeerIdentity self, PeerEvents events) {
@@ -41,8 +62,7 @@ class RenewalLaneTest {
             asked.add(new Asked(request, new CompletableFuture<>()));
             return asked.getLast().answer();
         }
-    });
-    private long term = 1;
+    }, changes);
 
     private record Asked(PeerRequest request, CompletableFuture<PeerAnswer> answer) {
 
@@ -73,12 +93,19 @@ class RenewalLaneTest {
         }
     }
 
+    private RaftView view() {
+        return new RaftView(term, 1, SoftState.RoleKind.FOLLOWER);
+    }
+
     private void renew(long... ids) {
         for (long id : ids) {
-            routes.to(term, List.of("memory://leader")).lane().forward(new RenewalLane.Forwarded(
-                    new Renewal(id, Runnable::run, new Noted(id, results)),
-                    () -> results.add(id + " alone"), () -> results.add(id + " again")));
+            routes.to(view(), List.of("memory://lead")).lane().forward(forwarded(id));
         }
+    }
+
+    private RenewalLane.Forwarded forwarded(long id) {
+        return new RenewalLane.Forwarded(new Renewal(id, Runnable::run, new Noted(id, results)),
+                () -> results.add(id + " alone"), () -> results.add(id + " again"));
     }
 
     /// The leader may have confirmed its leadership for the first batch before they arrived.
@@ -126,6 +153,27 @@ class RenewalLaneTest {
         assertEquals(List.of("1 again", "2 again", "3 again", "4 again"), results);
         renew(5);
         assertArrayEquals(new long[] {5}, asked.remove().ids());
+    }
+
+    @Test
+    void withANewLeaderAllRenewalsStartOverAndALateResponseIsDropped() {
+        renew(1, 2);
+        changes.onNewLeader();
+        assertEquals(List.of(), results, "the leader is the same");
+        term++;
+        changes.onNewLeader();
+        asked.remove().respond(10);
+        assertEquals(List.of("1 again", "2 again"), results);
+        assertTrue(asked.isEmpty());
+    }
+
+    @Test
+    void aRenewalWhoseLeaderWasReplacedBeforeItLeftStartsOver() {
+        RenewalLane lane = routes.to(view(), List.of("memory://lead")).lane();
+        term++;
+        changes.onNewLeader();
+        lane.forward(forwarded(1));
+        assertEquals(List.of("1 again"), results);
     }
 
     @Test

@@ -1,0 +1,198 @@
+package kv.simulation.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.method.Unary;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
+import kv.api.pb.etcdserverpb.MemberAddResponse;
+import kv.api.pb.etcdserverpb.MemberPromoteRequest;
+import kv.api.pb.etcdserverpb.MemberPromoteResponse;
+import kv.api.service.AwaitedReply;
+import kv.api.service.ClusterService;
+import kv.api.service.LeaseService;
+import kv.member.consensus.RaftView;
+import kv.simulation.world.ImpatientCall;
+import kv.simulation.world.SimulatedCall;
+import kv.simulation.world.SimulatedNetwork;
+import kv.simulation.world.World;
+import kv.store.schema.MemberRow;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Requests that a follower sends to the leader's peer port go to the successor of a silent leader
+/// as soon as the follower knows it. All times are simulated.
+class LeaderRequestsTest {
+
+    /// A few round trips, and less than the pause between two attempts at the same leader.
+    private static final long PROMPT_MS = 30;
+    private static final long SILENCE_MS = 4_000;
+    private static final long LEASE = 7;
+    private static final long TTL_S = 60;
+
+    private final World world = World.of(1);
+    private final Cluster cluster = new Cluster(world, Settings.of(1).withMembers(5));
+    private Machine leader;
+    private Machine follower;
+    private ImpatientCall call;
+
+    @BeforeEach
+    void start() {
+        cluster.machines().subList(0, 5).forEach(Machine::start);
+        pass(10_000);
+        leader = cluster.up().stream().filter(SteadyCluster::leads).findFirst().orElseThrow();
+        follower = cluster.machines().get((leader.number() + 1) % 5);
+        call = new ImpatientCall(new SimulatedCall(follower.running().loop()), Long.MAX_VALUE);
+        await(send(LeaseService.class, LeaseService::leaseGrant,
+                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(TTL_S).build()));
+    }
+
+    /// The first renewal is under way, and the second waits for the next batch.
+    @Test
+    void renewalsGoToTheSuccessorAndAreAnsweredOnce() {
+        List<LeaseKeepAliveResponse> responses = new ArrayList<>();
+        silenceLeader();
+        LeaseClient.renew(cluster, follower, LEASE, responses::add);
+        LeaseClient.renew(cluster, follower, LEASE, responses::add);
+        awaitSuccessor();
+        assertEquals(2, responses.size());
+        pass(SILENCE_MS);
+        assertEquals(List.of(TTL_S, TTL_S),
+                responses.stream().map(LeaseKeepAliveResponse::getTTL).toList());
+    }
+
+    /// Four lists of keys are fetched at a time. Those at the old leader must not count any more.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void timeToLiveGoesToTheSuccessor(boolean keys) {
+        silenceLeader();
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(keys).build();
+        var replies = List.of(1, 2, 3, 4).stream()
+                .map(_ -> send(LeaseService.class, LeaseService::leaseTimeToLive, request))
+                .toList();
+        awaitSuccessor();
+        replies.forEach(reply -> assertEquals(TTL_S, result(reply).getGrantedTTL()));
+    }
+
+    @Test
+    void aPromotionThatTheOldLeaderHasNotAppendedGoesToTheSuccessor() {
+        long learner = addLearner();
+        silenceLeader();
+        AwaitedReply<MemberPromoteResponse> reply = promote(learner);
+        awaitSuccessor();
+        assertEquals(6, result(reply).getMembersCount());
+        assertFalse(isLearner(learner));
+    }
+
+    @Test
+    void aPromotionThatTheOldLeaderHasCommittedSucceeds() {
+        long learner = addLearner();
+        leader.stallThread(2, TimeUnit.MILLISECONDS.toNanos(SILENCE_MS));
+        AwaitedReply<MemberPromoteResponse> reply = promote(learner);
+        await(() -> !isLearner(learner));
+        assertFalse(reply.future().isDone(), "the leader responds only after its apply");
+        silenceLeader();
+        awaitSuccessor();
+        assertEquals(6, result(reply).getMembersCount());
+    }
+
+    @Test
+    void thePromotionOfAVoterIsStillRefused() {
+        silenceLeader();
+        AwaitedReply<MemberPromoteResponse> reply = promote(follower.id());
+        awaitSuccessor();
+        assertEquals(ErrorCode.MEMBER_NOT_LEARNER.text(),
+                assertThrows(KvException.class, () -> result(reply)).getMessage());
+    }
+
+    @Test
+    void aPromotionThatItsClientHasGivenUpIsNotRepeated() {
+        long learner = addLearner();
+        silenceLeader();
+        promote(learner);
+        pass(100);
+        call.cancel();
+        awaitSuccessor();
+        assertTrue(isLearner(learner));
+    }
+
+    private long addLearner() {
+        MemberAddResponse added = await(send(ClusterService.class, ClusterService::memberAdd,
+                MemberAddRequest.newBuilder().addPeerURLs(SimulatedNetwork.url(5))
+                        .setIsLearner(true).build()));
+        long id = added.getMember().getID();
+        List<MemberRow> members = follower.running().member().state().cluster().membership()
+                .members();
+        cluster.join(cluster.machines().get(5),
+                members.stream().filter(row -> row.id() == id).findFirst().orElseThrow(), members,
+                added.getHeader().getClusterId());
+        pass(6_000);
+        return id;
+    }
+
+    private boolean isLearner(long id) {
+        return follower.running().member().state().cluster().membership().isLearner(id);
+    }
+
+    private AwaitedReply<MemberPromoteResponse> promote(long id) {
+        return send(ClusterService.class, ClusterService::memberPromote,
+                MemberPromoteRequest.newBuilder().setID(id).build());
+    }
+
+    private void silenceLeader() {
+        leader.pause(TimeUnit.MILLISECONDS.toNanos(SILENCE_MS));
+    }
+
+    private void awaitSuccessor() {
+        await(() -> {
+            RaftView view = follower.running().member().loops().raft().view();
+            return view.hasLeader() && view.leader() != leader.id();
+        });
+        pass(PROMPT_MS);
+    }
+
+    private <S, Q extends MessageLite, R extends MessageLite> AwaitedReply<R> send(
+            Class<S> service, Unary.Target<S, Q, R> method, Q request) {
+        var reply = new AwaitedReply<R>();
+        method.serve(cluster.services(follower).find(service).orElseThrow(), call, request, reply);
+        return reply;
+    }
+
+    private static <R extends MessageLite> R result(AwaitedReply<R> reply) {
+        assertTrue(reply.future().isDone(), "the request still waits");
+        return reply.await();
+    }
+
+    private <R extends MessageLite> R await(AwaitedReply<R> reply) {
+        await(reply.future()::isDone);
+        return reply.await();
+    }
+
+    private void pass(long ms) {
+        long endNs = world.timeline().elapsedNs() + TimeUnit.MILLISECONDS.toNanos(ms);
+        world.timeline().after(TimeUnit.MILLISECONDS.toNanos(ms), () -> { });
+        await(() -> world.timeline().elapsedNs() >= endNs);
+    }
+
+    private void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertTrue(world.timeline().elapsedNs() < TimeUnit.MINUTES.toNanos(1), "no progress");
+            world.timeline().step();
+            world.invariants().rethrow();
+        }
+    }
+}
