@@ -1,0 +1,131 @@
+package kv.member.consensus;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import kv.api.ErrorCode;
+import kv.raft.model.Entry;
+import kv.raft.model.HardState;
+import kv.raft.model.Message;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+
+/// The disk and the links of a [ScriptedMember].
+final class ScriptedOutputs implements RaftOutputs {
+
+    /// While set, the disk completes nothing.
+    boolean diskStalled;
+    /// Cleared, the member forwards commands without a term, as to a leader that runs etcd.
+    boolean leaderTakesTermProposals = true;
+    /// The members to which there is no connection.
+    final Set<Long> unreachable = new HashSet<>();
+    /// The commit index that was last passed to the disk.
+    long writtenCommit;
+    /// What the loop has recorded, discarded and reported, in order.
+    final List<String> notes = new ArrayList<>();
+    private final long id;
+    private final ScriptedCluster cluster;
+    private final ScriptedStateMachine machine;
+    private final TreeMap<Long, Entry> segments = new TreeMap<>();
+    private final Queue<RaftEvent> diskReports = new ArrayDeque<>();
+
+    ScriptedOutputs(long id, ScriptedCluster cluster, ScriptedStateMachine machine) {
+        this.id = id;
+        this.cluster = cluster;
+        this.machine = machine;
+    }
+
+    /// Completes the disk's work, unless it is stalled. Returns whether there was any.
+    boolean runDisk(RaftLoop loop) {
+        boolean busy = !diskStalled && !diskReports.isEmpty();
+        while (!diskStalled && !diskReports.isEmpty()) {
+            loop.tell(diskReports.remove());
+        }
+        return busy;
+    }
+
+    @Override
+    public void write(Ready.Persist write) {
+        write.entries().forEach(entry -> segments.put(entry.index(), entry));
+        if (write.change() != Ready.HardStateChange.NONE) {
+            writtenCommit = write.hardState().commit();
+        }
+        diskReports.add(new RaftEvent.Persisted(write.sequence()));
+    }
+
+    @Override
+    public void syncCommit(HardState state) {
+        writtenCommit = state.commit();
+        diskReports.add(new RaftEvent.CommitDurable(state.commit()));
+    }
+
+    @Override
+    public void load(LogTail.Missing missing) {
+        notes.add("load from " + missing.from());
+        diskReports.add(new RaftEvent.Loaded(
+                List.copyOf(segments.subMap(missing.from(), missing.to()).values())));
+    }
+
+    @Override
+    public void mark(SnapshotMeta at, long releaseBelow) {
+        notes.add("mark " + at.index() + ", release " + releaseBelow);
+        segments.headMap(releaseBelow, true).clear();
+    }
+
+    @Override
+    public void apply(List<Entry> committed) {
+        committed.forEach(machine::enqueue);
+    }
+
+    @Override
+    public void confirmed(ReadBatch batch) {
+        machine.enqueue(batch);
+    }
+
+    @Override
+    public void install(SnapshotMeta snapshot) {
+        machine.enqueue(snapshot);
+    }
+
+    @Override
+    public void ignore(SnapshotMeta snapshot) {
+        notes.add("ignore snapshot " + snapshot.index());
+    }
+
+    @Override
+    public void send(List<Message> messages) {
+        messages.forEach(one -> cluster.send(new ScriptedCluster.Packet(id, one.to(), one)));
+    }
+
+    @Override
+    public boolean forward(TermProposal proposal) {
+        if (leaderTakesTermProposals) {
+            cluster.send(new ScriptedCluster.Packet(id, proposal.to(), proposal));
+        }
+        return leaderTakesTermProposals;
+    }
+
+    @Override
+    public void refused(Ready.LogLoss loss) {
+        notes.add("member " + loss.member() + " has lost its log");
+    }
+
+    @Override
+    public boolean reaches(long member) {
+        return member != id && !unreachable.contains(member);
+    }
+
+    @Override
+    public boolean engineBehind() {
+        return machine.engineBehind;
+    }
+
+    @Override
+    public ErrorCode timeout(long startNs) {
+        return ErrorCode.TIMEOUT;
+    }
+}
