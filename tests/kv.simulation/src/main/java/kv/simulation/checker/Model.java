@@ -7,11 +7,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
@@ -22,6 +24,8 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 /// The complete key history in the simplest possible form. It supports only the requests that the
 /// simulation's clients send. Confined to the simulation's thread.
 public final class Model {
+
+    private static final Version ABSENT = new Version(ByteString.EMPTY, null, 0, 0, 0, 0);
 
     /// Protobuf's comparator is slow for long keys that are equal.
     private final TreeMap<ByteString, TreeMap<Long, Version>> keys = new TreeMap<>((a, b) ->
@@ -63,6 +67,11 @@ public final class Model {
     /// The users and their permissions.
     public Rights rights() {
         return rights;
+    }
+
+    /// Whether a lease was granted and has not ended.
+    public boolean hasLease(long id) {
+        return leases.containsKey(id);
     }
 
     /// All changes in order.
@@ -111,7 +120,7 @@ public final class Model {
     /// Applies a committed command.
     ///
     /// @return false if the command sets a value that was set before. This is an error, because
-    ///     clients never repeat a value
+    ///     clients never repeat a value, except in the queue of the lock
     boolean apply(InternalRaftRequest command) {
         rights.apply(command);
         if (!rights.allows(command.getHeader(), protectedKeys(command))) {
@@ -123,7 +132,7 @@ public final class Model {
         } else if (command.hasDeleteRange()) {
             delete(command.getDeleteRange());
         } else if (command.hasTxn()) {
-            txn(command.getTxn());
+            txn(operations(command.getTxn()));
         } else if (command.hasCompaction()) {
             compact(command.getCompaction().getRevision());
         } else if (command.hasLeaseGrant()) {
@@ -134,13 +143,14 @@ public final class Model {
         }
         boolean fresh = true;
         for (Version change : changes.subList(before, changes.size())) {
-            fresh &= change.deleted() || values.add(change.value());
+            fresh &= change.deleted() || change.key().startsWith(LockChecker.NAME)
+                    || values.add(change.value());
         }
         return fresh;
     }
 
     /// The keys for which the caller of a command needs a permission. Transactions read only keys
-    /// that they also write.
+    /// that they also compare or write.
     private Collection<ByteString> protectedKeys(InternalRaftRequest command) {
         if (command.hasPut()) {
             return List.of(command.getPut().getKey());
@@ -151,8 +161,9 @@ public final class Model {
         if (command.hasLeaseRevoke() && !rights.unlimited(command.getHeader())) {
             return leases.getOrDefault(command.getLeaseRevoke().getID(), Set.of());
         }
-        return command.getTxn().getSuccessList().stream()
-                .map(op -> op.getRequestPut().getKey()).toList();
+        return Stream.concat(command.getTxn().getCompareList().stream().map(Compare::getKey),
+                command.getTxn().getSuccessList().stream().map(op -> op.getRequestPut().getKey()))
+                .toList();
     }
 
     private void put(PutRequest request) {
@@ -174,8 +185,7 @@ public final class Model {
 
     private void delete(DeleteRangeRequest request) {
         long next = revision + 1;
-        for (ByteString key : request.getRangeEnd().isEmpty() ? Set.of(request.getKey())
-                : keys.subMap(request.getKey(), request.getRangeEnd()).keySet()) {
+        for (ByteString key : selected(request.getKey(), request.getRangeEnd())) {
             if (at(key, next) != null) {
                 delete(key, next);
                 revision = next;
@@ -201,25 +211,41 @@ public final class Model {
         changes.add(version);
     }
 
-    private void txn(TxnRequest request) {
+    /// The operations that a transaction chooses, with those of its nested transactions.
+    private List<RequestOp> operations(TxnRequest request) {
+        boolean succeeds = request.getCompareList().stream().allMatch(this::holds);
+        return (succeeds ? request.getSuccessList() : request.getFailureList()).stream()
+                .flatMap(op -> op.hasRequestTxn()
+                        ? operations(op.getRequestTxn()).stream() : Stream.of(op)).toList();
+    }
+
+    private void txn(List<RequestOp> operations) {
         long at = revision + 1;
-        for (RequestOp op : succeeds(request) ? request.getSuccessList()
-                : request.getFailureList()) {
-            if (op.hasRequestPut()) {
+        for (RequestOp op : operations) {
+            long lease = op.getRequestPut().getLease();
+            if (op.hasRequestPut() && (lease == 0 || hasLease(lease))) {
                 put(op.getRequestPut(), at);
                 revision = at;
+            } else if (op.hasRequestDeleteRange()) {
+                delete(op.getRequestDeleteRange());
             }
         }
     }
 
-    private boolean succeeds(TxnRequest request) {
-        for (Compare compare : request.getCompareList()) {
-            Version now = at(compare.getKey(), revision);
-            if ((now == null ? 0 : now.modified()) != compare.getModRevision()) {
-                return false;
-            }
-        }
-        return true;
+    private boolean holds(Compare compare) {
+        List<Version> found = selected(compare.getKey(), compare.getRangeEnd()).stream()
+                .map(key -> at(key, revision)).filter(Objects::nonNull).toList();
+        return (found.isEmpty() ? List.of(ABSENT) : found).stream().allMatch(version -> {
+            long difference = compare.getTarget() == Compare.CompareTarget.CREATE
+                    ? version.created() - compare.getCreateRevision()
+                    : version.modified() - compare.getModRevision();
+            return compare.getResult() == Compare.CompareResult.GREATER
+                    ? difference > 0 : difference == 0;
+        });
+    }
+
+    private Set<ByteString> selected(ByteString key, ByteString rangeEnd) {
+        return rangeEnd.isEmpty() ? Set.of(key) : keys.subMap(key, rangeEnd).keySet();
     }
 
     private void compact(long at) {

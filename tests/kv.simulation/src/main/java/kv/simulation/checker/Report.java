@@ -11,7 +11,9 @@ package kv.simulation.checker;
 /// @param terms terms with a leader
 /// @param expired expired leases
 /// @param corrupted members lost to log corruption
+/// @param grants grants of the lock and the election that were checked
 /// @param rights what has happened with users
 public record Report(long hash, long simulatedNs, long events, long entries, long answers,
-        long watched, long terms, long expired, int corrupted, Rights.Counts rights) {
+        long watched, long terms, long expired, int corrupted, long grants,
+        Rights.Counts rights) {
 }

@@ -20,6 +20,7 @@
 /// - `WatchChecker`: every event exactly once and in order.
 /// - `GivenUpChecker`: no member proposes a put or a change of members after its client has
 ///   cancelled it, or its deadline has passed.
+/// - `LockChecker`: a lock or an election has one holder, whose key stays until it is released.
 /// - `PromptWatcher`: no compaction cancels a watcher whose client reads at once, unless its member
 ///   received a snapshot or was short of memory.
 /// - `MemoryChecker`: a replay needs no more memory for data than the original run, no member much

@@ -17,6 +17,7 @@ import kv.member.call.OwnCall;
 import kv.member.consensus.RaftEvent;
 import kv.simulation.backup.BackupChecker;
 import kv.simulation.backup.MapTarget;
+import kv.simulation.checker.LockChecker;
 import kv.simulation.checker.Report;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.World;
@@ -32,6 +33,7 @@ public final class Simulation {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(5);
     private static final List<String> CLIENTS = List.of("c0", "c1", "c2", "c3");
+    private static final List<Long> FIRST_LOCK_LEASES = List.of(3_000_000L, 4_000_000L, 5_000_000L);
 
     private final World world;
     private final Cluster cluster;
@@ -39,10 +41,9 @@ public final class Simulation {
     private final List<WatchClient> watchers = new ArrayList<>();
     private final FaultInjector faults;
     private final Administrator administrator;
-    private final LeaseClient leases;
-    private final ImpatientClient impatient;
-    private final Optional<FillingClient> filler;
-    private final RightsClient rights;
+    /// Each makes a client send no more requests.
+    private final List<Runnable> stops = new ArrayList<>();
+    private final LockChecker locks;
     private final Optional<BackupChecker> backups;
     private final List<Integer> hashes = new ArrayList<>();
 
@@ -57,19 +58,25 @@ public final class Simulation {
             }
         }
         CLIENTS.forEach(name -> clients.add(new KeyClient(cluster, name)));
-        rights = settings.users() ? new RightsClient(cluster, CLIENTS) : null;
+        if (settings.users()) {
+            stops.add(new RightsClient(cluster, CLIENTS)::stop);
+        }
         watchers.add(new WatchClient(cluster, "w0", ByteString.EMPTY));
         watchers.add(new WatchClient(cluster, "w1", ByteString.copyFromUtf8("k1")));
         watchers.add(new WatchClient(cluster, "w2", ByteString.copyFromUtf8("t0")));
         cluster.machines().forEach(machine -> new PromptWatcher(cluster, machine));
-        filler = Optional.of(cluster).filter(_ -> settings.smallMemory()).map(FillingClient::new);
-        leases = new LeaseClient(cluster);
+        if (settings.smallMemory()) {
+            stops.add(new FillingClient(cluster)::stop);
+        }
+        stops.add(new LeaseClient(cluster)::stop);
         boolean replaces =
                 world.random().nextBoolean() || settings.restored() || cluster.hasPast();
         administrator = settings.spares() > 0 ? new Administrator(cluster, replaces) : null;
         faults = new FaultInjector(cluster, settings.spares() > 0 && !replaces);
         faults.restartMachines();
-        impatient = new ImpatientClient(cluster);
+        stops.add(new ImpatientClient(cluster)::stop);
+        locks = new LockChecker(world, cluster.checkers().committedLog().model());
+        FIRST_LOCK_LEASES.forEach(lease -> stops.add(new LockClient(cluster, locks, lease)::stop));
         backups = cluster.generation().map(own ->
                 new BackupChecker(world, own.log(), own.site().stored()));
     }
@@ -101,12 +108,7 @@ public final class Simulation {
         cluster.generation().ifPresent(own -> own.site().failures().allowFaults(false));
         runFor(CALM_NS);
         clients.forEach(KeyClient::stop);
-        filler.ifPresent(FillingClient::stop);
-        leases.stop();
-        impatient.stop();
-        if (rights != null) {
-            rights.stop();
-        }
+        stops.forEach(Runnable::run);
         watchers.forEach(WatchClient::settle);
         if (administrator != null) {
             // Faults prevent most additions, and only a new member shows what a past does.
@@ -152,7 +154,7 @@ public final class Simulation {
                 cluster.checkers().clients().answers(),
                 watchers.stream().mapToLong(watcher -> watcher.checker().events()).sum(),
                 cluster.checkers().raft().terms(), cluster.checkers().leases().expired(),
-                cluster.corruption().corrupted(),
+                cluster.corruption().corrupted(), locks.grants(),
                 cluster.checkers().committedLog().model().rights().counts());
     }
 

@@ -25,10 +25,11 @@
 ///   message, and is replaced.
 ///
 /// Meanwhile clients put, get and delete keys, run transactions, compact, hold leases and watch.
-/// They switch between members, and one soon gives up its requests. With every fifth seed,
-/// authentication is turned on and off, and their users and permissions change while their requests
-/// are in the log. With every sixth, the members have little memory, which a client fills, empties
-/// and compacts again and again.
+/// They switch between members, and one soon gives up its requests. Three contend for a lock and
+/// an election, give up and ask again ([LockClient]). With every fifth seed, authentication is
+/// turned on and off, and the users and permissions change while requests are in the log. With
+/// every sixth, the members have little memory, which a client fills, empties and compacts again
+/// and again.
 ///
 /// The rules are in the package `checker`, time and network in `world`. The package `member`
 /// crashes a single member at every disk write.

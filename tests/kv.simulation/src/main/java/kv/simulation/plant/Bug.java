@@ -225,6 +225,19 @@ public enum Bug {
         }
     },
 
+    /// The clean-up of a cancelled `Lock` deletes a key that the client's retry has adopted.
+    CLEAN_UP_OVERTAKES_RETRY {
+        @Override
+        public PlantedBug plant() {
+            return new PlantedBug() {
+                @Override
+                public Services services(Services real) {
+                    return BuggyServices.cleansUpBlindly(real);
+                }
+            };
+        }
+    },
+
     /// A member that replays its log adds data while a compaction is unfinished.
     REPLAY_OVERTAKES_COMPACTION {
         @Override

@@ -6,15 +6,19 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.CallContext;
 import kv.api.service.KvService;
+import kv.api.service.LockService;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.member.call.CleanUpCall;
+import kv.member.service.concurrency.MemberLock;
 import kv.simulation.world.ImpatientCall;
 
 /// Wraps the services of a member with planted bugs.
@@ -44,6 +48,18 @@ final class BuggyServices {
             }
             return call(kv, method, args);
         }));
+    }
+
+    /// Creates a lock service whose clean-up deletes its key without a condition, as etcd's does.
+    static Services cleansUpBlindly(Services real) {
+        KvService kv = real.find(KvService.class).orElseThrow();
+        KvService blind = instead(KvService.class, kv, (proxy, method, args) -> {
+            if (args[0] instanceof CleanUpCall && args[1] instanceof TxnRequest removal) {
+                args[1] = removal.toBuilder().clearCompare().build();
+            }
+            return call(kv, method, args);
+        });
+        return real.with(LockService.class, new MemberLock(real.with(KvService.class, blind)));
     }
 
     /// Creates services that restart a watcher after a compacted range without informing the

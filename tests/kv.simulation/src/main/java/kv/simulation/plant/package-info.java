@@ -28,6 +28,7 @@
 /// | `APPLIED_TWICE` | 1 | state machine safety: a write is repeated |
 /// | `REPEATED_WITHOUT_TERM` | 1 | state machine safety: a write is repeated |
 /// | `GIVEN_UP_PROPOSED` | 1 | what is given up is not proposed |
+/// | `CLEAN_UP_OVERTAKES_RETRY` | 3 | one holder |
 /// | `REPLAY_OVERTAKES_COMPACTION` | 3 | memory of a replay |
 /// | `COMPACTION_OVERTAKES_WATCHER` | 1 | prompt watchers |
 /// | `EVENT_LOST_AT_COMPACTION` | 2 | watch order |

@@ -67,9 +67,11 @@ class ClusterSimulationTest {
     @Test
     void aSeedReproducesItsRun() {
         Settings settings = Settings.of(3).withSeconds(10);
+        Report report = Simulation.run(3, settings);
 
-        assertEquals(Simulation.run(3, settings), Simulation.run(3, settings));
-        assertNotEquals(Simulation.run(3, settings), Simulation.run(4, settings));
+        assertEquals(report, Simulation.run(3, settings));
+        assertNotEquals(report, Simulation.run(4, settings));
+        assertTrue(report.grants() > 0, "its clients take the lock");
     }
 
     /// A bit is flipped in the log of one member. It must stop with a helpful message, and another
