@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
@@ -14,6 +15,7 @@ import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
 import kv.raft.RaftNode;
+import kv.raft.Status;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;
 import kv.raft.model.HardState;
@@ -122,6 +124,19 @@ final class ScriptedMember {
     void tell(RaftEvent event) {
         loop.tell(event);
         cluster.run();
+    }
+
+    /// Whether an event wakes the loop, or may wait for its next turn.
+    boolean isWokenBy(RaftEvent event) {
+        int before = wakeups;
+        loop.tell(event);
+        return wakeups > before;
+    }
+
+    Status status() {
+        List<Status> answers = new ArrayList<>();
+        tell(new RaftEvent.Inspect(answers::add));
+        return answers.getFirst();
     }
 
     void enqueue(Object content) {

@@ -2,6 +2,7 @@ package kv.member.consensus.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
@@ -14,25 +15,116 @@ import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.ClientCall;
 import kv.member.call.Callers;
+import kv.member.consensus.command.PendingProposal.Waiter;
 import kv.member.loop.Clock;
+import kv.raft.model.ConfChange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class ProposerTest {
 
     private static final int MAX_REQUEST_BYTES = 1_000;
 
     private final List<PendingProposal> proposed = new ArrayList<>();
-    private final Proposer proposer = new Proposer(new RequestIds(1, 1),
-            new ProposalRegistry(new ProposalBudget(1 << 20)), proposed::add, Clock.SYSTEM,
-            Callers.UNKNOWN,
-            new Proposer.Limits(() -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE));
+    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
+    private long backlog;
+    private final Proposer proposer = proposer(ProposalCheck.NONE);
+
+    private Proposer proposer(ProposalCheck check) {
+        return new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM,
+                Callers.UNKNOWN, new Proposer.Limits(() -> backlog, MAX_REQUEST_BYTES, 1, check));
+    }
+
+    private void put() {
+        proposer.propose(ClientCall.unlimited(), InternalRaftRequest.newBuilder(), Waiter.NONE);
+    }
+
+    private long putOwn() {
+        return proposer.proposeAsLeader(
+                1, Runnable::run, InternalRaftRequest.newBuilder(), Waiter.NONE);
+    }
+
+    private void changeMembers() {
+        proposer.proposeChange(ClientCall.unlimited(),
+                ConfChange.single(ConfChange.Kind.REMOVE, 2), _ -> new byte[1], Waiter.NONE);
+    }
+
+    private static void assertOverloaded(Executable proposal) {
+        assertEquals(Optional.of(ErrorCode.TOO_MANY_REQUESTS),
+                assertThrows(KvException.class, proposal).code());
+    }
+
+    @Test
+    void refusesOnlyClientsWhileApplyIsFarBehind() {
+        backlog = Proposer.MAX_BACKLOG;
+        put();
+        backlog++;
+        assertOverloaded(this::put);
+        putOwn();
+        assertEquals(2, registry.size());
+    }
+
+    @Test
+    void keepsAnEighthOfTheMemoryForItselfAndForChangesOfMembers() {
+        assertTrue(registry.budget().admit(7 << 17));
+        assertOverloaded(this::put);
+        putOwn();
+        changeMembers();
+
+        assertTrue(registry.budget().admitInternal((1 << 20) - registry.budget().usedBytes()));
+        assertOverloaded(this::putOwn);
+        assertOverloaded(this::changeMembers);
+        assertEquals(1 << 20, registry.budget().usedBytes(), "a refusal reserves nothing");
+    }
+
+    @Test
+    void admitsAProposalAboveTheWholeLimitIfNoOtherIsUnderWay() {
+        assertTrue(registry.budget().admit(2 << 20));
+    }
+
+    @Test
+    void proposesNothingThatAnotherMemberWouldMisread() {
+        Proposer checked = proposer(new ProposalCheck() {
+            @Override
+            public void admit(InternalRaftRequest.Builder command) {
+                throw new KvException(ErrorCode.TIMEOUT);
+            }
+
+            @Override
+            public void admitLearner() {
+                // no learner is added
+            }
+        });
+
+        assertThrows(KvException.class, () -> checked.proposeInternal(
+                Runnable::run, InternalRaftRequest.newBuilder(), Waiter.NONE));
+        assertEquals(List.of(), proposed);
+    }
+
+    @Test
+    void aLeaderLearnsTheRequestIdOfItsEntry() {
+        long id = putOwn();
+        assertEquals(id, proposed.getFirst().payload().decoded().getHeader().getID());
+    }
+
+    @Test
+    void aChangeOfMembersCanBeGivenUpByItsClient() {
+        changeMembers();
+        assertTrue(proposed.getFirst().hasCaller());
+    }
+
+    @Test
+    void leaseIdsArePositiveAndDifferWhateverTheMemberId() {
+        long first = proposer.nextLeaseId();
+        assertTrue(first > 0 && proposer.nextLeaseId() > first);
+    }
 
     @Test
     void refusesALargeCommandOfAClient() {
         InternalRaftRequest.Builder put = InternalRaftRequest.newBuilder().setPut(
                 PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[MAX_REQUEST_BYTES])));
         KvException refusal = assertThrows(KvException.class, () -> proposer.propose(
-                ClientCall.unlimited(), put, PendingProposal.Waiter.NONE));
+                ClientCall.unlimited(), put, Waiter.NONE));
         assertEquals(Optional.of(ErrorCode.REQUEST_TOO_LARGE), refusal.code());
     }
 
@@ -45,7 +137,7 @@ class ProposerTest {
             checkpoints.getLeaseCheckpointBuilder()
                     .addCheckpoints(LeaseCheckpoint.newBuilder().setID(i));
         }
-        proposer.proposeAsLeader(1, Runnable::run, checkpoints, PendingProposal.Waiter.NONE);
+        proposer.proposeAsLeader(1, Runnable::run, checkpoints, Waiter.NONE);
         assertEquals(1, proposed.size());
     }
 }

@@ -1,0 +1,278 @@
+package kv.member.consensus;
+
+import static kv.member.consensus.ScriptedCluster.ELECTION_TICKS;
+import static kv.member.consensus.ScriptedCluster.TICK_NS;
+import static kv.member.consensus.ScriptedWrite.APPLIED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kv.member.consensus.ElectionHistory.Cause;
+import kv.member.consensus.ElectionHistory.Election;
+import kv.raft.model.EntryId;
+import kv.raft.model.Message;
+import kv.raft.model.NodeIds;
+import kv.raft.model.SoftState;
+import org.junit.jupiter.api.Test;
+
+/// Who follows a leader that has exited, is silent or hands over, how soon, and what is reported.
+class FailoverTest {
+
+    /// The time between the campaigns of two voters.
+    private static final long TURN_NS = TICK_NS / 5;
+
+    private final ScriptedCluster cluster = new ScriptedCluster(3);
+    private final ScriptedMember one = cluster.member(1);
+    private final ScriptedMember two = cluster.member(2);
+    private final ScriptedMember three = cluster.member(3);
+    private final List<Boolean> outcomes = new ArrayList<>();
+
+    @Test
+    void theVoterWithTheLowestIdCampaignsFirstWhenTheLeaderHasExited() {
+        exitLeader();
+        assertEquals(cluster.nowNs() + TURN_NS / 4, two.loop.nextDeadlineNs());
+        assertEquals(cluster.nowNs() + TURN_NS / 4 + TURN_NS, three.loop.nextDeadlineNs());
+
+        cluster.pass(TURN_NS / 4);
+
+        assertTrue(two.loop.view().leads());
+        assertEquals(new Election(cluster.nowNs(), 2, two.id, one.id, Cause.GONE, TURN_NS / 4),
+                three.loop.elections().latest().getLast());
+    }
+
+    @Test
+    void aVoterWithAShortLogHoldsNobodyUp() {
+        cluster.isolate(two);
+        one.put("a");
+        cluster.heal();
+        exitLeader();
+
+        cluster.pass(TURN_NS / 4);
+        cluster.pass(TURN_NS);
+
+        assertTrue(three.loop.view().leads());
+        assertEquals(List.of("a"), two.applied());
+    }
+
+    @Test
+    void aFalseReportOfAnExitDeposesNoLeader() {
+        two.tell(new RaftEvent.Gone(one.id));
+        cluster.pass(TURN_NS);
+        cluster.tick(1);
+        int asked = preVotes();
+
+        cluster.tick(3 * ELECTION_TICKS);
+
+        assertEquals(new RaftView(1, one.id, SoftState.RoleKind.FOLLOWER), two.loop.view());
+        assertEquals(asked, preVotes(), "the first heartbeat has ended the attempt");
+    }
+
+    @Test
+    void aVoterAsksOnceATickAndOnlyUntilTheUsualTimeoutTakesOver() {
+        cluster.isolate(two);
+        two.tell(new RaftEvent.Gone(one.id));
+        cluster.pass(TURN_NS);
+        cluster.pass(TURN_NS);
+        assertEquals(2, preVotes());
+
+        cluster.tick(2 * ELECTION_TICKS);
+        int asked = preVotes();
+        cluster.tick(ELECTION_TICKS);
+
+        assertTrue(preVotes() - asked < ELECTION_TICKS);
+    }
+
+    @Test
+    void aVoterLeavesItsTurnOutWhenAnElectionIsUnderWay() {
+        exitLeader();
+        cluster.isolate(two);
+        three.receive(new Message.Vote(three.id, two.id, 2, new EntryId(1, 1), false));
+        cluster.isolate(three);
+
+        cluster.pass(2 * TURN_NS);
+
+        assertTrue(cluster.sent(Message.PreVote.class).stream()
+                .noneMatch(packet -> packet.from() == three.id));
+    }
+
+    @Test
+    void aSilentLeaderIsReplacedAfterTheElectionTimeout() {
+        cluster.tick(2);
+        long heardNs = cluster.nowNs();
+        cluster.isolate(one);
+        cluster.tick(ELECTION_TICKS - 1);
+        assertEquals(one.id, two.loop.view().leader());
+
+        cluster.tick(ELECTION_TICKS);
+
+        assertTrue(two.loop.view().leads());
+        Election election = three.loop.elections().latest().getLast();
+        assertEquals(Cause.SILENT, election.cause());
+        assertEquals(election.atNs() - heardNs, election.leaderlessNs(), TICK_NS);
+        assertEquals(election.atNs(), three.loop.state().electedNs());
+        assertEquals(2, three.loop.state().leaderChanges());
+    }
+
+    @Test
+    void theListenerHearsOfEachNewLeaderOnce() {
+        List<Long> leaders = new ArrayList<>();
+        two.loop.setNewLeaderListener(() -> leaders.add(two.loop.view().leader()));
+
+        cluster.elect(three);
+        cluster.tick(2);
+        cluster.elect(one);
+
+        assertEquals(List.of(three.id, one.id), leaders);
+    }
+
+    @Test
+    void aTransferIsReportedOnceWhenItsTargetLeads() {
+        requestTransfer(three, 5);
+        cluster.tick(ELECTION_TICKS);
+
+        assertEquals(List.of(true), outcomes);
+        assertEquals(Cause.TRANSFER, two.loop.elections().latest().getLast().cause());
+    }
+
+    @Test
+    void aTransferFailsAtItsDeadline() {
+        cluster.isolate(three);
+        requestTransfer(three, 5);
+        cluster.tick(4);
+        assertEquals(List.of(), outcomes);
+
+        cluster.tick(1);
+
+        assertEquals(List.of(false), outcomes);
+    }
+
+    @Test
+    void aTransferFailsWhenTheMemberStops() {
+        cluster.isolate(three);
+        requestTransfer(three, 5);
+
+        one.loop.onClose();
+
+        assertEquals(List.of(false), outcomes);
+    }
+
+    @Test
+    void writesOfAllKindsThatArriveDuringATransferAreAppliedOnce() {
+        cluster.delay(packet -> packet.is(Message.TimeoutNow.class));
+        requestTransfer(three, 5);
+        two.outputs.leaderTakesTermProposals = false;
+        List<ScriptedWrite> writes =
+                List.of(two.put("a"), two.put("b"), one.put("c"), one.addLearner(4));
+
+        cluster.deliverDelayed();
+
+        writes.forEach(write -> assertEquals(APPLIED, write.outcome()));
+        assertEquals(List.of("a", "b", "c", "learner 4"),
+                three.applied().stream().sorted().toList());
+    }
+
+    /// Held as a command, it would be appended as one, and change no member's configuration.
+    @Test
+    void aForwardedChangeOfMembersKeepsItsKindAfterATransfer() {
+        cluster.isolate(three);
+        requestTransfer(three, 1);
+        cluster.tick(ELECTION_TICKS + 1);
+
+        two.addLearner(4);
+
+        assertEquals(NodeIds.of(4), one.status().confState().learners());
+    }
+
+    @Test
+    void aLeaderWhoseDiskStallsHandsOverAndNamesTheCause() {
+        one.outputs.diskStalled = true;
+        two.put("a");
+
+        cluster.tick(2 * ELECTION_TICKS);
+
+        assertFalse(one.loop.view().leads());
+        one.outputs.diskStalled = false;
+        cluster.tick(1);
+        assertEquals(Cause.DISK, one.loop.elections().latest().getLast().cause());
+    }
+
+    @Test
+    void aLeaderWhoseDiskRecoversInTimeStaysAndWaitsAsLongTheNextTime() {
+        for (int stall = 0; stall < 3; stall++) {
+            one.outputs.diskStalled = true;
+            two.put("a");
+            cluster.tick(ELECTION_TICKS + 4);
+            one.outputs.diskStalled = false;
+            cluster.tick(2);
+        }
+
+        assertEquals(new RaftView(1, one.id, SoftState.RoleKind.LEADER), one.loop.view());
+    }
+
+    @Test
+    void aLeaderWhoseDiskStallsDoesNotHandOverToALearner() {
+        var single = new ScriptedCluster(1);
+        ScriptedMember leader = single.member(1);
+        leader.addLearner(2);
+        leader.outputs.diskStalled = true;
+        leader.put("a");
+        leader.receive(Message.AppendResponse.accept(1, 2, 1, 3));
+
+        single.tick(3 * ELECTION_TICKS);
+
+        assertEquals(3, leader.status().indexes().last(), "it does not even probe");
+    }
+
+    @Test
+    void aStartingMemberThatKnowsNoLeaderShortensItsFirstTimeout() {
+        cluster.isolate(one);
+        two.tell(new RaftEvent.Gone(one.id));
+
+        two.tell(new RaftEvent.AdvanceTicks(ELECTION_TICKS + 3));
+        assertEquals(0, preVotes());
+        two.tell(new RaftEvent.AdvanceTicks(1));
+
+        assertEquals(2, preVotes());
+    }
+
+    @Test
+    void aFollowerKnowsWhatIsCommittedEvenIfItCannotAppend() {
+        cluster.isolate(two);
+        two.receive(new Message.Append(two.id, one.id, 1, new EntryId(1, 8), List.of(), 8));
+
+        cluster.tick(1);
+
+        assertEquals(new LeaderContact.Heard(cluster.nowNs(), 8, 1),
+                two.loop.state().contact().latest());
+    }
+
+    @Test
+    void contactWithTheLeaderIsUnbrokenWhileItsHeartbeatsArrive() {
+        cluster.tick(3 * ELECTION_TICKS);
+
+        for (ScriptedMember member : List.of(one, two)) {
+            assertEquals(new LeaderContact.Heard(cluster.nowNs(), 1, 1),
+                    member.loop.state().contact().latest());
+        }
+        assertEquals(Optional.empty(), one.loop.state().contact().recentlyFollowed());
+        assertEquals(Optional.of(two.loop.view()), two.loop.state().contact().recentlyFollowed());
+    }
+
+    private int preVotes() {
+        return cluster.sent(Message.PreVote.class).size();
+    }
+
+    private void exitLeader() {
+        cluster.isolate(one);
+        two.tell(new RaftEvent.Gone(one.id));
+        three.tell(new RaftEvent.Gone(one.id));
+    }
+
+    private void requestTransfer(ScriptedMember target, int timeoutTicks) {
+        one.tell(new RaftEvent.MoveLeader(target.id, cluster.nowNs() + timeoutTicks * TICK_NS,
+                Runnable::run, outcomes::add));
+    }
+}

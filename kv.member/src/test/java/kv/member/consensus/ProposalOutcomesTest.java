@@ -1,0 +1,157 @@
+package kv.member.consensus;
+
+import static kv.member.consensus.ScriptedCluster.TICK_NS;
+import static kv.member.consensus.ScriptedWrite.APPLIED;
+import static kv.member.consensus.ScriptedWrite.WAITING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import kv.api.ErrorCode;
+import kv.member.consensus.ScriptedCluster.Packet;
+import kv.member.consensus.command.PendingProposal;
+import kv.raft.model.RaftConfig;
+import org.junit.jupiter.api.Test;
+
+/// Each proposal gets one result, and an error says truly whether it may still take effect.
+class ProposalOutcomesTest {
+
+    private final ScriptedCluster cluster = new ScriptedCluster(3);
+    private final ScriptedMember one = cluster.member(1);
+    private final ScriptedMember two = cluster.member(2);
+    private final ScriptedMember three = cluster.member(3);
+
+    @Test
+    void aWriteThatIsLostUnderALivingLeaderTimesOutAndIsNotRepeated() {
+        cluster.drop(Packet::isProposal);
+        ScriptedWrite write = two.put("a");
+        cluster.heal();
+        cluster.tick(ScriptedMember.TIMEOUT_TICKS - 1);
+        assertEquals(WAITING, write.outcome());
+
+        cluster.tick(1);
+
+        write.assertFailedWith(ErrorCode.TIMEOUT);
+        assertEquals(1, two.loop.state().proposalsFailed());
+        assertEquals(0, two.registry.budget().usedBytes());
+        assertEquals(List.of(), one.applied());
+    }
+
+    @Test
+    void aWriteWaitsForAConnectionToTheLeader() {
+        two.outputs.unreachable.add(one.id);
+        ScriptedWrite write = two.put("a");
+        assertEquals(WAITING, write.outcome());
+
+        two.outputs.unreachable.clear();
+        cluster.run();
+
+        assertEquals(APPLIED, write.outcome());
+    }
+
+    @Test
+    void aWriteIsNotSentAfterItsTimeoutEvenBeforeTheNextTick() {
+        two.outputs.unreachable.add(one.id);
+        cluster.pass(TICK_NS / 2);
+        ScriptedWrite write = two.put("a");
+        cluster.pass(TICK_NS / 2);
+        cluster.tick(ScriptedMember.TIMEOUT_TICKS - 1);
+
+        two.outputs.unreachable.clear();
+        cluster.pass(TICK_NS / 2);
+
+        assertEquals("context deadline exceeded", write.outcome());
+        assertEquals(List.of(), one.applied());
+    }
+
+    /// Behind long entries, each attempt to revoke a lease could time out before its turn.
+    @Test
+    void aWriteForOneLeadersTermHasNoTimeLimit() {
+        one.machine.pause();
+        ScriptedWrite write = one.putOwn("a", 1);
+        cluster.tick(2 * ScriptedMember.TIMEOUT_TICKS);
+
+        one.machine.resume();
+        cluster.run();
+
+        assertEquals(APPLIED, write.outcome());
+    }
+
+    @Test
+    void aLeaderThatCommitsNothingRefusesCommandsAboveItsLimitButKeepsAChangeOfMembers() {
+        var limited = new ScriptedCluster(3,
+                new RaftConfig.Limits(1 << 20, 512, 1 << 20, 1 << 20, 1));
+        ScriptedMember leader = limited.member(1);
+        limited.delay(packet -> packet.to() == leader.id);
+        leader.put("a");
+
+        leader.put("b").assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
+        leader.addLearner(4);
+        limited.deliverDelayed();
+
+        assertEquals(List.of("a", "learner 4"), leader.applied());
+    }
+
+    @Test
+    void aStoppingMemberRefusesWhatWaitsAndStoresItsCommitIndex() {
+        one.put("a");
+        cluster.isolate(two);
+        ScriptedWrite write = two.put("b");
+        assertEquals(1, two.outputs.writtenCommit);
+
+        two.loop.onClose();
+
+        write.assertFailedWith(ErrorCode.STOPPED);
+        assertEquals(2, two.outputs.writtenCommit);
+    }
+
+    @Test
+    void aCommitIndexIsStoredWithinATick() {
+        one.put("a");
+
+        cluster.tick(1);
+
+        assertEquals(2, two.outputs.writtenCommit);
+    }
+
+    @Test
+    void aChangeOfMembersStartsAsSoonAsTheOneBeforeIsApplied() {
+        one.machine.pause();
+        one.addLearner(4);
+        one.addLearner(5);
+        assertTrue(one.isWokenBy(new RaftEvent.Applied(1)));
+
+        one.machine.resume();
+        cluster.run();
+
+        assertEquals(List.of("learner 4", "learner 5"), two.applied());
+        assertFalse(one.isWokenBy(new RaftEvent.Applied(3)));
+    }
+
+    @Test
+    void aLargeWriteThatWaitsForTheEngineStartsBeforeTheNextTick() {
+        one.machine.engineBehind = true;
+        ScriptedWrite write = one.put("a", 5_000);
+        assertEquals(WAITING, write.outcome());
+        long waitNs = one.loop.nextDeadlineNs() - cluster.nowNs();
+        assertTrue(waitNs > 0 && waitNs < TICK_NS);
+
+        one.machine.engineBehind = false;
+        cluster.pass(waitNs);
+
+        assertEquals(APPLIED, write.outcome());
+        assertEquals(cluster.nowNs() - waitNs + TICK_NS, one.loop.nextDeadlineNs());
+    }
+
+    @Test
+    void messagesAndProposalsAlwaysWakeTheLoop() {
+        assertTrue(two.isWokenBy(new RaftEvent.Unreachable(one.id)));
+        int before = two.wakeups;
+
+        two.proposer.proposeInternal(
+                Runnable::run, ScriptedMember.command("a", 0), PendingProposal.Waiter.NONE);
+
+        assertTrue(two.wakeups > before);
+    }
+}

@@ -1,0 +1,206 @@
+package kv.member.consensus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kv.member.consensus.command.CommandPayload;
+import kv.member.loop.Clock;
+import kv.member.loop.Stopwatch;
+import kv.member.loop.Wakeup;
+import kv.member.storage.UnsyncedFiles;
+import kv.raft.model.ConfState;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryId;
+import kv.raft.model.EntryKind;
+import kv.raft.model.HardState;
+import kv.raft.model.Payload;
+import kv.raft.model.Ready;
+import kv.raft.model.SnapshotMeta;
+import kv.store.file.DiskFiles;
+import kv.store.wal.OpenedWal;
+import kv.store.wal.Wal;
+import kv.store.wal.WalContents;
+import kv.store.wal.WalDirectory;
+import kv.store.wal.WalPosition;
+import kv.store.wal.WalState;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Nothing is reported as durable before the log on disk has it.
+class WalLoopTest {
+
+    private static final ConfState VOTERS = ConfState.ofVoters(1);
+
+    @TempDir
+    private Path temp;
+    private WalDirectory directory;
+    private Wal wal;
+    private WalLoop loop;
+    /// Each report, with the newest durable entry at that moment.
+    private final List<String> reports = new ArrayList<>();
+    private final List<Long> batchesAtReports = new ArrayList<>();
+    private int syncs;
+    private long sequence;
+
+    @BeforeEach
+    void createLog() {
+        directory = new WalDirectory(
+                new UnsyncedFiles(DiskFiles.INSTANCE), temp.resolve("wal"), 4 << 10);
+        wal = Wal.create(directory, ByteString.EMPTY);
+        loop = startLoop();
+    }
+
+    @AfterEach
+    void closeLog() {
+        wal.close();
+    }
+
+    @Test
+    void writesThatWaitTogetherShareASyncAndAreReportedAfterIt() {
+        append(1, 1);
+        append(2, 1);
+        writeCommit(2);
+        assertEquals(0, loop.durableIndex());
+
+        assertEquals(3, loop.doWork(0));
+
+        assertEquals(List.of("Persisted[sequence=3] at 2"), reports);
+        assertEquals(List.of(1, 2L), List.of(syncs, loop.durableIndex()));
+        assertEquals(2, startLoop().durableIndex());
+    }
+
+    @Test
+    void aCommitIndexAloneCostsNoSyncButIsDurableAfterAStop() {
+        append(1, 1);
+        loop.doWork(0);
+        writeCommit(1);
+        loop.doWork(0);
+        assertEquals(1, syncs);
+
+        loop.onClose();
+
+        assertEquals(new WalState(1, 7, 1), reopen(WalPosition.START).state());
+    }
+
+    @Test
+    void aStopWritesWhatStillWaits() {
+        append(1, 5);
+
+        loop.onClose();
+
+        Entry stored = WalLoop.decode(reopen(WalPosition.START).entries()).getFirst();
+        assertEquals(List.of(new EntryId(1, 1), 5),
+                List.of(stored.id(), stored.payload().sizeBytes()));
+    }
+
+    @Test
+    void aCommitIndexThatAChangeOfMembersWaitsForIsSyncedAndReportedOnce() {
+        append(1, 1);
+        loop.doWork(0);
+        reports.clear();
+
+        loop.syncCommit(new HardState(1, 7, 1));
+        loop.doWork(0);
+        assertEquals(2, syncs);
+        append(2, 1);
+        loop.doWork(0);
+
+        assertEquals(List.of("CommitDurable[index=1] at 1", "Persisted[sequence=2] at 2"), reports);
+    }
+
+    @Test
+    void aSnapshotReplacesTheLogAfterTheWritesBeforeItAreReported() {
+        append(1, 1);
+        loop.write(new Ready.Persist(++sequence, Ready.HardStateChange.COMMIT,
+                new HardState(1, 7, 9), new SnapshotMeta(9, 1, VOTERS), List.of(), List.of()));
+        append(10, 1);
+
+        loop.doWork(0);
+
+        assertEquals(List.of("Persisted[sequence=1] at 1", "Persisted[sequence=3] at 10"), reports);
+        loop.onClose();
+        assertEquals(1, reopen(new WalPosition(9, 1)).entries().size());
+    }
+
+    @Test
+    void aMarkIsRecordedAndFreesTheSegmentsBeforeItExceptSpareOnes() {
+        for (int index = 1; index <= 6; index++) {
+            append(index, 5_000);
+            loop.doWork(0);
+        }
+        loop.keepSpareSegments(1);
+
+        loop.mark(new SnapshotMeta(5, 1, VOTERS), 4);
+        loop.doWork(0);
+
+        assertEquals(List.of(), wal.read(1, 2, 1));
+        assertEquals(1, wal.read(4, 5, 1).size());
+        loop.onClose();
+        assertTrue(Wal.findSnapshot(directory, new WalPosition(5, 1)).isPresent());
+    }
+
+    @Test
+    void entriesAreReadBackAsTheyWereWritten() {
+        append(1, 0);
+        append(2, 3);
+        loop.doWork(0);
+        reports.clear();
+
+        loop.read(new LogTail.Missing(1, 3, 1 << 20));
+        loop.doWork(0);
+
+        assertEquals(List.of(new RaftEvent.Loaded(List.of(entry(1, 0), entry(2, 3))) + " at 2"),
+                reports);
+    }
+
+    /// The event about a stalled disk compares that number from time to time.
+    @Test
+    void eachBatchHasANumberOfItsOwnWhileItIsWritten() {
+        for (int index = 1; index <= 3; index++) {
+            writeCommit(0);
+            append(index, 1);
+            loop.doWork(0);
+            loop.doWork(0);
+            assertEquals(0, loop.currentBatch());
+        }
+
+        assertEquals(3, batchesAtReports.stream().filter(batch -> batch != 0).distinct().count());
+    }
+
+    private WalLoop startLoop() {
+        return new WalLoop(wal, event -> {
+            reports.add(event + " at " + wal.durableIndex());
+            batchesAtReports.add(loop.currentBatch());
+        }, new Stopwatch(Clock.SYSTEM, _ -> { }), new Stopwatch(Clock.SYSTEM, _ -> syncs++),
+                Wakeup.NONE);
+    }
+
+    private static Entry entry(long index, int bytes) {
+        return new Entry(1, index, EntryKind.NORMAL,
+                bytes == 0 ? Payload.EMPTY : CommandPayload.ofBytes(new byte[bytes]));
+    }
+
+    private void append(long index, int bytes) {
+        loop.write(new Ready.Persist(++sequence, index == 1
+                ? Ready.HardStateChange.TERM_OR_VOTE : Ready.HardStateChange.NONE,
+                new HardState(1, 7, 0), SnapshotMeta.NONE, List.of(entry(index, bytes)),
+                List.of()));
+    }
+
+    private void writeCommit(long commit) {
+        loop.write(new Ready.Persist(++sequence, Ready.HardStateChange.COMMIT,
+                new HardState(1, 7, commit), SnapshotMeta.NONE, List.of(), List.of()));
+    }
+
+    private WalContents reopen(WalPosition from) {
+        OpenedWal opened = Wal.open(directory, from, from.index());
+        wal = opened.wal();
+        return opened.contents();
+    }
+}

@@ -1,0 +1,64 @@
+package kv.member.consensus.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.member.call.audit.LeaseKeys;
+import org.junit.jupiter.api.Test;
+
+class PendingProposalTest {
+
+    private final List<Object> results = new ArrayList<>();
+    private final PendingProposal proposal = new PendingProposal(1,
+            CommandPayload.ofBytes(new byte[1]), 0, 1, Runnable::run, new PendingProposal.Waiter() {
+                @Override
+                public void revoking(LeaseKeys keys) {
+                    results.add(keys);
+                }
+
+                @Override
+                public void applied(Object result) {
+                    results.add(result);
+                }
+
+                @Override
+                public void refused(KvException refusal) {
+                    results.add(refusal.getMessage());
+                }
+            });
+
+    @Test
+    void onlyOnePartyMayCompleteIt() {
+        var registry = new ProposalRegistry(new ProposalBudget(1));
+        registry.add(proposal);
+
+        assertTrue(proposal.claim());
+
+        assertFalse(proposal.claim());
+        assertNull(registry.take(proposal.id()));
+    }
+
+    @Test
+    void theCallerHearsOfRevokedKeysBeforeTheResult() {
+        proposal.revoking(LeaseKeys.NONE);
+        proposal.succeed("response");
+        proposal.run();
+
+        assertEquals(List.of(LeaseKeys.NONE, "response"), results);
+    }
+
+    @Test
+    void aResponseThatIsTooLargeBecomesAnError() {
+        proposal.succeedUnsent(PutRequest.getDefaultInstance(), new KvException(ErrorCode.TIMEOUT));
+        proposal.run();
+
+        assertEquals(List.of("etcdserver: request timed out"), results);
+    }
+}
