@@ -2,4 +2,5 @@
 ///
 /// [kv.mutation.MutationTest] lets [kv.mutation.Pit] work on each [kv.mutation.MutationArea], and
 /// compares the surviving mutants with the area's [kv.mutation.AcceptedSurvivors].
+/// [kv.mutation.ModelTest] does the same for the guards of a model, with Spin.
 package kv.mutation;
