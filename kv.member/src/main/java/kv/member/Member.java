@@ -237,7 +237,8 @@ public final class Member {
         var settings = BackupWriter.Settings.of(config, world.memory(),
                 world.limits().segmentBytes(), world.files(), world.clock().unixMs());
         var source = new MemberSource(state.store(), loops.wal(), loops.apply(), context.reads(),
-                integrity, loops::leadingTerm, () -> origin(settings.config()));
+                integrity, loops::leadingTerm, () -> origin(settings.config()),
+                id -> state.cluster().membership().find(id).isPresent());
         var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));
         var writer = new BackupWriter(source, target, settings, new BackupWriter.Environment(
                 world.clock(), random, world.metrics(), blocking, thread));
@@ -302,8 +303,8 @@ public final class Member {
 
     /// The page [HeldHashes#DIGESTS_PATH].
     public String digests() {
-        return HeldHashes.digestsText(
-                state.store().committer().hashes().digests(), quarantine.contradicted());
+        return HeldHashes.digestsText(state.store().committer().hashes().digests(),
+                quarantine.contradicted(), quarantine.trusted());
     }
 
     /// The member's state, which the loops own.

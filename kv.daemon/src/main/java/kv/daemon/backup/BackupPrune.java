@@ -12,6 +12,7 @@ import kv.api.spi.backup.BackupTarget;
 import kv.daemon.backup.progress.ProgressLines;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.HistorySuccession;
 import kv.member.backup.archive.Piece;
 import kv.member.backup.archive.Removal;
 import picocli.CommandLine.Command;
@@ -80,8 +81,9 @@ final class BackupPrune implements Callable<Integer> {
         List<History> all = archive.histories();
         History history = source.select(all).getFirst();
         out.println("history " + history.id() + " keeps nothing");
-        if (all.stream().noneMatch(one -> !one.snapshots().isEmpty()
-                && one.id().compareTo(history.id()) > 0)) {
+        if (HistorySuccession.read(archive, all).oldestFirst().stream()
+                .dropWhile(one -> one != history).skip(1)
+                .allMatch(later -> later.withoutWithdrawn().snapshots().isEmpty())) {
             err.println("warning: no later history can be restored; if a cluster writes to"
                     + " this one, it has no backup until it has stored a new snapshot");
         }
@@ -92,9 +94,10 @@ final class BackupPrune implements Callable<Integer> {
 
     private List<Piece> piecesBefore(Archive archive, long keptFromMs) throws IOException {
         History history = source.select(archive.catalog()).getFirst();
-        Piece base = history.snapshotAtTime(keptFromMs).orElseThrow(() ->
+        Piece base = history.withoutWithdrawn().snapshotAtTime(keptFromMs).orElseThrow(() ->
                 SnapshotFailure.because("history " + history.id() + " has no snapshot before"
-                        + " that time. Next: see kvd backup list."));
+                        + " that time" + (history.withdrawn().isEmpty() ? "" : " that is not"
+                        + " withdrawn") + ". Next: see kvd backup list."));
         archive.readSnapshot(base,
                 new ProgressLines(err, "checked").counting(OutputStream.nullOutputStream()));
         out.println("history " + history.id() + " keeps the moments from " + base.end());

@@ -6,8 +6,10 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
@@ -41,6 +43,9 @@ final class BackupReplay {
     private final StorageProvider provider;
     private final StorageOptions options;
     private final PrintStream err;
+    /// The writers of withdrawn snapshots. Their entries are those of the cluster, but the
+    /// revisions that they have recorded follow from their own data.
+    private final Set<Long> contradictedIds = new HashSet<>();
     /// Those of the previous piece; null before the first.
     private ApplyInputs inputs;
     private long unshownBytes;
@@ -101,7 +106,8 @@ final class BackupReplay {
     /// An older snapshot with more entries can take the place of a damaged one.
     private Piece copyNewestSnapshot(Path copy) throws IOException {
         for (Piece snapshot : point.snapshots()) {
-            err.println("starting from the snapshot of " + snapshot.end());
+            err.println("starting from the "
+                    + BackupList.describe(archive, point.history(), snapshot));
             ProgressLines progress = new ProgressLines(err, "copied");
             try (OutputStream out = progress.counting(Files.newOutputStream(copy))) {
                 archive.readSnapshot(snapshot, out);
@@ -130,6 +136,9 @@ final class BackupReplay {
                 point.history(), snapshot, Optional.of(FileThreads.parallel("kvd-read")));
         requireRecorded(List.of(snapshot.end()), replay);
         try {
+            for (Piece withdrawn : point.excluded()) {
+                archive.writerId(withdrawn).ifPresent(contradictedIds::add);
+            }
             while (replay.index() < point.index() && replay.revision() < point.revision()) {
                 apply(chain.next().orElseThrow(() -> RestorePoint.unreachable(
                         "the log ends early", point.history(), chain.reached())), replay);
@@ -171,7 +180,9 @@ final class BackupReplay {
                     + " cannot apply (" + unknown.getMessage() + "). Next: restore with kvd "
                     + piece.origin().release() + ", which wrote it.");
         }
-        requireRecorded(piece.moments(), replay);
+        if (!contradictedIds.contains(piece.origin().memberId())) {
+            requireRecorded(piece.moments(), replay);
+        }
         unshownBytes += entries.stream().mapToLong(EncodedEntry::sizeBytes).sum();
         if (unshownBytes >= STEP_BYTES) {
             unshownBytes = 0;

@@ -64,6 +64,10 @@ final class BackupRestore implements Callable<Integer> {
             + " revisions than the leader has recorded")
     private boolean skipRevisionCheck;
 
+    @Option(names = RestorePoint.ALLOW_WITHDRAWN, description = "also use snapshots that were"
+            + " withdrawn because a majority contradicted their writer")
+    private boolean allowWithdrawn;
+
     @Option(names = "--once", description = "for a command that runs before each start: do nothing"
             + " if the member is restored, or if the new cluster has written to the backup")
     private boolean once;
@@ -89,7 +93,8 @@ final class BackupRestore implements Callable<Integer> {
             if (once && hasBegun(new Ancestry(archive, all))) {
                 return 0;
             }
-            RestorePoint point = goal.find(archive, source.select(all), err);
+            RestorePoint found = goal.find(archive, source.select(all), err);
+            RestorePoint point = allowWithdrawn ? found : found.withoutWithdrawn(archive, err);
             if (once) {
                 requireFixed(goal, point.history());
             }
@@ -217,6 +222,7 @@ final class BackupRestore implements Callable<Integer> {
         out.println("restored index " + reached.index() + ", revision " + reached.revision()
                 + (bump() > 0 ? ", bumped to " + bumped : ""));
         out.println("other members must restore with "
-                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump());
+                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump()
+                + (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : ""));
     }
 }

@@ -14,6 +14,8 @@ import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.EntryChain;
 import kv.member.backup.archive.Expiry;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.HistorySuccession;
+import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 import kv.net.FileThreads;
@@ -50,16 +52,21 @@ final class BackupVerify implements Callable<Integer> {
         try (BackupTarget target = source.open(providers, err)) {
             Archive archive = new Archive(target);
             List<History> all = archive.histories();
-            List<History> histories = source.select(all);
+            var succession = HistorySuccession.read(archive, source.select(all));
+            List<History> histories = succession.oldestFirst();
             for (History history : histories) {
                 out.println("history " + history.id());
                 if (history.snapshots().isEmpty()) {
                     out.println("  cannot be restored: its snapshot is missing or not complete");
                     damaged |= hasLostSnapshot(new Ancestry(archive, all), history)
                             || history == histories.getLast()
-                                    && !Goal.abandoned(history, histories);
+                                    && !Goal.abandoned(history, succession);
                 }
-                check(archive, history);
+                long reached = check(archive, history);
+                if (history.withdrawn().stream().anyMatch(one -> one.last() > reached)) {
+                    out.println("  its end cannot be restored without a withdrawn snapshot");
+                    damaged |= history == histories.getLast();
+                }
             }
         } catch (IOException failed) {
             throw SnapshotFailure.of(damaged ? 1 : UNREACHABLE, CommandErrors.text(failed)
@@ -80,10 +87,20 @@ final class BackupVerify implements Callable<Integer> {
     }
 
     /// Follows the log from each intact snapshot that the log before it does not reach.
-    private void check(Archive archive, History history) throws IOException {
+    ///
+    /// @return the last entry that can be restored without a withdrawn snapshot; -1 if none can
+    private long check(Archive archive, History history) throws IOException {
+        for (Piece snapshot : history.snapshots()) {
+            out.println("  " + BackupList.describe(archive, history, snapshot));
+        }
         long reached = -1;
         for (Piece snapshot : history.snapshots()) {
-            if (intact(archive, history, snapshot) && snapshot.last() > reached) {
+            if (!intact(archive, history, snapshot) || snapshot.last() <= reached) {
+                continue;
+            }
+            if (history.withdrawn().contains(snapshot)) {
+                checkLogAfterWithdrawn(archive, history, snapshot);
+            } else {
                 reached = follow(archive, history, snapshot).index();
             }
         }
@@ -92,6 +109,16 @@ final class BackupVerify implements Callable<Integer> {
         } catch (DamagedPiece damage) {
             report(damage, false);
         }
+        return reached;
+    }
+
+    /// The operator may insist on these moments, but they are not marked as ok.
+    private void checkLogAfterWithdrawn(Archive archive, History history, Piece snapshot)
+            throws IOException {
+        long nextSnapshot = history.snapshots().stream().mapToLong(Piece::last)
+                .filter(index -> index > snapshot.last()).min().orElse(Long.MAX_VALUE);
+        EntryChain chain = entriesAfter(archive, history, snapshot);
+        report(read(chain, nextSnapshot), archive, history, chain);
     }
 
     private boolean intact(Archive archive, History history, Piece snapshot) throws IOException {
@@ -105,24 +132,42 @@ final class BackupVerify implements Callable<Integer> {
     }
 
     private Moment follow(Archive archive, History history, Piece snapshot) throws IOException {
-        EntryChain chain = archive.entriesAfter(
+        EntryChain chain = entriesAfter(archive, history, snapshot);
+        Optional<DamagedPiece> damage = read(chain, Long.MAX_VALUE);
+        out.println("  ok from " + snapshot.end());
+        out.println("     to   " + chain.reached());
+        report(damage, archive, history, chain);
+        return chain.reached();
+    }
+
+    private static EntryChain entriesAfter(Archive archive, History history, Piece snapshot) {
+        return archive.entriesAfter(
                 history, snapshot, Optional.of(FileThreads.parallel("kvd-read")));
-        Optional<DamagedPiece> damage = Optional.empty();
+    }
+
+    /// Reads up to an entry, or to the end, and returns the damage that stops it.
+    private Optional<DamagedPiece> read(EntryChain chain, long lastIndex) throws IOException {
         try {
-            for (var piece = chain.next(); piece.isPresent(); piece = chain.next()) {
+            while (chain.reached().index() < lastIndex) {
+                Optional<LogPiece> piece = chain.next();
+                if (piece.isEmpty()) {
+                    break;
+                }
                 progress.add(
                         piece.get().entries().stream().mapToLong(EncodedEntry::sizeBytes).sum());
             }
+            return Optional.empty();
         } catch (DamagedPiece found) {
-            damage = Optional.of(found);
+            return Optional.of(found);
         }
-        out.println("  ok from " + snapshot.end());
-        out.println("     to   " + chain.reached());
+    }
+
+    private void report(Optional<DamagedPiece> damage, Archive archive, History history,
+            EntryChain chain) throws IOException {
         if (damage.isPresent()) {
             long next = chain.reached().index() + 1;
             report(damage.get(), new Expiry(archive).hasTaken(history, next));
         }
-        return chain.reached();
     }
 
     private void report(DamagedPiece damage, boolean expired) {

@@ -12,6 +12,7 @@ import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.History;
+import kv.member.backup.archive.HistorySuccession;
 import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
@@ -44,15 +45,16 @@ record Goal(Scale scale, long value) {
     /// @throws SnapshotFailure if none has it, or if several could be meant
     RestorePoint find(Archive archive, List<History> histories, PrintStream err)
             throws IOException {
-        History history = scale == Scale.TIME ? newestBegun(histories) : only(histories.stream()
+        var succession = HistorySuccession.read(archive, histories);
+        History history = scale == Scale.TIME ? newestBegun(succession) : only(histories.stream()
                 .filter(one -> !one.snapshots().isEmpty() && scale.of(first(one)) <= value
                         && value <= scale.of(last(one))).toList());
         if (history.snapshots().isEmpty()) {
-            throw withoutSnapshot(history, histories);
+            throw withoutSnapshot(history, succession.oldestFirst());
         }
         requireNoGap(archive, history);
         if (scale == Scale.TIME) {
-            requireNoRival(new Ancestry(archive, histories), history);
+            requireNoRival(new Ancestry(archive, histories), succession, history);
             requireNotInGap(new Ancestry(archive, histories), history);
         }
         if (equals(END)) {
@@ -69,7 +71,8 @@ record Goal(Scale scale, long value) {
     /// A cluster that starts empty after a disaster writes the newest history. So if a line began
     /// without a parent beside earlier histories, only the operator knows which is meant. The same
     /// holds if its beginning has expired or cannot be read.
-    private void requireNoRival(Ancestry ancestry, History chosen) throws IOException {
+    private void requireNoRival(Ancestry ancestry, HistorySuccession succession, History chosen)
+            throws IOException {
         List<History> line = new ArrayList<>(List.of(chosen));
         Lineage lineage = ancestry.of(chosen);
         while (lineage.kind() != Lineage.Kind.RESTORED
@@ -84,7 +87,8 @@ record Goal(Scale scale, long value) {
         }
         List<String> candidates = new ArrayList<>();
         for (History one : ancestry.histories()) {
-            if (one == chosen || !line.contains(one) && ancestry.hadSnapshot(one)
+            if (one == chosen || !line.contains(one) && !succession.supersedes(one, chosen)
+                    && ancestry.hadSnapshot(one)
                     && first(one).timeMs() <= Math.min(value, first(chosen).timeMs())) {
                 candidates.add("\n  " + one.id() + ", " + ancestry.of(one) + ", ends at "
                         + last(one));
@@ -110,7 +114,7 @@ record Goal(Scale scale, long value) {
         }
     }
 
-    /// Histories are ordered by the clocks of their leaders, which may have been wrong.
+    /// Where the succession does not decide, the clocks of the leaders do, and may be wrong.
     private static void warnOfHigherRevisions(
             History chosen, List<History> histories, PrintStream err) {
         long revision = last(chosen).revision();
@@ -161,9 +165,14 @@ record Goal(Scale scale, long value) {
     }
 
     /// The history that began last before the time, unless another one was still written then.
-    private History newestBegun(List<History> histories) {
-        List<History> begun = histories.stream()
-                .filter(one -> first(one).timeMs() <= value && !abandoned(one, histories)).toList();
+    /// A superseded one counts only for the times that it has, because its clock may be the right
+    /// one.
+    private History newestBegun(HistorySuccession succession) {
+        List<History> all = succession.histories().stream()
+                .filter(one -> first(one).timeMs() <= value && !abandoned(one, succession))
+                .toList();
+        List<History> begun = all.stream().filter(one -> value <= last(one).timeMs()
+                || all.stream().noneMatch(later -> succession.supersedes(later, one))).toList();
         History newest = begun.stream().max(Comparator.comparingLong(one -> first(one).timeMs()))
                 .orElseThrow(this::absent);
         long beginMs = first(newest).timeMs();
@@ -214,10 +223,11 @@ record Goal(Scale scale, long value) {
     }
 
     /// Whether a history has no snapshot, and an earlier one was continued after its end.
-    static boolean abandoned(History history, List<History> histories) {
-        return history.snapshots().isEmpty() && histories.stream().anyMatch(one ->
+    static boolean abandoned(History history, HistorySuccession succession) {
+        return history.snapshots().isEmpty() && succession.histories().stream().anyMatch(one ->
                 !one.snapshots().isEmpty() && first(one).timeMs() <= first(history).timeMs()
-                        && last(one).timeMs() > last(history).timeMs());
+                        && last(one).timeMs() > last(history).timeMs()
+                        && !succession.supersedes(history, one));
     }
 
     /// The moment of the oldest snapshot, or of the oldest piece if there is no snapshot.

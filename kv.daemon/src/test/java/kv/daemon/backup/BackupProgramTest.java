@@ -1,6 +1,7 @@
 package kv.daemon.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -192,6 +193,8 @@ class BackupProgramTest {
         assertEquals("""
                 history a of cluster c1
                   snapshots: 2, pieces of the log: 5
+                  snapshot of 2026-01-31T09:00:05Z (revision 6, index 5), written by member 1
+                  snapshot of 2026-01-31T09:00:25Z (revision 26, index 25), written by member 1
                   from 2026-01-31T09:00:05Z (revision 6, index 5)
                   to   2026-01-31T09:00:40Z (revision 41, index 40)
                 """, run(0, "list"));
@@ -296,7 +299,7 @@ class BackupProgramTest {
 
     @Test
     void namesTheFlagThatAvoidsAHistoryWithoutSnapshots() throws IOException {
-        Files.delete(later("0", 1, Lineage.Kind.GAP, "a").snapshot(2));
+        Files.delete(later("0", 1, Lineage.Kind.FOUNDED, "").snapshot(2));
         assertHas(restoreFile(1), "history 0 is missing", "choose with --history");
     }
 
@@ -406,6 +409,141 @@ class BackupProgramTest {
         assertHas(run(1, "list"), "there is no backup");
     }
 
+    /// As docs/backup-format.md describes it.
+    private static Path withdraw(Path snapshot) throws IOException {
+        return Files.createFile(Path.of(snapshot + ".withdrawn"));
+    }
+
+    @Test
+    void anOlderSnapshotReplacesAWithdrawnOneUnlessTheOperatorInsists() throws IOException {
+        WrittenHistory wrong = history.by(WrittenHistory.WRONG);
+        final Path withdrawal = withdraw(wrong.snapshot(25));
+        String named = "withdrawn snapshot of " + history.moment(25) + ", written by member bad";
+
+        assertHas(assertRestores(history, 40), "warning: a majority has contradicted", named,
+                "starting from the snapshot of " + history.moment(5) + ", written by member 1");
+        assertFalse(assertRestores(history, 24, "--to-index=24").contains("warning"));
+        assertHas(run(0, "list"), named, "from " + history.moment(5));
+        assertHas(run(0, "verify"), named, "ok from " + history.moment(5));
+        assertHas(assertRestores(wrong, 25, "--to-index=25", "--allow-withdrawn"),
+                "starting from the " + named, "--bump-revision 0 --allow-withdrawn");
+        Files.delete(withdrawal);
+        assertRestores(wrong, 25, "--to-index=25");
+    }
+
+    @Test
+    void stopsIfOnlyAWithdrawnSnapshotLeadsToTheMoment() throws IOException {
+        withdraw(newSnapshot);
+        Files.delete(middleLog);
+        assertHas(restoreFile(1), "No other snapshot", "--allow-withdrawn");
+        history.log(11, 20);
+        withdraw(oldSnapshot);
+        assertHas(restoreFile(1), "No other snapshot", "--allow-withdrawn");
+        assertEquals(List.of("backup"), names(temp));
+        assertFalse(run(0, "list").contains("from "));
+        String verified = run(1, "verify");
+        assertHas(verified, "its end cannot be restored without a withdrawn snapshot");
+        assertFalse(verified.contains("ok from"), verified);
+    }
+
+    @Test
+    void verifyPassesAgainAfterANewSnapshotButStillReadsTheLogBeforeIt() throws IOException {
+        withdraw(oldSnapshot);
+        assertHas(run(0, "verify"), "ok from " + history.moment(25));
+        assertHas(restoreFile(1, "--to-index=24"), "--allow-withdrawn");
+        damage(middleLog);
+        assertHas(run(1, "verify"), middleLog.getFileName().toString());
+    }
+
+    @Test
+    void verifyAcceptsAnEarlierHistoryWhoseSnapshotsAreAllWithdrawn() throws IOException {
+        withdraw(oldSnapshot);
+        withdraw(newSnapshot);
+        later("b", 1, Lineage.Kind.GAP, "a");
+        assertHas(run(0, "verify"), "its end cannot be restored");
+    }
+
+    @Test
+    void theRevisionsThatAContradictedMemberHasRecordedAreNotChecked() throws IOException {
+        WrittenHistory wrong = history.by(WrittenHistory.WRONG);
+        withdraw(wrong.snapshot(25));
+        wrong.log(41, List.of(history.moment(40), new Moment(45, 47, BEGIN_MS + 45_000)));
+        assertRestores(history, 45);
+        history.log(46, List.of(history.moment(45), new Moment(50, 52, BEGIN_MS + 50_000)));
+        assertHas(restoreFile(1), "reaches revision 51");
+    }
+
+    @Test
+    void pruneTakesNoWithdrawnSnapshotAsItsBase() throws IOException {
+        String before = "--before=2026-01-31T09:00:30Z";
+        Path withdrawal = withdraw(newSnapshot);
+        assertHas(run(0, "prune", "--history=a", before, "--yes"),
+                "keeps the moments from " + history.moment(5));
+        final Path older = withdraw(oldSnapshot);
+        assertHas(run(1, "prune", "--history=a", before, "--yes"), "that is not withdrawn");
+        Files.delete(withdrawal);
+        run(0, "prune", "--history=a", before, "--yes");
+        assertFalse(Files.exists(older), "a withdrawal goes with its snapshot");
+    }
+
+    /// An earlier release deletes a snapshot without its withdrawal.
+    @Test
+    void aWithdrawalWithoutItsSnapshotMeansNothing() throws IOException {
+        withdraw(newSnapshot);
+        Files.delete(newSnapshot);
+        assertFalse(run(0, "verify").contains("withdrawn"));
+        assertFalse(assertRestores(history, 40).contains("withdrawn"));
+    }
+
+    /// Writes the first piece of a history that follows entry 40 of history a, when the clock of
+    /// the leader has been set back. Its id is therefore the lower one.
+    private WrittenHistory afterClockStep(long stepMs, Lineage.Kind kind) throws IOException {
+        long beginMs = BEGIN_MS - stepMs;
+        var next = new WrittenHistory(history.directory(), "0", beginMs,
+                new Notes(new Lineage(kind, "a", 40, beginMs), Optional.empty(), 0, 0));
+        next.log(41, 40);
+        return next;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7200000, GAP", "20000, GAP", "7200000, RESTORED", "7200000, FORCED"})
+    void theRecordedSuccessionOutranksTheClocks(long stepMs, Lineage.Kind kind) throws IOException {
+        var founded = new Notes(
+                new Lineage(Lineage.Kind.FOUNDED, "", 0, BEGIN_MS), Optional.empty(), 0, 0);
+        new WrittenHistory(history.directory(), "a", BEGIN_MS, founded).log(36, 40);
+        WrittenHistory next = afterClockStep(stepMs, kind);
+        assertHas(restoreFile(1), "snapshot of history 0 is missing", "--history a --to-index 40");
+        assertHas(run(1, "verify"), "cannot be restored");
+        next.snapshot(40);
+        next.log(41, 50);
+
+        assertFalse(assertRestores(next, 50).contains("warning"));
+        assertRestores(history, 7, "--to-time=2026-01-31T09:00:07Z");
+        assertTrue(run(0, "list").startsWith("history a"));
+        assertFalse(run(0, "prune", "--history=a").contains("warning"));
+        assertHas(run(0, "prune", "--history=0"), "no later history can be restored");
+    }
+
+    /// Nothing says which of the two clocks was right.
+    @Test
+    void aTimeThatAHistoryAndItsSuccessorBothHaveIsAmbiguous() throws IOException {
+        WrittenHistory next = afterClockStep(20_000, Lineage.Kind.GAP);
+        next.snapshot(40);
+        next.log(41, 70);
+        assertHas(restoreFile(1, "--to-time=2026-01-31T09:00:40Z"), "several histories");
+        assertRestores(next, 61, "--to-time=2026-01-31T09:00:41Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GAP", "RESTORED"})
+    void theClocksDecideIfAHistoryGoesOnBesideItsSuccessor(Lineage.Kind kind) throws IOException {
+        WrittenHistory next = afterClockStep(20_000, kind);
+        next.snapshot(40);
+        next.log(41, 50);
+        history.log(41, 41);
+        assertHas(restoreFile(1), "several histories");
+    }
+
     private String restoreOnce(int exitCode, String directory, String... flags) {
         return run(exitCode, "restore", Stream.concat(Stream.of(flags),
                 Stream.of("--once", "--data-dir=" + temp.resolve(directory)))
@@ -430,7 +568,7 @@ class BackupProgramTest {
         assertHas(restoreOnce(0, "first", moment), "restored index 40");
         long cluster = StoppedState.ids(ReadableLog.read(WalDirectory.of(DiskFiles.INSTANCE,
                 temp.resolve("first/member/wal")))).orElseThrow().getClusterID();
-        new WrittenHistory(history.directory(), "b", BEGIN_MS + 60_000, Notes.NONE, cluster)
+        new WrittenHistory(history.directory(), "b", BEGIN_MS + 60_000, Notes.NONE, cluster, 1)
                 .log(2, 3);
         assertHas(restoreOnce(0, "late", moment), "has already written history b");
         run(0, "prune", "--history=a", "--yes");

@@ -34,14 +34,17 @@ import kv.store.wal.EncodedEntry;
 /// N makes revision N + 1. Only entry [#GRANT] grants a lease instead.
 ///
 /// @param beginMs the time of index 0
-record WrittenHistory(Path directory, String id, long beginMs, Notes notes, long clusterId) {
+/// @param memberId the writer. The snapshots of member [#WRONG] have other values than the log
+record WrittenHistory(
+        Path directory, String id, long beginMs, Notes notes, long clusterId, long memberId) {
 
     static final long GRANT = 100;
+    static final long WRONG = 0xbad;
     static final long MIN_TTL_SECONDS = 8;
     private static final long RETENTION_MS = 3_600_000;
 
     WrittenHistory(Path directory, String id, long beginMs, Notes notes) {
-        this(directory, id, beginMs, notes, 0xc1);
+        this(directory, id, beginMs, notes, 0xc1, 1);
     }
 
     /// A history of an earlier release.
@@ -49,8 +52,12 @@ record WrittenHistory(Path directory, String id, long beginMs, Notes notes, long
         this(directory, id, beginMs, Notes.NONE);
     }
 
+    WrittenHistory by(long member) {
+        return new WrittenHistory(directory, id, beginMs, notes, clusterId, member);
+    }
+
     private Origin origin() {
-        return new Origin(clusterId, 1, "test", RETENTION_MS,
+        return new Origin(clusterId, memberId, "test", RETENTION_MS,
                 new ApplyInputs(MIN_TTL_SECONDS, 1, ""), notes);
     }
 
@@ -77,8 +84,10 @@ record WrittenHistory(Path directory, String id, long beginMs, Notes notes, long
 
     private StorageEngine state(long index) {
         StorageEngine engine = Fixtures.engine("heap").open(directory, StorageOptions.small());
+        WrittenHistory source =
+                memberId == WRONG ? new WrittenHistory(directory, "wrong", beginMs) : this;
         new Replay(engine, MvccOptions.defaults().withValueCacheBytes(0))
-                .apply(entries(1, index), Long.MAX_VALUE);
+                .apply(source.entries(1, index), Long.MAX_VALUE);
         return engine;
     }
 

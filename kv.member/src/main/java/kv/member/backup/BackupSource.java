@@ -3,6 +3,7 @@ package kv.member.backup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kv.member.backup.archive.Origin;
+import kv.member.upkeep.KnownVerdicts;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.wal.EncodedEntry;
@@ -33,6 +34,12 @@ public interface BackupSource {
     /// Asks the other members whether this one's data differs from that of most of them. If there
     /// is nothing to compare, an earlier contradiction still counts.
     CompletableFuture<Boolean> differs();
+
+    /// The verdicts on all members, as of the latest comparison.
+    KnownVerdicts verdicts();
+
+    /// Whether the cluster has a member with this id.
+    boolean isMember(long memberId);
 
     /// Takes a snapshot of the newest state. The caller closes it.
     CompletableFuture<StateSnapshot> snapshot();

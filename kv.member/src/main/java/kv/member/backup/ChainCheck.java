@@ -12,9 +12,9 @@ import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
-/// Establishes that the end of a history can be restored: its newest snapshot has been read, and
-/// lists have shown all pieces after it. A slow pass reads both again. Confined to the writer's
-/// loop.
+/// Establishes that the end of a history can be restored: its newest snapshot is not withdrawn and
+/// has been read, and lists have shown all pieces after it. A slow pass reads both again. Confined
+/// to the writer's loop.
 final class ChainCheck {
 
     private static final Log LOG = Log.of(ChainCheck.class);
@@ -70,6 +70,11 @@ final class ChainCheck {
             return completedFuture(null);
         }
         Piece newest = history.snapshots().getLast();
+        if (history.withdrawn().contains(newest)) {
+            known = true;
+            restorable = false;
+            return completedFuture(null);
+        }
         boolean read = notes.checked().filter(newest::equals).isPresent();
         boolean whole = recent.hasEntries(unlistedAfter(history), endIndex)
                 && notes.checked().filter(lost -> lost.last() > newest.last()).isEmpty();

@@ -2,6 +2,7 @@ package kv.member.backup;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kv.member.backup.archive.Origin;
@@ -9,6 +10,7 @@ import kv.member.consensus.WalLoop;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.service.Reads;
 import kv.member.upkeep.Integrity;
+import kv.member.upkeep.KnownVerdicts;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.StateSnapshot;
@@ -18,8 +20,10 @@ import kv.store.wal.EncodedEntry;
 ///
 /// @param term see [#leadingTerm]
 /// @param settings see [#origin]
+/// @param members see [#isMember]
 public record MemberSource(MvccStore store, WalLoop wal, ApplyLoop apply, Reads reads,
-        Integrity integrity, LongSupplier term, Supplier<Origin> settings) implements BackupSource {
+        Integrity integrity, LongSupplier term, Supplier<Origin> settings, LongPredicate members)
+        implements BackupSource {
 
     /// Segments of the log that are kept for the backup: for an outage of the target, and on
     /// followers so that they can continue the history when they are elected.
@@ -65,6 +69,16 @@ public record MemberSource(MvccStore store, WalLoop wal, ApplyLoop apply, Reads 
     @Override
     public CompletableFuture<Boolean> differs() {
         return integrity.differs();
+    }
+
+    @Override
+    public KnownVerdicts verdicts() {
+        return integrity.verdicts();
+    }
+
+    @Override
+    public boolean isMember(long memberId) {
+        return members.test(memberId);
     }
 
     @Override

@@ -3,6 +3,7 @@ package kv.member.backup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Set;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.EntryChain;
 import kv.member.backup.archive.History;
@@ -36,7 +37,7 @@ final class Pass {
         if (chain == null) {
             archive.readSnapshot(snapshot, OutputStream.nullOutputStream());
             chain = archive.entriesAfter(
-                    new History(snapshot.history(), List.of(snapshot), logs()), snapshot);
+                    new History(snapshot.history(), List.of(snapshot), logs(), Set.of()), snapshot);
         } else if (chain.next().isEmpty()) {
             chain.requireReached(endIndex);
             return false;

@@ -20,7 +20,8 @@ import kv.member.backup.archive.Removal;
 import kv.member.log.Log;
 
 /// Deletes the pieces that no moment within the retention needs, of this history and of those from
-/// which it comes. It reads the snapshot that replaces them just before. Blocks.
+/// which it comes. It reads the snapshot that replaces them just before. A withdrawn snapshot
+/// replaces nothing. Blocks.
 ///
 /// @param writer this member, with the lineage of its history
 /// @param nowMs the time by its clock
@@ -39,7 +40,8 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
     /// @param own the history that this member writes
     void apply(List<History> catalog, History own) throws IOException {
         read.values().removeIf(intact -> intact);
-        if (own.snapshots().isEmpty()) {
+        List<Piece> usable = own.withoutWithdrawn().snapshots();
+        if (usable.isEmpty()) {
             return;
         }
         List<Ancestor> ancestors = ancestors(new Ancestry(archive, catalog), own);
@@ -50,7 +52,7 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         for (Ancestor ancestor : ancestors.reversed()) {
             long retentionMs = Math.max(writer.retentionMs(), ancestor.retentionMs());
             if (endMs(ancestor.history()) >= cutoffMs(line, retentionMs)
-                    || !intact(own.snapshots().getLast())) {
+                    || !intact(usable.getLast())) {
                 return;
             }
             new Removal(archive, archive::delete).all(ancestor.history());
@@ -98,7 +100,7 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
 
     /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it.
     private void trim(History own, long cutoffMs) throws IOException {
-        for (Piece base : own.snapshots().reversed()) {
+        for (Piece base : own.withoutWithdrawn().snapshots().reversed()) {
             if (base.timeMs() <= cutoffMs && !isDamaged(base)) {
                 new Removal(archive, piece -> deleteInFavourOf(base, piece))
                         .before(own, base, cutoffMs);

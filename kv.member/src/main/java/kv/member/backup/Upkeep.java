@@ -13,9 +13,10 @@ import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
-/// Looks after one history in rounds: lists the catalog, checks the chain, stores a snapshot if one
-/// is due, and deletes what is too old. Each round starts from what the target has, so it also
-/// notices that objects have vanished. Confined to the writer's loop.
+/// Looks after one history in rounds: lists the catalog, checks the chain, withdraws the
+/// snapshots of contradicted members, stores a snapshot if one is due, and deletes what is too old.
+/// Each round starts from what the target has, so it also notices that objects have vanished.
+/// Confined to the writer's loop.
 final class Upkeep {
 
     private static final Log LOG = Log.of(Upkeep.class);
@@ -25,7 +26,7 @@ final class Upkeep {
     private final Parts parts;
     private final LogShipping shipping;
     private final Retries retries;
-    private final long pauseMs;
+    private final SnapshotWithdrawals withdrawals;
     private final HistoryNotes notes;
     private final ChainCheck chain;
     private final Map<Piece, Boolean> readSnapshots = new ConcurrentHashMap<>();
@@ -39,11 +40,15 @@ final class Upkeep {
         this.parts = parts;
         this.shipping = shipping;
         this.notes = notes;
-        pauseMs = Math.min(MAX_PAUSE_MS, parts.settings().config().snapshotIntervalMs() / 2);
-        long maxRetryMs = Math.min(pauseMs, MAX_RETRY_MS);
+        withdrawals = new SnapshotWithdrawals(parts);
+        long maxRetryMs = Math.min(pauseMs(), MAX_RETRY_MS);
         retries = new Retries(parts, "snapshots and retention", maxRetryMs);
         chain = new ChainCheck(parts, notes, maxRetryMs, this::hurry);
         hurry();
+    }
+
+    private long pauseMs() {
+        return Math.min(MAX_PAUSE_MS, parts.settings().config().snapshotIntervalMs() / 2);
     }
 
     ChainCheck chain() {
@@ -72,11 +77,11 @@ final class Upkeep {
 
     void turn(long nowNs) {
         chain.turn(nowNs, shipping.end().index());
-        if (busy || nowNs - nextNs < 0 || !retries.allowed(nowNs)) {
+        if (busy || nowNs - nextNs < 0 && !withdrawals.isDue() || !retries.allowed(nowNs)) {
             return;
         }
         busy = true;
-        nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+        nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(pauseMs());
         HistoryEnd end = shipping.end();
         parts.jobs().run(parts.archive()::catalog).thenCompose(catalog -> round(catalog, end))
                 .whenComplete((_, failure) -> {
@@ -104,7 +109,20 @@ final class Upkeep {
                     "history " + end.history() + " has vanished from the target");
         }
         return check(own.get(), end).thenCompose(_ -> differs()).thenCompose(differs ->
-                differs ? completedFuture(null) : snapshotAndDelete(catalog, own.get()));
+                withdrawals.update(catalog, own.get()).thenCompose(changed -> {
+                    if (changed) {
+                        hurry(); // the next round sees the change in the catalog
+                    }
+                    return changed || differs || wouldBeWithdrawn() ? completedFuture(null)
+                            : withdrawals.doubtsNewest(own.get()).thenCompose(doubted ->
+                                    snapshotAndDelete(catalog, own.get(), doubted));
+                }));
+    }
+
+    /// After its verdict has ended, a member waits for the next entry.
+    private boolean wouldBeWithdrawn() {
+        return parts.source().verdicts().contradicts(
+                parts.source().origin().memberId(), parts.source().view().appliedIndex());
     }
 
     private CompletableFuture<Void> check(History own, HistoryEnd end) {
@@ -135,10 +153,12 @@ final class Upkeep {
         });
     }
 
-    private CompletableFuture<Void> snapshotAndDelete(List<History> catalog, History own) {
+    private CompletableFuture<Void> snapshotAndDelete(
+            List<History> catalog, History own, boolean doubted) {
         var retention =
                 new Retention(parts.archive(), notes.origin(), parts.nowMs(), readSnapshots);
-        boolean wanted = ordered || !chain.restorable() || due(own.snapshots().getLast());
+        boolean wanted =
+                ordered || doubted || !chain.restorable() || due(own.snapshots().getLast());
         CompletableFuture<Void> stored =
                 wanted && !stopped ? storeSnapshot() : completedFuture(null);
         // A full target needs the deletions all the more.

@@ -3,8 +3,8 @@
 /// Read [BackupWriter][kv.member.backup.BackupWriter] first. In each term, `HistoryChoice` finds
 /// the history to continue or begins one. Then `LogShipping` stores the entries, and beside it
 /// `Upkeep` stores snapshots and applies the `Retention`. `ChainCheck` decides whether the end can
-/// be restored. Their state is confined to the writer's loop; `Jobs` runs the calls of the target
-/// on other threads.
+/// be restored, and `SnapshotWithdrawals` marks the snapshots of contradicted members. Their state
+/// is confined to the writer's loop; `Jobs` runs the calls of the target on other threads.
 ///
 /// Nothing here needs a lock at the target. Only committed entries are written, so a deposed leader
 /// adds what its successor adds too. A piece is only deleted if a snapshot that was just read

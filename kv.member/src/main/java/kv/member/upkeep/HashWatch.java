@@ -37,8 +37,9 @@ public final class HashWatch {
     /// The hashes and digests of one member; none if they are unknown.
     ///
     /// @param contradicted whether another member says that a majority contradicts it
+    /// @param trusted whether another member says that an operator trusts its data
     public record Held(String member, List<KvHash> hashes, List<Digest> digests, boolean voter,
-            boolean contradicted) {
+            boolean contradicted, boolean trusted) {
     }
 
     /// What has the same value at all healthy members.

@@ -23,6 +23,8 @@ public final class HeldHashes {
 
     private static final int OK = 200;
     private static final int DIGEST_FIELDS = 3;
+    private static final long CONTRADICTED = 1;
+    private static final long TRUSTED = 2;
 
     private HeldHashes() {
     }
@@ -35,11 +37,14 @@ public final class HeldHashes {
     }
 
     /// The page for these digests: an array of value, compact revision and revision each. A member
-    /// that a majority contradicts adds a 1 to each, which kvd 0.4.0 ignores.
-    public static String digestsText(List<Digest> digests, boolean contradicted) {
+    /// that a majority contradicts adds a 1 to each, which kvd 0.4.0 ignores. One that an operator
+    /// trusts adds a 2, which kvd 0.5.0 ignores too.
+    public static String digestsText(List<Digest> digests, boolean contradicted, boolean trusted) {
+        long mark = contradicted ? CONTRADICTED : TRUSTED;
         return new Gson().toJson(digests.stream().map(digest -> Arrays.copyOf(
-                new long[] {digest.value(), digest.compactRevision(), digest.revision(), 1},
-                contradicted ? DIGEST_FIELDS + 1 : DIGEST_FIELDS)).toArray(long[][]::new));
+                new long[] {digest.value(), digest.compactRevision(), digest.revision(), mark},
+                contradicted || trusted ? DIGEST_FIELDS + 1 : DIGEST_FIELDS))
+                .toArray(long[][]::new));
     }
 
     /// Asks a member. A page that it does not serve, or not in time, counts as empty.
@@ -50,9 +55,10 @@ public final class HeldHashes {
         var hashes = parse(get.apply(PATH), row -> new KvHash((int) row[0], row[1], row[2]));
         CompletableFuture<PeerAnswer> page = get.apply(DIGESTS_PATH);
         var digests = parse(page, row -> new Digest(row[0], row[1], row[2]));
-        var marks = parse(page, row -> row.length > DIGEST_FIELDS && row[DIGEST_FIELDS] == 1);
+        var marks = parse(page, row -> row.length > DIGEST_FIELDS ? row[DIGEST_FIELDS] : 0);
         return CompletableFuture.allOf(hashes, digests, marks).thenApply(_ -> new HashWatch.Held(
-                member, hashes.join(), digests.join(), voter, marks.join().contains(true)));
+                member, hashes.join(), digests.join(), voter, marks.join().contains(CONTRADICTED),
+                marks.join().contains(TRUSTED)));
     }
 
     private static <T> CompletableFuture<List<T>> parse(

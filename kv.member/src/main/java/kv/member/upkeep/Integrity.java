@@ -61,11 +61,15 @@ public final class Integrity {
     /// Whether this member is among those that differ. Compares now, because a new leader has no
     /// result yet. An operator's trust and an earlier contradiction count first.
     public CompletableFuture<Boolean> differs() {
-        Optional<String> self = peers.ownName();
-        return own().isEmpty() || quarantine.contradicted() || quarantine.trusted()
-                ? CompletableFuture.completedFuture(quarantine.contradicted())
-                : peers.askHeld(own()).thenApply(all ->
-                        self.filter(HashWatch.compare(all).different()::contains).isPresent());
+        return quarantine.compareWithAll().thenApply(found -> quarantine.contradicted()
+                || !quarantine.trusted() && found.filter(witnesses -> HashWatch
+                        .compare(witnesses.all()).different().contains(witnesses.self()))
+                        .isPresent());
+    }
+
+    /// What the comparisons have shown about all members, including that of [#differs].
+    public KnownVerdicts verdicts() {
+        return quarantine.known();
     }
 
     private CompactionHashes own() {

@@ -77,7 +77,7 @@ public final class PeerHashes {
                 .filter(member -> !member.peerUrls().isEmpty()).filter(asked)
                 .map(member -> member.id() == selfId
                         ? CompletableFuture.completedFuture(new HashWatch.Held(name(member),
-                                own.comparable(), own.digests(), !member.learner(), false))
+                                own.comparable(), own.digests(), !member.learner(), false, false))
                         : HeldHashes.ask(name(member), !member.learner(), at -> get(member, at)))
                 .toList());
     }
@@ -94,6 +94,12 @@ public final class PeerHashes {
 
     Optional<String> name(long id) {
         return membership.get().find(id).map(PeerHashes::name);
+    }
+
+    /// The id of the member that has a name in [#askHeld]; empty if it has been removed.
+    Optional<Long> id(String name) {
+        return membership.get().members().stream().filter(member -> name(member).equals(name))
+                .map(MemberRow::id).findAny();
     }
 
     /// With the id, because names need not differ.

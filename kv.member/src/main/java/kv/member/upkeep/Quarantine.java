@@ -1,10 +1,12 @@
 package kv.member.upkeep;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.member.log.Log;
@@ -32,6 +34,7 @@ public final class Quarantine implements SnapshotGate, Loop {
     private volatile Verdict verdict;
     /// Stands for the state that the verdict is about: a snapshot brings another instance.
     private volatile CompactionHashes judged;
+    private volatile KnownVerdicts known = KnownVerdicts.NONE;
     private long loggedDispute;
     /// Confined to the loop.
     private Verdict stored;
@@ -71,6 +74,11 @@ public final class Quarantine implements SnapshotGate, Loop {
         return verdict.kind() == Verdict.Kind.TRUSTED;
     }
 
+    /// What the comparisons since this member's start have shown about all members.
+    KnownVerdicts known() {
+        return known;
+    }
+
     /// Takes an operator's word that this member's data is right. Blocks until that is stored.
     ///
     /// @throws KvException if it cannot be stored
@@ -79,6 +87,7 @@ public final class Quarantine implements SnapshotGate, Loop {
             followState();
             verdict = new Verdict(Verdict.Kind.TRUSTED,
                     Math.max(verdict.revision(), parts.store().view().compactRevision()));
+            rememberOwnVerdict();
         }
         LOG.warn("an operator trusts this member's data, so it may lead and send snapshots"
                 + " whatever the others have");
@@ -127,16 +136,44 @@ public final class Quarantine implements SnapshotGate, Loop {
     ///
     /// @return what they hold; empty at once if this member has nothing to compare
     CompletableFuture<Optional<Witnesses>> compare() {
+        return held().isEmpty() ? CompletableFuture.completedFuture(Optional.empty())
+                : compare(parts.peers()::askVoters);
+    }
+
+    private CompletableFuture<Optional<Witnesses>> compare(
+            Function<CompactionHashes, CompletableFuture<List<HashWatch.Held>>> ask) {
         CompactionHashes own = held();
+        long appliedIndex = parts.store().view().appliedIndex();
         Optional<String> self = parts.peers().ownName();
-        if (own.isEmpty() || self.isEmpty()) {
+        if (self.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return parts.peers().askVoters(own).thenApply(all -> {
+        return ask.apply(own).thenApply(all -> {
             var witnesses = new Witnesses(self.get(), all);
             witnesses.majority().ifPresent(majority -> judge(own, majority));
+            remember(witnesses, appliedIndex);
             return Optional.of(witnesses);
         });
+    }
+
+    /// Like [#compare()], but asks the learners too, and also if this member has nothing to
+    /// compare: the others may know of a verdict.
+    CompletableFuture<Optional<Witnesses>> compareWithAll() {
+        return compare(parts.peers()::askHeld);
+    }
+
+    private synchronized void remember(Witnesses witnesses, long appliedIndex) {
+        List<HashWatch.Held> withOwnVerdict = witnesses.all().stream()
+                .map(held -> !held.member().equals(witnesses.self()) ? held
+                        : new HashWatch.Held(held.member(), held.hashes(), held.digests(),
+                                held.voter(), contradicted(), trusted())).toList();
+        known = known.after(withOwnVerdict, appliedIndex, parts.peers()::id);
+    }
+
+    private void rememberOwnVerdict() {
+        parts.peers().ownName().ifPresent(self -> remember(new Witnesses(self, List.of(
+                new HashWatch.Held(self, List.of(), List.of(), true, false, false))),
+                parts.store().view().appliedIndex()));
     }
 
     private synchronized void judge(CompactionHashes compared, Witnesses.Majority majority) {
@@ -164,6 +201,9 @@ public final class Quarantine implements SnapshotGate, Loop {
         CompactionHashes now = held();
         if (now != judged) {
             judged = now;
+            if (contradicted()) {
+                rememberOwnVerdict(); // it may be from before the start, and known to nobody else
+            }
             clear(Verdict.NONE, "a snapshot has replaced it");
         }
     }

@@ -24,7 +24,9 @@
 /// up the leadership. Silence is never evidence, so members that are down, run etcd or hold no
 /// common compaction hold nothing up. The verdict is stored ([VerdictFile]), because a restart
 /// loses the digests. It ends when a majority agrees at a later compaction, a snapshot replaces the
-/// state, the member is the only voter, or an operator trusts its data.
+/// state, the member is the only voter, or an operator trusts its data. Each member also
+/// remembers whom it has seen contradicted ([KnownVerdicts]), so that it can withdraw their
+/// snapshots from the backup when it leads.
 ///
 /// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a
 /// release of kvd before 0.4, or has not responded since this one started, unless it was added and

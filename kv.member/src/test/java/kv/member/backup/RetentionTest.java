@@ -124,6 +124,27 @@ class RetentionTest {
     }
 
     @Test
+    void aWithdrawnSnapshotReplacesNoOlderOneAndGoesWithItsWithdrawal() throws IOException {
+        write("own", WRITER, 0, 24);
+        List<Piece> snapshots = archive.catalog().getFirst().snapshots();
+        archive.withdraw(snapshots.get(0));
+        archive.withdraw(snapshots.get(2));
+        assertEquals(List.of(5L, 10L, 15L, 20L), snapshotHours(retain(24).getFirst()));
+        assertEquals(1, target.objects().keySet().stream()
+                .filter(name -> name.endsWith(".withdrawn")).count());
+    }
+
+    @Test
+    void aWithdrawnSnapshotReplacesNoEarlierHistory() throws IOException {
+        write("a", WRITER, 0, 6);
+        write("own", after("a", 6, WRITER), 6, 24);
+        for (Piece snapshot : archive.catalog().getLast().snapshots()) {
+            archive.withdraw(snapshot);
+        }
+        assertEquals(List.of("a", "own"), kept(24));
+    }
+
+    @Test
     void aDamagedSnapshotReplacesNoLogAlthoughAListShowsNoOlderOne() throws IOException {
         write("own", WRITER, 0, 24);
         List<Piece> snapshots = archive.catalog().getFirst().snapshots();

@@ -21,11 +21,11 @@ class HashWatchTest {
     private static final Digest DIGEST_20 = new Digest(5, 20, 25);
 
     private static Held held(String member, KvHash... hashes) {
-        return new Held(member, List.of(hashes), List.of(), true, false);
+        return new Held(member, List.of(hashes), List.of(), true, false, false);
     }
 
     private static Held held(String member, Digest digest, KvHash... hashes) {
-        return new Held(member, List.of(hashes), List.of(digest), true, false);
+        return new Held(member, List.of(hashes), List.of(digest), true, false, false);
     }
 
     private static Result compare(Held... members) {

@@ -24,7 +24,7 @@ class WitnessesTest {
             var digest = new Digest(word.charAt(0), word.contains("<") ? 10 : 20, 25);
             all.add(new Held("m" + all.size(), List.of(),
                     word.startsWith("-") ? List.of() : List.of(digest),
-                    !word.contains("L"), word.contains("!")));
+                    !word.contains("L"), word.contains("!"), false));
         }
         return all;
     }

@@ -29,6 +29,8 @@ import kv.store.wal.EncodedEntry;
 public final class Archive {
 
     private static final int NAMES_AT_A_TIME = 50_000;
+    /// Follows the name of a snapshot in the name of the object that withdraws it.
+    private static final String WITHDRAWN = ".withdrawn";
     private static final Comparator<Moment> PROGRESS =
             Comparator.comparingLong(Moment::index).thenComparingLong(Moment::timeMs);
 
@@ -41,21 +43,23 @@ public final class Archive {
 
     /// Lists all histories with all their pieces, oldest first.
     public List<History> histories() throws IOException {
-        List<Piece> pieces = list(Piece.CATALOG);
+        Set<Piece> withdrawn = new HashSet<>();
+        List<Piece> pieces = list(Piece.CATALOG, withdrawn);
         List<Piece> logs = list(Piece.LOG);
         // A writer may have begun an hour between the two lists; that must not look like a gap.
-        List<Piece> newer = list(Piece.CATALOG);
+        List<Piece> newer = list(Piece.CATALOG, withdrawn);
         newer.removeAll(Set.copyOf(pieces));
         newer.stream().filter(piece -> piece.kind() != Piece.Kind.SNAPSHOT
                 && logs.stream().anyMatch(log -> log.hourFolder().equals(piece.hourFolder())))
                 .forEach(pieces::add);
         pieces.addAll(logs);
-        return group(pieces);
+        return group(pieces, withdrawn);
     }
 
     /// Lists all histories with their snapshots and the first piece of each hour, oldest first.
     public List<History> catalog() throws IOException {
-        return group(list(Piece.CATALOG));
+        Set<Piece> withdrawn = new HashSet<>();
+        return group(list(Piece.CATALOG, withdrawn), withdrawn);
     }
 
     /// Lists the other pieces of the hour that a piece of the catalog has begun.
@@ -77,15 +81,24 @@ public final class Archive {
                 pieces.addAll(restOfHour(first));
             }
         }
-        return History.of(history.id(), List.copyOf(pieces));
+        return History.of(history.id(), List.copyOf(pieces), history.withdrawn());
     }
 
     private List<Piece> list(String prefix) throws IOException {
+        return list(prefix, new HashSet<>());
+    }
+
+    /// @param withdrawn receives the snapshots for which the list has a withdrawal
+    private List<Piece> list(String prefix, Set<Piece> withdrawn) throws IOException {
         List<Piece> pieces = new ArrayList<>();
         String after = "";
         while (true) {
             List<StoredObject> some = target.list(prefix, after, NAMES_AT_A_TIME);
             some.forEach(object -> Piece.parse(object.name()).ifPresent(pieces::add));
+            some.stream().map(StoredObject::name).filter(name -> name.endsWith(WITHDRAWN))
+                    .map(name -> name.substring(0, name.length() - WITHDRAWN.length()))
+                    .forEach(name -> Piece.parse(name).filter(Archive::isSnapshot)
+                            .ifPresent(withdrawn::add));
             if (some.size() < NAMES_AT_A_TIME) {
                 return pieces;
             }
@@ -93,16 +106,30 @@ public final class Archive {
         }
     }
 
-    private static List<History> group(List<Piece> pieces) {
+    private static boolean isSnapshot(Piece piece) {
+        return piece.kind() == Piece.Kind.SNAPSHOT;
+    }
+
+    private static List<History> group(List<Piece> pieces, Set<Piece> withdrawn) {
         Map<String, List<Piece>> byHistory = pieces.stream().collect(
                 Collectors.groupingBy(Piece::history, TreeMap::new, Collectors.toList()));
         return byHistory.entrySet().stream()
-                .map(history -> History.of(history.getKey(), history.getValue())).toList();
+                .map(history -> History.of(history.getKey(), history.getValue(), withdrawn))
+                .toList();
     }
 
     /// Reads the header of a piece.
     public Header header(Piece piece) throws IOException {
         return read(piece, in -> PieceCodec.header(piece, in));
+    }
+
+    /// The id of the member that has written a piece; empty if its header is damaged.
+    public Optional<Long> writerId(Piece piece) throws IOException {
+        try {
+            return Optional.of(header(piece).origin().memberId());
+        } catch (DamagedPiece _) {
+            return Optional.empty();
+        }
     }
 
     /// Finds the newest moment that is not after a time.
@@ -313,8 +340,22 @@ public final class Archive {
         });
     }
 
-    /// Deletes a piece, if it exists.
+    /// Marks a snapshot as one that restores must not use. The snapshot itself stays.
+    public void withdraw(Piece snapshot) throws IOException {
+        target.write(snapshot.name() + WITHDRAWN, new byte[0]);
+    }
+
+    /// Takes back the withdrawal of a snapshot, if there is one.
+    public void reinstate(Piece snapshot) throws IOException {
+        target.delete(snapshot.name() + WITHDRAWN);
+    }
+
+    /// Deletes a piece, if it exists. Its withdrawal goes last, so that a failure between the two
+    /// does not make the snapshot usable.
     public void delete(Piece piece) throws IOException {
         target.delete(piece.name());
+        if (isSnapshot(piece)) {
+            reinstate(piece);
+        }
     }
 }

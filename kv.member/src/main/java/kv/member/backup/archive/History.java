@@ -8,7 +8,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One line of committed entries with its snapshots, as far as the names of the pieces tell.
@@ -19,7 +21,8 @@ import java.util.stream.Stream;
 /// @param id unique, and ordered by the time at which the history began
 /// @param snapshots oldest first; none until the first one is complete
 /// @param logs ordered by their first entries
-public record History(String id, List<Piece> snapshots, List<Piece> logs) {
+/// @param withdrawn those of the snapshots whose writer a majority has contradicted
+public record History(String id, List<Piece> snapshots, List<Piece> logs, Set<Piece> withdrawn) {
 
     private static final DateTimeFormatter BEGIN =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss-", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -42,11 +45,17 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs) {
         return BEGIN.format(Instant.ofEpochMilli(timeMs)) + HexFormat.of().toHexDigits(random);
     }
 
-    static History of(String id, List<Piece> pieces) {
+    static History of(String id, List<Piece> pieces, Set<Piece> withdrawn) {
         List<Piece> sorted = pieces.stream().sorted(Piece.ORDER).toList();
         return new History(id,
                 sorted.stream().filter(piece -> piece.kind() == Piece.Kind.SNAPSHOT).toList(),
-                sorted.stream().filter(piece -> piece.kind() != Piece.Kind.SNAPSHOT).toList());
+                sorted.stream().filter(piece -> piece.kind() != Piece.Kind.SNAPSHOT).toList(),
+                sorted.stream().filter(withdrawn::contains).collect(Collectors.toSet()));
+    }
+
+    /// This history as a restore sees it, unless the operator allows withdrawn snapshots.
+    public History withoutWithdrawn() {
+        return of(id, pieces().filter(piece -> !withdrawn.contains(piece)).toList(), Set.of());
     }
 
     /// The snapshots, and then the log.
@@ -67,7 +76,7 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs) {
 
     /// This history without the pieces that end after an index.
     public History upTo(long index) {
-        return of(id, pieces().filter(piece -> piece.last() <= index).toList());
+        return of(id, pieces().filter(piece -> piece.last() <= index).toList(), withdrawn);
     }
 
     /// Whether the names of the pieces have all entries after one index, up to another.

@@ -7,7 +7,8 @@ import java.util.List;
 /// Checks a single deletion by a member. It knows which objects are cut, and reads none.
 ///
 /// - A cluster deletes only in its own histories, and in those from which it was restored.
-/// - Every moment within the retention that could be restored before can be restored after it.
+/// - Every moment within the retention that could be restored before can be restored after it,
+///   without a withdrawn snapshot.
 /// - The end of a history goes only if it has expired, and another history of the cluster has an
 ///   intact snapshot.
 ///
@@ -37,6 +38,7 @@ record DeletionChecker(Site site, Generation deleter, long cutoffMs) {
     private List<StoredPiece> intactPieces(String history) {
         return site.pieces().stream()
                 .filter(piece -> piece.history().equals(history) && site.isIntact(piece))
+                .filter(piece -> !site.isWithdrawn(piece))
                 .sorted(Comparator.comparingLong(StoredPiece::first)).toList();
     }
 

@@ -56,6 +56,12 @@ public final class FailingTarget {
         condition = Condition.WORKS;
     }
 
+    /// Makes every write fail, until [#allowFaults] is called.
+    public void refuseWrites() {
+        faults = false;
+        condition = Condition.FULL;
+    }
+
     /// The time that the next job takes.
     public long delayNs() {
         long delayNs = random.nextLong(condition == Condition.SLOW ? SLOW_NS : FAST_NS);

@@ -65,7 +65,7 @@ final class MemberTarget implements BackupTarget {
     }
 
     private void noteEarlierWriter(StoredPiece written) {
-        if (written.isSnapshot()) {
+        if (written.isSnapshot() || written.isWithdrawal()) {
             return;
         }
         readAtMs.keySet().stream().filter(read -> read.history().equals(written.history())
@@ -104,6 +104,10 @@ final class MemberTarget implements BackupTarget {
     public void delete(String name) {
         site.world().trace().add("the backup loses " + name);
         StoredPiece piece = StoredPiece.of(name);
+        if (piece.isWithdrawal()) {
+            site.remove(name);
+            return;
+        }
         long nowMs = nowMs();
         // A shorter retention applies when the earlier one has passed.
         long keptMs = promises.stream().filter(promise -> promise.history().equals(piece.history())

@@ -95,6 +95,14 @@ public final class Operator {
         return new Outcome(state, remarks);
     }
 
+    /// The output of `kvd backup list` for objects that are not encrypted.
+    String list(NavigableMap<String, byte[]> objects) {
+        source = new MapTarget(objects);
+        out.reset();
+        program.run(List.of("list", "simulated:/"));
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
     /// Only the operator can choose a cluster that was founded empty after a disaster.
     private void requireNoRival(State state) {
         Optional<StoredPiece> rival = source.objects().keySet().stream().map(StoredPiece::of)

@@ -69,7 +69,12 @@ public final class Site {
     }
 
     List<StoredPiece> pieces() {
-        return stored.objects().keySet().stream().map(StoredPiece::of).toList();
+        return stored.objects().keySet().stream().map(StoredPiece::of)
+                .filter(piece -> !piece.isWithdrawal()).toList();
+    }
+
+    boolean isWithdrawn(StoredPiece piece) {
+        return stored.objects().containsKey(piece.name() + StoredPiece.WITHDRAWN);
     }
 
     boolean isIntact(StoredPiece piece) {

@@ -22,6 +22,9 @@
 /// - `MemberTarget`: a member that has listed an encrypted backup stores nothing in clear; a
 ///   shorter retention waits for the earlier one.
 ///
+/// In `ContradictedBackupTest`, one member has wrong data, and `WithdrawalChecker` requires that no
+/// restore returns them once a majority has contradicted that member.
+///
 /// A member *reports health* if it shows a restorable revision, and neither an error nor different
 /// data. Only a check can find damage, so the checker repeats a failed restore without recent
 /// damage and with all keys. For a missing object, that excuse ends at the next election. For all

@@ -2,6 +2,7 @@ package kv.simulation.cluster;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.MemberRemoveRequest;
+import kv.api.pb.etcdserverpb.MemberRemoveResponse;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.member.Member;
+import kv.simulation.backup.Generation;
+import kv.simulation.backup.Site;
 import kv.simulation.checker.SpreadChecker;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.World;
@@ -44,10 +50,20 @@ final class DifferingCluster {
     ///
     /// @param interval the time between the comparisons that they make by themselves
     DifferingCluster(World world, int members, Supplier<PlantedBug> plant, String interval) {
+        this(world, members, plant, interval, List.of());
+    }
+
+    /// @param backupFlags if there are any, the members write a backup
+    DifferingCluster(World world, int members, Supplier<PlantedBug> plant, String interval,
+            List<String> backupFlags) {
         this.world = world;
-        var settings = new Settings(members, 0, 0, true, plant, List.of(), false, false, false, 0);
-        cluster = new Cluster(world, settings, List.of("--compact-hash-check-time=" + interval,
-                "--feature-gates=CompactHashCheck=false"), _ -> null);
+        var settings = new Settings(
+                members, 0, 0, true, plant, List.of(), false, !backupFlags.isEmpty(), false, 0);
+        List<String> flags = new ArrayList<>(backupFlags);
+        flags.add("--compact-hash-check-time=" + interval);
+        flags.add("--feature-gates=CompactHashCheck=false");
+        cluster = new Cluster(world, settings, flags,
+                log -> new Generation(0, new Site(world), log, Optional.empty()));
         caller = new Caller(cluster);
         checker = Optional.of(new SpreadChecker(world, 0));
         cluster.checkers().committedLog().ignoreValueOf(SpreadChecker.KEY);
@@ -125,6 +141,14 @@ final class DifferingCluster {
         this.<MoveLeaderResponse>repeat((services, call, reply) ->
                 services.find(MaintenanceService.class).orElseThrow()
                         .moveLeader(call, request, reply));
+    }
+
+    /// Removes a member that is down.
+    void remove(int number) {
+        var request = MemberRemoveRequest.newBuilder().setID(machine(number).id()).build();
+        this.<MemberRemoveResponse>repeat((services, call, reply) ->
+                services.find(ClusterService.class).orElseThrow()
+                        .memberRemove(call, request, reply));
     }
 
     /// Repeats a call until it succeeds.

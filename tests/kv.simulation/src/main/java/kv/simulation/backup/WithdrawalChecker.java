@@ -1,0 +1,78 @@
+package kv.simulation.backup;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kv.simulation.checker.SpreadChecker;
+
+/// Restores the moment of each stored snapshot and the end of the backup, and looks for the wrong
+/// value of the [SpreadChecker]. It knows neither the verdicts nor the writers. Confined to the
+/// simulation's thread.
+public final class WithdrawalChecker {
+
+    private static final String RULE = "no restore returns contradicted data";
+
+    private final Site site;
+    private final Operator operator;
+
+    /// @param directory a real one, for the files of the restores
+    public WithdrawalChecker(Site site, Path directory) {
+        this.site = site;
+        operator = new Operator(site, directory);
+    }
+
+    /// Requires that each restore has the right value or stops for a withdrawal, and that the end
+    /// of the backup can be restored.
+    public void requireOnlyRightData(long revision) {
+        require(!endIsWrong(), () -> "the end has the wrong value");
+        // With clocks that differ by minutes, the restore may ask for the history.
+        List<Operator.State> ends = site.intactSnapshots().stream().map(StoredPiece::history)
+                .distinct().flatMap(id -> restore("--history", id).state().stream()).toList();
+        require(ends.stream().anyMatch(end -> end.revision() == revision)
+                && ends.stream().noneMatch(WithdrawalChecker::isWrong),
+                () -> "revision " + revision + " is the newest, and the ends are " + ends);
+        for (Operator.Outcome outcome : restoreSnapshots()) {
+            require(outcome.state().map(state -> !isWrong(state))
+                    .orElseGet(() -> outcome.remarks().contains("--allow-withdrawn")),
+                    () -> "a restore gives " + outcome);
+        }
+    }
+
+    /// Whether a restore of the end with these flags has the wrong value.
+    public boolean endIsWrong(String... flags) {
+        return restore(flags).state().filter(WithdrawalChecker::isWrong).isPresent();
+    }
+
+    /// How many of the snapshots' moments have the wrong value, if restored with these flags.
+    public long countWrongMoments(String... flags) {
+        return restoreSnapshots(flags).stream().flatMap(outcome -> outcome.state().stream())
+                .filter(WithdrawalChecker::isWrong).count();
+    }
+
+    private List<Operator.Outcome> restoreSnapshots(String... flags) {
+        return site.intactSnapshots().stream().map(snapshot -> restore(Stream.concat(
+                Stream.of("--history", snapshot.history(), "--to-index=" + snapshot.last()),
+                Stream.of(flags)).toArray(String[]::new))).toList();
+    }
+
+    private Operator.Outcome restore(String... flags) {
+        return operator.restore(site.stored().objects(), Optional.empty(), flags);
+    }
+
+    private static boolean isWrong(Operator.State state) {
+        try {
+            return SpreadChecker.isWrong(Restored.view(state.file(), state.index()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void require(boolean holds, Supplier<String> facts) {
+        site.world().invariants().require(holds, RULE,
+                () -> facts.get() + "\n" + operator.list(site.stored().objects()));
+    }
+}
