@@ -171,7 +171,7 @@ public final class Member {
             all.add(newCompaction(space, thread));
         }
         all.add(space.alarm(config.compaction().mode() == CompactionConfig.Mode.SPACE,
-                loops.engine(), world.files(), config.member().dataDirectory()));
+                world.files(), config.member().dataDirectory()));
         if (config.timing().initialTickAdvance() && !loops.raft().campaignsAtStart()) {
             all.add(new TickAdvance(
                     loops.peers().links(), config.timing().electionTicks(), loops.raft()::tell));
@@ -182,7 +182,7 @@ public final class Member {
     private Loop newCompaction(SpaceMode space, Wakeup thread) {
         BooleanSupplier leads = () -> loops.leadingTerm() != 0;
         return new AutoCompactor(CompactionSchedule.of(config.compaction(),
-                        retention -> space.schedule(retention, leads, sampler)),
+                        retention -> space.schedule(retention, leads, sampler, loops.engine())),
                 new AutoCompactor.Member(leads, () -> state.store().view().revision(),
                         new CompactionProposals(
                                 context.proposer(), loops::leadingTerm, services.gate().audit())),

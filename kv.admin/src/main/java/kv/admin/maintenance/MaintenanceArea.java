@@ -25,6 +25,7 @@ import kv.api.spi.console.OwnMember;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Reclaim;
+import kv.client.local.MemberCalls;
 import kv.client.members.HashComparison;
 
 /// The page `maintenance`. Immutable.
@@ -146,7 +147,9 @@ public record MaintenanceArea(OwnMember own) {
 
     private static Done reclaim(Visit visit) {
         var steps = new StringJoiner(" ");
-        new Reclaim(visit.patientCluster(), visit.session()::servicesOf)
+        var calls = new MemberCalls(visit.session(), List.of(), visit::call);
+        new Reclaim(visit.patientCluster(), visit.session()::servicesOf,
+                id -> Reclaim.keptTombstoneBytes(calls, id))
                 .run(Readings.view(visit), steps::add);
         return new Done(steps.toString());
     }

@@ -1,11 +1,13 @@
 package kv.client.cluster;
 
+import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -21,6 +23,7 @@ import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
 import kv.client.call.Caller;
+import kv.client.local.MemberCalls;
 
 /// Makes a full cluster writable again: removes the history, defragments one member after the
 /// other, and clears the alarm `NOSPACE`. In any other order the next write raises it again. The
@@ -28,7 +31,9 @@ import kv.client.call.Caller;
 ///
 /// @param cluster its calls must have time for a defragmentation
 /// @param servicesOf returns the services of the member at a client URL
-public record Reclaim(Caller cluster, Function<String, Services> servicesOf) {
+/// @param exemptBytes returns [#keptTombstoneBytes] for the id of a member
+public record Reclaim(Caller cluster, Function<String, Services> servicesOf,
+        LongUnaryOperator exemptBytes) {
 
     /// What the user must agree to.
     public static final String QUESTION = "Remove the history of all keys and defragment each"
@@ -42,7 +47,7 @@ public record Reclaim(Caller cluster, Function<String, Services> servicesOf) {
     /// Runs all steps. A member that does not respond is left out.
     ///
     /// @param done receives a sentence after each step
-    /// @throws KvException if the cluster refuses, or if current values fill the quota
+    /// @throws KvException if the cluster refuses, or if a member stays full
     public void run(ClusterView view, Consumer<String> done) {
         List<AlarmMember> alarms = cluster.ask(MaintenanceService.class, MaintenanceService::alarm,
                 AlarmRequest.getDefaultInstance()).getAlarmsList().stream()
@@ -53,7 +58,7 @@ public record Reclaim(Caller cluster, Function<String, Services> servicesOf) {
         for (MemberView member : view.members()) {
             if (member.status().isEmpty() || member.clientUrls().isEmpty()) {
                 done.accept(member.shownName() + " is not reachable, and was left out.");
-            } else if (isFull(defragment(member))) {
+            } else if (isFull(member, defragment(member))) {
                 full.add(member.shownName());
             } else {
                 done.accept(member.shownName() + " has released its unused space.");
@@ -61,8 +66,8 @@ public record Reclaim(Caller cluster, Function<String, Services> servicesOf) {
         }
         if (!full.isEmpty()) {
             throw new KvException(StatusCode.FAILED_PRECONDITION, "the history is removed, but"
-                    + " current values fill the quota of " + String.join(", ", full)
-                    + ": delete some or raise --quota-backend-bytes, then reclaim again");
+                    + " more than 95 % of the quota is still in use at " + String.join(", ", full)
+                    + ": delete keys or raise --quota-backend-bytes, then reclaim again");
         }
         alarms.forEach(this::clear);
         if (!alarms.isEmpty()) {
@@ -93,9 +98,19 @@ public record Reclaim(Caller cluster, Function<String, Services> servicesOf) {
                 StatusRequest.getDefaultInstance());
     }
 
-    private static boolean isFull(StatusResponse status) {
-        return status.getDbSizeQuota() > 0
-                && status.getDbSizeInUse() > STILL_FULL * status.getDbSizeQuota();
+    private boolean isFull(MemberView member, StatusResponse status) {
+        long quotaBytes = status.getDbSizeQuota();
+        double excessBytes = status.getDbSizeInUse() - STILL_FULL * quotaBytes;
+        return quotaBytes > 0 && excessBytes > 0
+                && excessBytes > Math.min(quotaBytes, exemptBytes.applyAsLong(member.id()));
+    }
+
+    /// Asks a member for the size of the tombstones at the compact revision, which its quota leaves
+    /// out. Returns 0 if it does not tell, as etcd and kvd up to 0.5.0, whose quota counts them.
+    public static long keptTombstoneBytes(MemberCalls calls, long memberId) {
+        return calls.askSome(id -> id == memberId, "integrity", new JsonObject(),
+                        (_, report) -> report.get("keptTombstoneBytes").getAsLong())
+                .values().stream().findFirst().orElse(0L);
     }
 
     private void clear(AlarmMember alarm) {

@@ -36,6 +36,8 @@ class ReclaimTest {
     private final List<String> calls = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private long usedPercent = 10;
+    /// Only m1 leaves tombstones out of its quota.
+    private long tombstonePercent;
 
     @Test
     void clearsOnlyNoSpaceAndOnlyAfterEachMemberHasReleasedIt() {
@@ -49,15 +51,32 @@ class ReclaimTest {
     void keepsTheAlarmIfCurrentValuesFillTheQuota() {
         usedPercent = 99;
         String error = assertThrows(KvException.class, this::reclaim).getMessage();
-        assertTrue(error.contains("current values fill the quota of m1, m2"), error);
+        assertTrue(error.contains("still in use at m1, m2:"), error);
         assertFalse(calls.contains("clear NOSPACE"));
+    }
+
+    @Test
+    void keptTombstonesDoNotFillTheQuotaOfAMemberThatLeavesThemOut() {
+        usedPercent = 99;
+        tombstonePercent = 90;
+        String error = assertThrows(KvException.class, this::reclaim).getMessage();
+        assertTrue(error.contains("still in use at m2:"), error);
+    }
+
+    @Test
+    void tombstonesExcuseAtMostOneQuota() {
+        usedPercent = 199;
+        tombstonePercent = 900;
+        String error = assertThrows(KvException.class, this::reclaim).getMessage();
+        assertTrue(error.contains("still in use at m1, m2:"), error);
     }
 
     private void reclaim() {
         var view = new ClusterView(Optional.empty(), 1, 1, 1, 1, 9,
                 List.of(member(1), member(2), member(3)), List.of(),
                 new ClusterView.Read(Optional.empty(), 1));
-        new Reclaim(new Caller(services("any"), ClientCall::unlimited), this::services)
+        new Reclaim(new Caller(services("any"), ClientCall::unlimited), this::services,
+                id -> id == 1 ? tombstonePercent : 0)
                 .run(view, steps::add);
     }
 

@@ -25,6 +25,7 @@ public final class Quota {
 
     private final long quotaBytes;
     private final LongSupplier storedBytes;
+    private final LongSupplier tombstoneBytes;
     private final BooleanSupplier overfull;
     private final Alarms alarms;
     private final Proposer proposer;
@@ -35,9 +36,11 @@ public final class Quota {
     /// @param quotaBytes maximum size of the data; 0 or less means no limit
     /// @param storedBytes returns the size of the live data in the storage engine. Free space does
     ///     not count, because the engine reuses it
+    /// @param tombstoneBytes returns the weight of the [kv.store.engine.KeptTombstones]
     /// @param overfull whether the data needs more heap than this member can give it
-    public Quota(long quotaBytes, LongSupplier storedBytes, BooleanSupplier overfull,
-            Alarms alarms, Proposer proposer, long memberId) {
+    public Quota(long quotaBytes, LongSupplier storedBytes, LongSupplier tombstoneBytes,
+            BooleanSupplier overfull, Alarms alarms, Proposer proposer, long memberId) {
+        this.tombstoneBytes = tombstoneBytes;
         this.overfull = overfull;
         this.quotaBytes = quotaBytes;
         this.storedBytes = storedBytes;
@@ -54,6 +57,12 @@ public final class Quota {
     /// The quota and the space in use.
     public Program.Room room() {
         return new Program.Room(quotaBytes, storedBytes.getAsLong());
+    }
+
+    /// The space in use that does not count. The weight of tombstones may be far more than they
+    /// take, so it is limited: the space in use stays below twice the quota.
+    public long exemptBytes() {
+        return Math.clamp(tombstoneBytes.getAsLong(), 0, Math.max(0, quotaBytes));
     }
 
     /// Checks a client's request.
@@ -80,7 +89,7 @@ public final class Quota {
 
     private boolean exceeds(long costBytes) {
         return costBytes > 0 && quotaBytes > 0
-                && storedBytes.getAsLong() + costBytes >= quotaBytes;
+                && storedBytes.getAsLong() - exemptBytes() + costBytes >= quotaBytes;
     }
 
     /// Whether this member has raised the alarm since the last call.

@@ -26,7 +26,9 @@ public interface CompactionSchedule {
     String mode();
 
     /// Name of the log field that contains [#retention()].
-    String retentionField();
+    default String retentionField() {
+        return "compact-period";
+    }
 
     /// How much history is kept: a duration or a number of revisions.
     Object retention();

@@ -40,11 +40,6 @@ public final class PeriodicSchedule implements CompactionSchedule {
     }
 
     @Override
-    public String retentionField() {
-        return "compact-period";
-    }
-
-    @Override
     public Object retention() {
         return Duration.ofNanos(periodNs);
     }

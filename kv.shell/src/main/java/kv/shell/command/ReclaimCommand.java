@@ -34,7 +34,9 @@ final class ReclaimCommand implements Callable<Integer> {
             Confirmation.require(kvsh.streams().input(), Reclaim.QUESTION, "nothing was removed");
         }
         return connection.read(false, cluster -> {
-            new Reclaim(cluster, connection::servicesOf).run(view, this::print);
+            new Reclaim(cluster, connection::servicesOf,
+                    id -> connection.atMembers(calls -> Reclaim.keptTombstoneBytes(calls, id)))
+                    .run(view, this::print);
             return 0;
         });
     }

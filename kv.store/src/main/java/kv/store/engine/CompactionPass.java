@@ -78,13 +78,20 @@ public final class CompactionPass {
 
     private void search(LowestRows rows) {
         dead = rows;
-        walk = new IndexWalk(
-                indexFloor, order.revision(), order.acceptedAt().orElse(0), rows::offer);
+        walk = new IndexWalk(indexFloor, order.revision(), order.acceptedAt().orElse(0),
+                (version, _, _) -> rows.offer(version));
     }
 
     Summary summary() {
         return new Summary(order.revision(), deletedRows,
                 hash == null ? OptionalInt.empty() : OptionalInt.of(hash.result().hash()));
+    }
+
+    /// The weight of the tombstones that the finished pass has kept. Empty if it was resumed after
+    /// a start, because the index may then lack them.
+    OptionalLong keptTombstoneBytes() {
+        return order.acceptedAt().isPresent()
+                ? OptionalLong.of(walk.keptTombstoneBytes()) : OptionalLong.empty();
     }
 
     long batchSequence() {

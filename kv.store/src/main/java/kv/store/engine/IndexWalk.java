@@ -15,7 +15,7 @@ final class IndexWalk {
     private final long floor;
     private final long compactRevision;
     private final long revision;
-    private final Consumer<Hit> dead;
+    private final DeadVersions dead;
     /// Null at the end.
     private byte[] nextKey = {};
     private long sum;
@@ -25,11 +25,20 @@ final class IndexWalk {
     /// Whether the key exists at the compact revision.
     private boolean exists;
     private boolean foundKeys;
+    private long keptTombstoneBytes;
+
+    /// Receives the versions that the compaction removes.
+    interface DeadVersions {
+
+        /// @param endsAt the revision that has replaced or deleted the version
+        /// @param deletedKeyBytes the length of the key if the version is a tombstone, otherwise 0
+        void accept(Hit version, long endsAt, int deletedKeyBytes);
+    }
 
     /// @param floor the compaction up to which the index may have versions without rows
     /// @param revision the newest revision in the digest
     /// @param dead receives the versions to delete, apart from the tombstones at `floor`
-    IndexWalk(long floor, long compactRevision, long revision, Consumer<Hit> dead) {
+    IndexWalk(long floor, long compactRevision, long revision, DeadVersions dead) {
         this.floor = floor;
         this.compactRevision = compactRevision;
         this.revision = revision;
@@ -44,7 +53,7 @@ final class IndexWalk {
             return true;
         }
         IndexCursor cursor = tree.cursor(nextKey, null);
-        Consumer<Hit> visitor = this::visit;
+        Consumer<Hit> visitor = version -> visit(version, cursor);
         visited = 0;
         while (cursor.next()) {
             if (visited >= STEP_VERSIONS) {
@@ -61,15 +70,17 @@ final class IndexWalk {
     }
 
     /// The rule is that of [ReachableRows].
-    private void visit(Hit version) {
+    private void visit(Hit version, IndexCursor cursor) {
         long main = version.main();
         long endsAt = version.tombstone() ? main : replacedAt;
         boolean stays = endsAt > compactRevision
                 || version.tombstone() && main == compactRevision && !exists;
         if (!stays && endsAt > floor) {
-            dead.accept(version);
+            dead.accept(version, endsAt, version.tombstone() ? cursor.key().length : 0);
         } else if (stays && !version.tombstone() && main <= revision) {
             sum += Digest.termOf(version);
+        } else if (stays && version.tombstone() && main == compactRevision) {
+            keptTombstoneBytes += version.weightBytes(cursor.key().length);
         }
         replacedAt = main;
         visited++;
@@ -78,6 +89,11 @@ final class IndexWalk {
     /// Whether any key exists at the compact revision, after the last step.
     boolean foundKeys() {
         return foundKeys;
+    }
+
+    /// The weight of the tombstones at the compact revision, after the last step.
+    long keptTombstoneBytes() {
+        return keptTombstoneBytes;
     }
 
     /// The digest, after the last step.

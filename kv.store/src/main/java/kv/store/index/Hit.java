@@ -19,6 +19,9 @@ import kv.store.schema.KeyValueCodec;
 public record Hit(byte[] key, long main, long sub, long version, long create, long lease,
         int rowBytes, int checksum) {
 
+    /// About the most that an engine stores for a row beside its value.
+    private static final int ROW_OVERHEAD_BYTES = 64;
+
     /// Creates a version without a row that could be read: a tombstone, or an entry of an index
     /// that does not refer to rows.
     public Hit(byte[] key, long main, long sub, long version, long create, long lease) {
@@ -35,6 +38,11 @@ public record Hit(byte[] key, long main, long sub, long version, long create, lo
     /// Whether the key was deleted.
     public boolean tombstone() {
         return version == 0;
+    }
+
+    /// What the row takes in an engine that does not compress. A tombstone's row has only the key.
+    public long weightBytes(int keyBytes) {
+        return ROW_OVERHEAD_BYTES + (tombstone() ? keyBytes : rowBytes);
     }
 
     /// Encodes the version as a `KeyValue` message without its value.

@@ -144,6 +144,7 @@ final class Changes {
     /// @param lease the lease to which the key was attached before; 0 for none
     private void add(Hit version, long lease) {
         state.index.add(version);
+        state.writtenBytes += version.weightBytes(version.key().length);
         state.lessor.move(version.key(), lease, version.lease());
         subs++;
     }

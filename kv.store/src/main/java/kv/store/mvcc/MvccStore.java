@@ -55,6 +55,7 @@ public final class MvccStore {
     private volatile EngineState state;
     private volatile ReadView view;
     private volatile Footprint footprint;
+    private volatile long writtenBytes;
 
     private MvccStore(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
             Headers headers) {
@@ -176,6 +177,12 @@ public final class MvccStore {
         return footprint;
     }
 
+    /// The weight of the published changes since the start or the last snapshot, in the unit of
+    /// [kv.store.engine.HistoryWeights]. Any thread.
+    public long writtenBytes() {
+        return writtenBytes;
+    }
+
     /// Number of reads in progress. Any thread.
     public int openReads() {
         return state.keys().pins.readers();
@@ -235,6 +242,7 @@ public final class MvccStore {
     public ReadView publish() {
         view = state.publish(newest);
         footprint = state.measure();
+        writtenBytes = state.keys().writtenBytes;
         watch.published(view.reads());
         return view;
     }

@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
+import kv.store.engine.HistoryWeights;
 import kv.store.engine.RowCheck;
 import kv.store.index.IndexCursor;
 import kv.store.lease.Lessor;
@@ -270,5 +271,10 @@ public final class ReadView {
 
     KeyReads reads() {
         return reads;
+    }
+
+    /// Lets the weights visit some more keys, and returns whether they have visited all.
+    public boolean weigh(HistoryWeights weights) {
+        return weights.step(reads.index());
     }
 }

@@ -2,8 +2,9 @@ package kv.member.upkeep.space;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import kv.member.cluster.peer.MemberSurvey;
 import kv.member.cluster.version.Program;
 import kv.member.consensus.apply.EngineLoop;
@@ -21,30 +22,47 @@ public record SpaceMode(MvccStore store, Quota quota, DataGrowth growth, MemberS
 
     /// Creates the schedule, and makes compactions hurry while this member's quota is full.
     public CompactionSchedule schedule(
-            Duration retention, BooleanSupplier leads, RevisionSampler times) {
-        growth.hurryAlsoWhile(() -> Fill.share(quota.room()) >= Fill.FULL);
-        return new SpaceSchedule(retention,
-                new SpaceSchedule.Observed(store, leads, this::fills, times::revisionBefore));
+            Duration retention, BooleanSupplier leads, RevisionSampler times, EngineLoop engine) {
+        growth.hurryAlsoWhile(() -> ownQuota().share() >= Fill.FULL);
+        var syncedBytes = new AtomicLong();
+        return new SpaceSchedule(retention, new SpaceSchedule.Observed(store, leads, () -> {
+            // An engine may compress writes when it syncs them, which would look like a release.
+            long unsyncedBytes = Math.abs(store.writtenBytes() - syncedBytes.get());
+            if (ownQuota().share() >= SpaceSchedule.TARGET
+                    && ownQuota().shareOf(unsyncedBytes) >= UsageTracker.NOISE / 2) {
+                syncedBytes.set(store.writtenBytes());
+                store.committer().engine().sync();
+            }
+            engine.measure();
+            return Stream.concat(quotas(), Stream.of(memory())).toList();
+        }, times::revisionBefore));
     }
 
     /// Creates the task of kvd-engine that notes this member's alarm.
     ///
-    /// @param chosen whether the member has this mode. The task then clears the alarm, and measures
-    ///     the engine, which may release space long after the last write.
-    public Loop alarm(boolean chosen, EngineLoop engine, FileAccess files, Path dataDirectory) {
+    /// @param chosen whether the member has this mode. The task then also clears the alarm.
+    public Loop alarm(boolean chosen, FileAccess files, Path dataDirectory) {
         var alarm = new OwnAlarm(quota, files, dataDirectory);
-        return Periodic.every(SpaceSchedule.CHECK_NS, _ -> {
-            if (chosen) {
-                engine.measure();
-            }
-            alarm.check(!growth.replaying(),
-                    chosen && fills().stream().allMatch(fill -> fill.share() < Fill.FULL));
-        }).atClose(() -> alarm.check(!growth.replaying(), false));
+        return Periodic.every(SpaceSchedule.CHECK_NS, _ -> alarm.check(!growth.replaying(),
+                chosen && memory().share() < Fill.FULL && quotas().allMatch(
+                        fill -> fill.share() - fill.shareOf(quota.exemptBytes()) < Fill.FULL)))
+                .atClose(() -> alarm.check(!growth.replaying(), false));
     }
 
-    private List<Fill> fills() {
-        var memory = new Program.Room(growth.room().limitBytes(), growth.room().neededBytes());
-        return List.of(Fill.ofQuotas(quota.room(), survey.programs()),
-                new Fill("memory for data", memory, growth.rowsInHeap()));
+    private Fill ownQuota() {
+        return new Fill("quota of this member", quota.room(), true);
+    }
+
+    /// Leaves out a member that reports no usage, as it does while it compacts or replays its log.
+    private Stream<Fill> quotas() {
+        return Stream.concat(Stream.of(ownQuota()), survey.programs().known().entrySet().stream()
+                .flatMap(member -> member.getValue().quota().stream()
+                        .filter(room -> room.neededBytes() > 0).map(room -> new Fill(
+                                "quota of member %x".formatted(member.getKey()), room, true))));
+    }
+
+    private Fill memory() {
+        var room = new Program.Room(growth.room().limitBytes(), growth.room().neededBytes());
+        return new Fill("memory for data", room, growth.rowsInHeap());
     }
 }

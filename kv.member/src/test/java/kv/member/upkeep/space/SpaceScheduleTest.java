@@ -7,43 +7,48 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.spi.storage.Table;
 import kv.member.cluster.version.Program;
-import kv.member.cluster.version.Programs;
-import kv.member.cluster.version.Release;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.Headers;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
+import kv.store.schema.KeyValueCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// A store in which each put takes one percent of the quota.
+/// A store in which each put weighs one percent of the quota. Its engine shrinks the values of keys
+/// that begin with `j`, and may release space late.
 class SpaceScheduleTest {
 
     private static final int VALUE_BYTES = 10_000;
-    private static final long QUOTA_BYTES = 100 * 10_050;
+    private static final long PERCENT_BYTES = 10_080;
+    private static final long QUOTA_BYTES = 100 * PERCENT_BYTES;
 
-    private final MvccStore store = MvccStore.open(
-            new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(), Headers.REVISION_ONLY);
+    private final HeapEngine engine = new HeapEngine(HeapState.EMPTY);
+    private final MvccStore store =
+            MvccStore.open(engine, MvccOptions.defaults(), Headers.REVISION_ONLY);
     private final List<Long> compactions = new ArrayList<>();
     private Supplier<List<Fill>> fills = () -> List.of(quota(QUOTA_BYTES));
     private SpaceSchedule schedule = start(Duration.ZERO, true);
     private final SpaceSchedule follower = start(Duration.ZERO, false);
     private long nowNs;
     private long oldEnough;
+    private int shrinkFactor = 6;
     /// Space that the engine has not released yet.
     private long garbageBytes;
     private boolean releases = true;
+    private long countedIndex;
+    private long countedBytes;
 
     private SpaceSchedule start(Duration retention, boolean first) {
         var made = new SpaceSchedule(retention, new SpaceSchedule.Observed(
@@ -52,9 +57,21 @@ class SpaceScheduleTest {
         return made;
     }
 
+    private long storedBytes() {
+        if (countedIndex != store.appliedIndex()) {
+            countedIndex = store.appliedIndex();
+            countedBytes = 0;
+            engine.scan(Table.KEY, new byte[0], null, (_, row) -> {
+                int factor = KeyValueCodec.key(row)[0] == 'j' ? shrinkFactor : 1;
+                countedBytes += (row.length + 64) / factor;
+                return true;
+            });
+        }
+        return countedBytes;
+    }
+
     private Fill quota(long limitBytes) {
-        return new Fill("quota",
-                new Program.Room(limitBytes, store.sizeBytes() + garbageBytes), true);
+        return new Fill("quota", new Program.Room(limitBytes, storedBytes() + garbageBytes), true);
     }
 
     private void apply(Consumer<WriteTxn> entry) {
@@ -66,25 +83,40 @@ class SpaceScheduleTest {
         store.committer().finishBatches(() -> Long.MAX_VALUE);
     }
 
-    private void put(int count, int keys, int valueBytes) {
+    private void put(String folder, int count, int keys, int valueBytes) {
         ByteString value = ByteString.copyFrom(new byte[valueBytes]);
         for (int i = 0; i < count; i++) {
-            ByteString key = ByteString.copyFromUtf8("k" + store.view().revision() % keys);
+            ByteString key = ByteString.copyFromUtf8(folder + store.view().revision() % keys);
             apply(txn -> txn.put(PutRequest.newBuilder().setKey(key).setValue(value).build()));
         }
     }
 
-    private void write(int percent, int keys) {
+    private void put(String folder, int percent, int keys) {
+        put(folder, percent, keys, VALUE_BYTES);
+    }
+
+    /// Writes two percent a second, and returns the highest usage.
+    private double write(String folder, int percent, int keys) {
+        double highest = 0;
         for (int i = 0; i < percent; i++) {
-            put(1, keys, VALUE_BYTES);
+            put(folder, 1, keys);
+            highest = Math.max(highest, percent());
             check();
         }
+        return highest;
+    }
+
+    private long delete(String folder) {
+        apply(txn -> txn.delete(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(folder))
+                .setRangeEnd(ByteString.copyFromUtf8(folder + "~")).build()));
+        return store.view().revision();
     }
 
     private void compact(long revision) {
-        long beforeBytes = store.sizeBytes();
+        long beforeBytes = storedBytes();
         apply(txn -> txn.compact(revision));
-        garbageBytes += releases ? 0 : beforeBytes - store.sizeBytes();
+        garbageBytes += releases ? 0 : beforeBytes - storedBytes();
     }
 
     private void check() {
@@ -107,16 +139,21 @@ class SpaceScheduleTest {
         }
     }
 
+    /// The usage once all space is released.
     private double percent() {
-        return 100.0 * store.sizeBytes() / QUOTA_BYTES;
+        return 100.0 * storedBytes() / QUOTA_BYTES;
+    }
+
+    private long keptRevisions() {
+        return store.view().revision() - store.view().compactRevision();
     }
 
     @Test
     void historyStaysUntilTheQuotaIsNearlyUsed() {
-        write(68, 20);
+        write("k", 68, 20);
         assertEquals(List.of(), compactions);
         for (int i = 0; i < 300; i++) {
-            write(1, 20);
+            write("k", 1, 20);
             assertTrue(percent() > 53 && percent() < 72, () -> percent() + " %");
         }
         assertEquals(20, compactions.size(), 2);
@@ -124,9 +161,9 @@ class SpaceScheduleTest {
 
     @Test
     void historyIsWeighedByItsBytes() {
-        put(40, 1, VALUE_BYTES);
-        put(5_000, 1, 10);
-        put(10, 1, VALUE_BYTES);
+        put("k", 40, 1);
+        put("k", 3_000, 1, 10);
+        put("k", 10, 1);
         rest(1);
         assertEquals(1, compactions.size());
         assertTrue(compactions.getFirst() < 40, compactions::toString);
@@ -139,8 +176,8 @@ class SpaceScheduleTest {
                 txn.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a" + i)).build());
             }
         });
-        put(400, 1, VALUE_BYTES);
-        long limitBytes = store.sizeBytes() / 3 * 4;
+        put("k", 400, 1);
+        long limitBytes = storedBytes() / 3 * 4;
         fills = () -> List.of(quota(limitBytes));
         check();
         assertEquals(List.of(), compactions);
@@ -149,15 +186,73 @@ class SpaceScheduleTest {
     }
 
     @Test
+    void liveDataThatCompressesDoesNotHideTheHistory() {
+        put("j", 240, 240);
+        assertTrue(write("k", 100, 1) < 72);
+        assertTrue(percent() > 53, () -> percent() + " %");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 20})
+    void historyThatCompressesIsRemovedAsFastAsItIsWritten(int factor) {
+        shrinkFactor = factor;
+        put("k", 55, 55);
+        assertTrue(write("j", 600, 1) < 72);
+        assertTrue(percent() > 65, () -> percent() + " %");
+    }
+
+    @Test
+    void stepsGoOnUntilOldHistoryThatCompressesHasMadeRoomForNewValues() {
+        put("j", 360, 1);
+        assertTrue(write("k", 150, 1) < 80);
+        assertTrue(percent() > 53, () -> percent() + " %");
+    }
+
+    @Test
+    void stepsGoOnWithoutWritesHoweverLittleTheyFree() {
+        shrinkFactor = 200;
+        put("j", 400, 1);
+        put("k", 97, 1);
+        rest(400);
+        assertEquals(62, percent(), 8);
+    }
+
+    @Test
     void theNewestTenthOfTheRoomIsLeftToHistory() {
-        write(200, 75);
+        write("k", 200, 75);
         rest(120);
-        assertEquals(11, store.view().revision() - store.view().compactRevision(), 2);
+        assertEquals(11, keptRevisions(), 1);
+    }
+
+    @Test
+    void aHeavyRevisionStaysIfOlderHistoryMakesRoom() {
+        put("k", 49, 39);
+        put("f", 19, 19);
+        long deletion = delete("f");
+        write("k", 5, 39);
+        rest(300);
+        assertEquals(1, compactions.size());
+        assertTrue(compactions.getFirst() < deletion);
+
+        write("k", 8, 39);
+        assertTrue(compactions.getLast() >= deletion);
+    }
+
+    @Test
+    void aHeavyRevisionStaysWhileTheOlderHistoryIsNotReleased() {
+        releases = false;
+        put("k", 49, 39);
+        put("f", 19, 19);
+        long deletion = delete("f");
+        write("k", 9, 39);
+        rest(300);
+        assertEquals(1, compactions.size());
+        assertTrue(compactions.getFirst() < deletion);
     }
 
     @Test
     void nothingIsCompactedIfThatMakesNoRoomAndTheLogSaysSoOnce() {
-        put(130, 90, VALUE_BYTES);
+        put("k", 130, 90);
         List<String> messages = new ArrayList<>();
         Logger log = Logger.getLogger(SpaceSchedule.class.getName());
         log.setFilter(record -> messages.add(record.getMessage()));
@@ -173,18 +268,28 @@ class SpaceScheduleTest {
 
     @Test
     void aLargeDeletionMakesRoomWithoutFurtherWrites() {
-        write(100, 100);
-        apply(txn -> txn.delete(DeleteRangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l"))
-                .build()));
+        write("k", 100, 100);
+        delete("k");
         rest(1);
         assertEquals(0, percent(), 2);
     }
 
     @Test
+    void keptTombstonesAreRemovedAfterTheNextWrite() {
+        String folder = "k".repeat(VALUE_BYTES);
+        put(folder, 90, 90, 0);
+        delete(folder);
+        rest(30);
+        assertEquals(90, percent(), 2);
+        put("a", 1, 1, 1);
+        rest(1);
+        assertEquals(0, percent(), 1);
+    }
+
+    @Test
     void nothingYoungerThanTheRetentionIsCompacted() {
         schedule = start(Duration.ofHours(1), true);
-        write(100, 1);
+        write("k", 100, 1);
         oldEnough = 4;
         rest(120);
         assertEquals(List.of(), compactions);
@@ -196,76 +301,125 @@ class SpaceScheduleTest {
     @Test
     void aRetentionReplacesTheTenth() {
         schedule = start(Duration.ofSeconds(1), true);
-        put(100, 90, VALUE_BYTES);
+        put("k", 100, 90);
         oldEnough = store.view().revision();
         rest(1);
         assertEquals(List.of(oldEnough), compactions);
     }
 
     @Test
-    void anEngineHasAMinuteToReleaseTheSpace() {
+    void aMemberThatReleasesNothingCausesNoFurtherSteps() {
         releases = false;
-        write(75, 10);
-        rest(55);
+        write("k", 75, 10);
+        rest(600);
         assertEquals(1, compactions.size());
-        rest(10);
-        assertEquals(2, compactions.size());
     }
 
     @Test
-    void aNewLeaderAndARestartedOneAlsoWaitForTheEngine() {
+    void theReleaseOfOneMemberSaysNothingAboutAnother() {
         releases = false;
-        write(75, 10);
+        fills = () -> List.of(quota(QUOTA_BYTES), new Fill("fuller",
+                new Program.Room(QUOTA_BYTES - PERCENT_BYTES, storedBytes()), true));
+        put("k", 75, 10);
+        rest(600);
+        assertEquals(1, compactions.size());
+    }
+
+    @Test
+    void aStepIsJudgedOnlyWhenTheUsageHasStoppedFalling() {
+        releases = false;
+        put("k", 90, 10);
+        rest(1);
+        while (garbageBytes > 0) {
+            rest(8);
+            garbageBytes = Math.max(0, garbageBytes - 2 * PERCENT_BYTES);
+        }
+        rest(120);
+        assertEquals(1, compactions.size());
+    }
+
+    @Test
+    void theCompressionOfNewWritesIsNoRelease() {
+        releases = false;
+        put("k", 75, 10);
+        rest(1);
+        garbageBytes -= PERCENT_BYTES / 4;
+        rest(600);
+        assertEquals(1, compactions.size());
+    }
+
+    @Test
+    void whileItWaitsItOnlyMakesUpForNewWrites() {
+        releases = false;
+        write("k", 93, 10);
+        rest(600);
+        assertEquals(2, compactions.size());
+        assertEquals(62, percent(), 2);
+    }
+
+    @Test
+    void aFullMemberThatReleasesNothingCausesOneMoreStep() {
+        releases = false;
+        write("k", 97, 1);
+        assertEquals(2, compactions.size());
+        rest(900);
+        assertEquals(3, compactions.size());
+    }
+
+    @Test
+    void aNewLeaderAndARestartedOneWaitAMinuteForTheEngine() {
+        releases = false;
+        write("k", 75, 10);
         schedule = follower;
         rest(20);
         schedule = start(Duration.ZERO, true);
-        rest(20);
+        rest(55);
         assertEquals(1, compactions.size());
+        rest(600);
+        assertEquals(2, compactions.size());
     }
 
     @Test
-    void writesThatGoOnDoNotWaitForTheMinute() {
+    void theCompactionOfAClientGetsTimeToRelease() {
         releases = false;
-        write(82, 10);
-        assertEquals(2, compactions.size());
-        assertTrue(percent() > 40, () -> percent() + " %");
+        write("k", 68, 10);
+        compact(30);
+        write("k", 5, 10);
+        rest(30);
+        assertEquals(List.of(), compactions);
     }
 
     @Test
     void smallCompactionsOfAClientDoNotHideTheGrowth() {
-        write(10, 10);
+        write("k", 10, 10);
         for (int i = 0; i < 50; i++) {
             compact(Math.max(store.view().compactRevision(), 0) + 1);
-            write(3, 10);
-            assertTrue(percent() < 75, () -> percent() + " %");
+            assertTrue(write("k", 3, 10) < 75, () -> percent() + " %");
         }
     }
 
     @Test
     void theMemoryCountsVersionsAndNotTheirValues() {
-        put(100, 1, VALUE_BYTES);
-        put(900, 1, 10);
+        put("k", 100, 1);
+        put("k", 900, 1, 10);
         fills = () -> List.of(new Fill("memory", new Program.Room(24_000, 19_200), false));
         check();
-        assertEquals(1_000.0 * 25 / 80, compactions.getFirst(), 5);
+        assertEquals(1_000.0 * 25 / 100, compactions.getFirst(), 5);
     }
 
     @Test
     void historyStaysIfSomethingElseFillsTheMemory() {
-        put(100, 1, 10);
+        put("k", 100, 1, 10);
         fills = () -> List.of(new Fill("memory", new Program.Room(1 << 20, 900 << 10), false));
         rest(120);
         assertEquals(List.of(), compactions);
     }
 
     @Test
-    void theFullestQuotaThatIsReportedCounts() {
-        Release release = Release.parse("3.7.1").orElseThrow();
-        var members = new Programs(Map.of(2L, new Program(release, OptionalInt.empty()),
-                3L, new Program(release, OptionalInt.of(1), Optional.empty(),
-                        Optional.of(new Program.Room(100, 80)), false)), false);
-        assertEquals(0.8, Fill.ofQuotas(new Program.Room(1_000, 500), members).share());
-        assertEquals(0.8, Fill.ofQuotas(new Program.Room(-1, 500), members).share());
-        assertEquals(0.9, Fill.ofQuotas(new Program.Room(1_000, 900), members).share());
+    void aLimitThatCannotBeHelpedDoesNotHoldUpAnother() {
+        fills = () -> List.of(new Fill("memory", new Program.Room(1 << 20, 1 << 20), false),
+                new Fill("no limit", new Program.Room(-1, storedBytes()), true),
+                quota(QUOTA_BYTES));
+        assertTrue(write("k", 100, 1) < 72);
     }
 }

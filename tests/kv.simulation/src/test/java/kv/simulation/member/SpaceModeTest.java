@@ -13,6 +13,8 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.AlarmType;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -122,8 +124,52 @@ class SpaceModeTest {
     private void deleteThem() {
         var reply = new AwaitedReply<DeleteRangeResponse>();
         kv().deleteRange(ClientCall.unlimited(), DeleteRangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("large")).build(), reply);
+                .setKey(ByteString.copyFromUtf8("large"))
+                .setRangeEnd(ByteString.copyFromUtf8("large~")).build(), reply);
         await(reply.future()::isDone);
+    }
+
+    /// Returns when a put was refused, and has raised the alarm.
+    private void fillWithLongKeys() {
+        for (int i = 0; put("large" + i + "x".repeat(PERCENT_BYTES), 1) == null; i++) {
+            assertTrue(i < 200, "the quota does not hold");
+            rest(1);
+        }
+        await(this::alarmed);
+    }
+
+    private void compactAll() {
+        var reply = new AwaitedReply<CompactionResponse>();
+        kv().compact(ClientCall.unlimited(), CompactionRequest.newBuilder()
+                .setRevision(store().view().revision()).setPhysical(true).build(), reply);
+        await(reply.future()::isDone);
+        rest(2);
+    }
+
+    @Test
+    void deletedKeysThatOutweighTheirValuesEndTheAlarm() {
+        fillWithLongKeys();
+        deleteThem();
+        await(() -> !alarmed());
+        assertNull(put("more", 50 * PERCENT_BYTES));
+        await(() -> store().sizeBytes() < 55 * PERCENT_BYTES);
+        assertFalse(alarmed());
+    }
+
+    @Test
+    void theQuotaLeavesOutKeptTombstonesAlsoAfterARestartButNotForEver() throws Exception {
+        restartWith(PERIODIC, 100);
+        fillWithLongKeys();
+        deleteThem();
+        compactAll();
+        alarmAsOperator(AlarmRequest.AlarmAction.DEACTIVATE);
+        rest(90);
+        restartWith(PERIODIC, 100);
+        assertNull(put("more", 50 * PERCENT_BYTES));
+        compactAll();
+        assertTrue(store().committer().tombstones().storedBytes() > 90 * PERCENT_BYTES);
+        rest(70);
+        assertEquals(ErrorCode.NO_SPACE.text(), put("most", 60 * PERCENT_BYTES));
     }
 
     @Test

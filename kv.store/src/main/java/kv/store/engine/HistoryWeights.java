@@ -1,0 +1,58 @@
+package kv.store.engine;
+
+import java.util.stream.IntStream;
+import kv.store.index.Hit;
+import kv.store.index.IndexRoot;
+
+/// Weighs the history that a compaction at each revision would remove. A weight is the size without
+/// compression, and so the most that the removal can free. Reads no row. One thread.
+public final class HistoryWeights {
+
+    /// The number of equal spans into which the revisions are divided.
+    public static final int SPANS = 16 << 10;
+
+    private static final int INDEX_VERSION_BYTES = 24;
+
+    private final long compacted;
+    private final long newest;
+    private final IndexWalk walk;
+    private final long[] rowBytes = new long[SPANS];
+    private final long[] indexBytes = new long[SPANS];
+
+    /// @param newest the newest revision at which a compaction is considered
+    public HistoryWeights(long compacted, long newest, KeptTombstones tombstones) {
+        this.compacted = compacted;
+        this.newest = newest;
+        walk = new IndexWalk(compacted, newest + 1, 0, this::add);
+        rowBytes[0] = newest > compacted ? tombstones.keptBytes() : 0;
+    }
+
+    /// Visits some more keys of the newest index, and returns whether all have been visited.
+    public boolean step(IndexRoot index) {
+        return walk.step(index);
+    }
+
+    private void add(Hit version, long endsAt, int deletedKeyBytes) {
+        if (endsAt <= newest) {
+            int span = (int) ((endsAt - compacted - 1) / Math.ceilDiv(newest - compacted, SPANS));
+            rowBytes[span] += version.weightBytes(deletedKeyBytes);
+            indexBytes[span] += INDEX_VERSION_BYTES + deletedKeyBytes;
+        }
+    }
+
+    /// The weight of what was replaced or deleted in a span, as rows or else in the index.
+    public long bytesIn(int span, boolean rows) {
+        return rows ? rowBytes[span] : indexBytes[span];
+    }
+
+    /// The weight of all spans that end at or before a revision.
+    public long bytesUpTo(long revision, boolean rows) {
+        return IntStream.range(0, SPANS).filter(span -> lastRevision(span) <= revision)
+                .mapToLong(span -> bytesIn(span, rows)).sum();
+    }
+
+    /// The revision at which a compaction removes a span and all older ones.
+    public long lastRevision(int span) {
+        return Math.min(newest, compacted + (span + 1) * Math.ceilDiv(newest - compacted, SPANS));
+    }
+}
