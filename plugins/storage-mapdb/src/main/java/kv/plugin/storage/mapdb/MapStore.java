@@ -73,7 +73,7 @@ final class MapStore {
     }
 
     void commit(WriteBatch batch) {
-        batch.forEach(tables);
+        tables.apply(batch);
         tables.point(new CommitPoint(batch.sequence(), batch.consistentIndex()));
         publish();
     }

@@ -2,10 +2,12 @@ package kv.plugin.storage.mapdb;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.DamagedStorage;
@@ -26,16 +28,19 @@ import org.mapdb.volume.VolumeFactory;
 /// Changed only by the engine's thread. An instance over a [ReadVolume] may be read by any thread.
 final class TableMaps implements StorageReads, WriteBatch.Visitor {
 
+    static final GroupSerializer<byte[]> KEYS = Serializer.BYTE_ARRAY;
+    static final GroupSerializer<Long> RECORDS = Serializer.RECID;
+
     private static final long POINT_RECORD = 1;
     private static final long CATALOG_RECORD = 2;
     private static final int NODE_KEYS = 32;
     private static final int MOST_DELETED_AT_ONCE = 10_000;
     private static final Serializer<byte[]> RECORD = Serializer.BYTE_ARRAY_NOSIZE;
-    private static final GroupSerializer<byte[]> KEYS = Serializer.BYTE_ARRAY;
-    private static final GroupSerializer<Long> RECORDS = Serializer.RECID;
 
     private final StoreDirect store;
     private final Map<Table, BTreeMap<byte[], Long>> tables = new EnumMap<>(Table.class);
+    /// The keys that the current batch has deleted one by one.
+    private final Map<Table, List<byte[]>> deleted = new EnumMap<>(Table.class);
 
     private TableMaps(StoreDirect store) {
         this.store = store;
@@ -94,6 +99,17 @@ final class TableMaps implements StorageReads, WriteBatch.Visitor {
         store.update(POINT_RECORD, encode(point), RECORD);
     }
 
+    /// Applies the changes of a batch.
+    void apply(WriteBatch batch) {
+        batch.forEach(this);
+        deleted.forEach(this::mergeNodes);
+        deleted.clear();
+    }
+
+    private void mergeNodes(Table table, List<byte[]> deletedKeys) {
+        new NodeMerger(store, tables.get(table).getRootRecidRecid()).mergeAround(deletedKeys);
+    }
+
     /// Number of free bytes in the store.
     long freeBytes() {
         return store.getFreeSize();
@@ -128,7 +144,9 @@ final class TableMaps implements StorageReads, WriteBatch.Visitor {
 
     @Override
     public void delete(Table table, Slice key) {
-        drop(tables.get(table).remove(key.toBytes()));
+        byte[] bytes = key.toBytes();
+        drop(tables.get(table).remove(bytes));
+        deleted.computeIfAbsent(table, _ -> new ArrayList<>()).add(bytes);
     }
 
     @Override
@@ -140,6 +158,7 @@ final class TableMaps implements StorageReads, WriteBatch.Visitor {
             for (byte[] key : keys) {
                 drop(tree.remove(key));
             }
+            mergeNodes(table, Arrays.asList(keys));
             keys = firstKeys(tree, keys[keys.length - 1], end);
         }
     }

@@ -13,7 +13,7 @@
 ///
 /// Heap: changed pages, up to the size of the write buffer, and 16 MB of old versions of pages that
 /// change while a snapshot is open. Further old versions are in a temporary file. MapDB's trees do
-/// not merge empty nodes; a defragmentation removes them.
+/// not merge empty nodes, so [kv.plugin.storage.mapdb.NodeMerger] does.
 ///
 /// Checksums on pages and values detect damage on reading.
 package kv.plugin.storage.mapdb;

@@ -4,18 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageEngine.Sizes;
 import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.Table;
 import kv.tck.MixedRows;
+import kv.tck.RecordedBatch;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +33,8 @@ class SpaceBoundsTest {
     private static final int SLACK_BYTES = 4 << 20;
     /// The least that MapDB adds to a value.
     private static final int ROW_BYTES = 32;
-    /// What stays of a deleted row, because the tree keeps its empty nodes.
-    private static final int TRACE_BYTES = 16;
+    /// What the files grow by for a deleted row, because MapDB never reuses its own free lists.
+    private static final int TRACE_BYTES = 50;
     /// MapDB rounds a record up to a multiple of this, and splits a long one into pieces.
     private static final int GRAIN_BYTES = 16;
     private static final int PIECE_BYTES = 64 << 10;
@@ -47,6 +52,33 @@ class SpaceBoundsTest {
     @TestFactory
     Stream<DynamicTest> holdForLargerStores() {
         return seeds(2, 4, 48 << 20);
+    }
+
+    /// MapDB counts the rest of its last mebibyte as in use, so the lowest values are compared.
+    @Tag("slow")
+    @Test
+    void aDeletedRevisionLeavesLessThanAByteInUse() throws IOException {
+        try (StorageEngine engine = open("store")) {
+            long[] lowest = {Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE};
+            for (int round = 0; round < 3 * 14; round++) {
+                lowest[round / 14] = Math.min(lowest[round / 14], writeAndDelete(engine, round));
+            }
+            long residue = lowest[2] - lowest[1];
+            assertTrue(residue < 14 * 4_000, () -> residue + " bytes");
+        }
+    }
+
+    /// Returns the space in use afterwards.
+    private static long writeAndDelete(StorageEngine engine, int round) {
+        List<byte[]> keys = LongStream.range(round * 4_000, (round + 1) * 4_000)
+                .mapToObj(revision -> ByteBuffer.allocate(17).putLong(revision).array()).toList();
+        RecordedBatch puts = RecordedBatch.after(engine.lastCommit());
+        keys.forEach(key -> puts.put(Table.KEY, key, new byte[20]));
+        engine.commit(puts);
+        RecordedBatch deletions = RecordedBatch.after(engine.lastCommit());
+        keys.forEach(key -> deletions.delete(Table.KEY, key));
+        engine.commit(deletions);
+        return engine.sizes().inUseBytes();
     }
 
     private Stream<DynamicTest> seeds(long first, int count, long liveBytes) {
@@ -67,7 +99,8 @@ class SpaceBoundsTest {
                 Sizes sizes = engine.sizes();
                 long slack = SLACK_BYTES + TRACE_BYTES * rows.writtenRows();
                 long most = Arrays.stream(mostOfEachSize).sum();
-                assertTrue(sizes.inUseBytes() <= 1.25 * freshBytes(rows) + slack, sizes::toString);
+                assertTrue(sizes.inUseBytes() <= 1.25 * freshBytes(rows) + SLACK_BYTES,
+                        sizes::toString);
                 assertTrue(sizes.totalBytes() <= 1.25 * most + slack + JOURNAL_BYTES,
                         sizes + " for " + most);
                 assertEquals(sizes.totalBytes() - sizes.inUseBytes(), engine.garbage().bytes());
