@@ -33,7 +33,9 @@ final class SpaceSchedule implements CompactionSchedule {
     private final Observed member;
     private final Map<String, UsageTracker> trackers = new HashMap<>();
     private List<UsageTracker> tooFull = List.of();
+    /// Null between two walks.
     private HistoryWeights weights;
+    private HistoryWeights lastWeights;
     private long nextWalkNs;
     private long compactRevision = -1;
     private long foreignCompactionNs;
@@ -89,7 +91,8 @@ final class SpaceSchedule implements CompactionSchedule {
             return 0;
         }
         long due = tooFull.stream().mapToLong(this::chooseStep).max().orElse(0);
-        weights = due == 0 ? null : weights;
+        lastWeights = weights;
+        weights = null;
         return due;
     }
 
@@ -147,8 +150,7 @@ final class SpaceSchedule implements CompactionSchedule {
     @Override
     public void compacted(long nowNs, long revision) {
         trackers.values().forEach(
-                limit -> limit.onStep(weights.bytesUpTo(revision, limit.fill().rows()), nowNs));
+                limit -> limit.onStep(lastWeights.bytesUpTo(revision, limit.fill().rows()), nowNs));
         compactRevision = revision;
-        weights = null;
     }
 }

@@ -308,6 +308,15 @@ class SpaceScheduleTest {
     }
 
     @Test
+    void aStepWhoseProposalFailsIsRepeatedAtTheNextCheck() {
+        put("k", 75, 10);
+        long due = schedule.dueRevision(nowNs, store.view().revision());
+        assertEquals(SpaceSchedule.CHECK_NS, schedule.intervalNs());
+        check();
+        assertEquals(List.of(due), compactions);
+    }
+
+    @Test
     void aMemberThatReleasesNothingCausesNoFurtherSteps() {
         releases = false;
         write("k", 75, 10);
