@@ -33,9 +33,11 @@ final class Elector {
         }
     }
 
-    /// Called when more log entries have been applied. Starts a campaign that had to wait for them.
+    /// Called when more log entries have been applied. Starts a campaign that had to wait for them,
+    /// unless a leader has appeared.
     void applied() {
-        if (campaignsOnceApplied && raft.lead() == 0) {
+        campaignsOnceApplied &= raft.lead() == 0;
+        if (campaignsOnceApplied) {
             campaign();
         }
     }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import kv.raft.RaftNode;
 import kv.raft.Status;
 import kv.raft.Status.Indexes;
 import kv.raft.Status.Peer;
@@ -34,8 +35,9 @@ import kv.raft.testing.Words;
 /// nodes 3 [learners=4] [no-pre-vote] [no-check-quorum]    create members 1 to 3 and learners
 /// node 4 voters=1,2,3 [outgoing=] log=1,1,2 term=2 vote=1 commit=1
 ///                              create a member with this state; `log` lists the entries' terms
-/// campaign 1, tick 1 10, resign 1, leave 1, forget-leader 1
-///                              call the method of `RaftNode` with that name
+/// campaign 1, pre-campaign 1, tick 1 10, tick-without-timeouts 1 10, resign 1, leave 1,
+/// forget-leader 1              call the method of `RaftNode` with that name
+/// awaits-disk 1, awaits-apply 1, is-leaving 1, leads-alone 1      print what that method returns
 /// propose 1 a b                propose two commands
 /// conf 1 [joint|explicit] +4 -2 ~3, conf 1 leave      propose a change of membership
 /// read 1 7                     request a read index with context 7
@@ -67,6 +69,7 @@ final class ScenarioRunner {
 
     ScenarioRunner() {
         addClusterCommands();
+        addQuestions();
         addInputs();
         addDriverCommands();
         addFaults();
@@ -103,10 +106,19 @@ final class ScenarioRunner {
                 message -> cluster.print(Words.of(message))));
     }
 
+    private void addQuestions() {
+        commands.put("awaits-disk", a -> expect("awaiting disk", member(a).node().awaitsDisk()));
+        commands.put("awaits-apply", a -> expect("awaiting apply", member(a).node().awaitsApply()));
+        commands.put("is-leaving", a -> expect("leaving", member(a).node().isLeaving()));
+        commands.put("leads-alone", a -> expect("leading alone", member(a).node().leadsAlone()));
+    }
+
     private void addInputs() {
         commands.put("campaign", a -> member(a).node().campaign());
         commands.put("elect", this::elect);
-        commands.put("tick", this::tick);
+        commands.put("pre-campaign", a -> member(a).node().preCampaign());
+        commands.put("tick", a -> tick(a, RaftNode::tick));
+        commands.put("tick-without-timeouts", a -> tick(a, RaftNode::tickWithoutTimeouts));
         commands.put("resign", a -> member(a).node().resign());
         commands.put("leave", a -> member(a).node().leave());
         commands.put("forget-leader", a -> member(a).node().forgetLeader());
@@ -184,9 +196,9 @@ final class ScenarioRunner {
         expect("leading term " + status.hardState().term(), status.isLeader());
     }
 
-    private void tick(Arguments arguments) {
+    private void tick(Arguments arguments, Consumer<RaftNode> tick) {
         for (long i = 0; i < arguments.number(1, 1); i++) {
-            member(arguments).node().tick();
+            tick.accept(member(arguments).node());
         }
     }
 
