@@ -38,6 +38,7 @@ import kv.raft.testing.Words;
 /// campaign 1, pre-campaign 1, tick 1 10, tick-without-timeouts 1 10, resign 1, leave 1,
 /// forget-leader 1              call the method of `RaftNode` with that name
 /// awaits-disk 1, awaits-apply 1, is-leaving 1, leads-alone 1      print what that method returns
+/// step 2->1 vote term 3 last 1/4      hand a member a message, written as in the output
 /// propose 1 a b                propose two commands
 /// conf 1 [joint|explicit] +4 -2 ~3, conf 1 leave      propose a change of membership
 /// read 1 7                     request a read index with context 7
@@ -122,6 +123,7 @@ final class ScenarioRunner {
         commands.put("resign", a -> member(a).node().resign());
         commands.put("leave", a -> member(a).node().leave());
         commands.put("forget-leader", a -> member(a).node().forgetLeader());
+        commands.put("step", a -> step(MessageParser.parse(a.words())));
         commands.put("propose", this::propose);
         commands.put("conf", this::conf);
         commands.put("read", a -> expect("asked", member(a).node().readIndex(a.number(1))));
@@ -200,6 +202,10 @@ final class ScenarioRunner {
         for (long i = 0; i < arguments.number(1, 1); i++) {
             tick.accept(member(arguments).node());
         }
+    }
+
+    private void step(Message message) {
+        cluster.member(message.to()).node().step(message);
     }
 
     private void propose(Arguments arguments) {
