@@ -44,19 +44,6 @@ enum Aim {
         return missed;
     }
 
-    /// The ways in which kvd is worse than etcd by more than chance explains. Elections, leases,
-    /// watches and exits need no comparison, as the aim allows none that could be avoided.
-    List<String> worse(Cost kvd, Cost etcd) {
-        // An election takes one to two timeouts, and as long again after split votes.
-        Duration chance = Duration.ofSeconds(this == NEW_LEADER ? 15 : 4);
-        List<String> worse = new ArrayList<>();
-        note(worse, "failed writes", kvd.writes().failed()
-                > etcd.writes().failed() * 5 / 4 + 2 * Client.writesIn(chance));
-        note(worse, "pause", kvd.writes().longestPause().compareTo(
-                etcd.writes().longestPause().multipliedBy(3).dividedBy(2).plus(chance)) > 0);
-        return worse;
-    }
-
     private static void note(List<String> list, String what, boolean applies) {
         if (applies) {
             list.add(what);

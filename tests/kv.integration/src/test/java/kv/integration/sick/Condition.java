@@ -21,6 +21,10 @@ record Condition(String name, Place place, Aim aim, Supplier<Sickness> sickness)
             };
         }
 
+        int countedClients() {
+            return this == ALL ? 3 : 2;
+        }
+
         /// The members whose clients and exits count.
         List<Member> counted(List<Member> voters) {
             return switch (this) {

@@ -11,9 +11,7 @@ import java.util.stream.Stream;
 ///
 /// @param kvd empty if the program was not run, or its trial has failed
 /// @param errors why trials have failed
-/// @param reason why etcd may win this row; empty if it may not
-record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<String> errors,
-        String reason) {
+record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<String> errors) {
 
     static final String HEAD = """
             Each cell has kvd / etcd.
@@ -30,7 +28,7 @@ record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<St
         if (!missed.isEmpty()) {
             faults.add("kvd misses the aim: " + String.join(", ", missed));
         }
-        if (!worse().isEmpty() && reason.isEmpty()) {
+        if (!worse().isEmpty()) {
             faults.add("etcd wins: " + String.join(", ", worse()));
         }
         return faults;
@@ -38,18 +36,15 @@ record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<St
 
     private List<String> worse() {
         return kvd.isPresent() && etcd.isPresent()
-                ? condition.aim().worse(kvd.get(), etcd.get()) : List.of();
+                ? EtcdComparison.worse(condition, kvd.get().writes(), etcd.get().writes())
+                : List.of();
     }
 
     String markdown() {
-        List<String> remarks = faults();
-        if (!reason.isEmpty()) {
-            remarks.add(reason);
-        }
         return Stream.of(condition.name(), both(cost -> cost.writes().acknowledged()),
                 both(cost -> cost.writes().failed()), both(cost -> cost.writes().pauseInSeconds()),
                 both(cost -> cost.elections().terms()), both(Cost::lostLeases),
-                both(Cost::endedWatches), both(Cost::exits), String.join("; ", remarks))
+                both(Cost::endedWatches), both(Cost::exits), String.join("; ", faults()))
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 

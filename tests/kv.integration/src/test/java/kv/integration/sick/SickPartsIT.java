@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kv.harness.Command;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 /// - `-Dkvd.etcd=PATH` names an etcd 3.7.
 /// - `-Dkvd.sick.conditions=PATTERN` selects the conditions in whose name the pattern is found.
 /// - `-Dkvd.sick.programs=kvd` or `etcd` runs only that program, and compares nothing.
+/// - `-Dkvd.sick.flags=FLAGS` gives all members of both programs these flags, separated by spaces.
 /// - `-Dkvd.sick.clusters=N` sets how many clusters run at a time.
 @Tag("long")
 @Tag("sick")
@@ -47,11 +49,11 @@ class SickPartsIT {
     private static final Path RESULTS =
             Path.of(System.getProperty("kvd.root"), "target", "sick-parts");
     private static final int CLUSTERS = Integer.getInteger("kvd.sick.clusters", 5);
+    private static final List<String> FLAGS = Pattern.compile("\\S+")
+            .matcher(System.getProperty("kvd.sick.flags", "")).results().map(MatchResult::group)
+            .toList();
 
-    /// Why etcd wins a row, by the name of its condition. Without a reason, such a row fails.
-    private static final Map<String, String> REASONS = Map.of();
-
-    private static List<Condition> conditions() {
+    static List<Condition> conditions() {
         List<Condition> all = new ArrayList<>();
         all.add(new Condition("Syncs of 1.3 s at all, and the leader is killed",
                 ALL_WITHOUT_LEADER, NEW_LEADER, () -> SlowDisks.withKill(1_300)));
@@ -136,7 +138,7 @@ class SickPartsIT {
     private static Cost run(Condition condition, Program program) throws IOException {
         Path folder = Files.createDirectories(RESULTS.resolve(
                 condition.name().replaceAll("[^\\w.]+", "-")).resolve(name(program)));
-        try (var trial = new Trial(condition, program, folder)) {
+        try (var trial = new Trial(condition, program, FLAGS, folder)) {
             Cost cost = trial.run();
             System.out.println(condition.name() + ", " + program + ": " + cost);
             return cost;
@@ -158,8 +160,7 @@ class SickPartsIT {
             }
         });
         return new Row(condition, Optional.ofNullable(costs.get("kvd")),
-                Optional.ofNullable(costs.get("etcd")), errors,
-                REASONS.getOrDefault(condition.name(), ""));
+                Optional.ofNullable(costs.get("etcd")), errors);
     }
 
     private static String name(Program program) {

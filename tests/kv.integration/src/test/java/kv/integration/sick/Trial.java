@@ -33,11 +33,13 @@ final class Trial implements AutoCloseable {
     private final List<Member> voters;
     private final List<Client> clients = new ArrayList<>();
 
+    /// @param flags for all members
     /// @param folder gets the members' logs, which stay
-    Trial(Condition condition, Program program, Path folder) throws IOException {
+    Trial(Condition condition, Program program, List<String> flags, Path folder)
+            throws IOException {
         this.condition = condition;
         sickness = condition.sickness().get();
-        cluster = new Cluster(folder).add(3, program);
+        cluster = new Cluster(folder, flags.toArray()).add(3, program);
         voters = cluster.members();
     }
 

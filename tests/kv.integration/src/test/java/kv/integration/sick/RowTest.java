@@ -1,0 +1,72 @@
+package kv.integration.sick;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The drill fails a row as the manual says.
+class RowTest {
+
+    private static final Pattern ALLOWANCE =
+            Pattern.compile("(?m)^\\| ([^|]+) \\| ([\\d.]+) s \\| [^|]+ \\|$");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Syncs of 0.3 s at a follower              |  0 |  800 |  0 |  300 |
+            Syncs of 0.3 s at a follower              |  0 |  801 |  0 |  300 | pause
+            Syncs of 1.3 s at all                     |  0 | 9600 |  0 | 9000 | pause
+            Running a tenth of the time at the leader |  0 | 2500 |  0 | 1000 |
+            Running a tenth of the time at the leader |  0 | 2501 |  0 | 1000 | pause
+            Running a tenth of the time at the leader |  1 | 1000 |  0 | 1000 | failed writes
+            Syncs of 5 s at the leader                | 15 | 1000 | 11 | 1000 |
+            Syncs of 5 s at the leader                | 16 | 1000 | 11 | 1000 | failed writes
+            Syncs of 5 s at all                       | 86 | 1000 | 80 | 1000 |
+            Syncs of 5 s at all                       | 87 | 1000 | 80 | 1000 | failed writes
+            """)
+    void etcdWinsBeyondTheAllowance(
+            String condition, int failed, int pauseMs, int etcdFailed, int etcdPauseMs, String by) {
+        assertEquals(by == null ? List.of() : List.of("etcd wins: " + by),
+                faults(condition, cost(failed, pauseMs, 0), cost(etcdFailed, etcdPauseMs, 0)));
+    }
+
+    @Test
+    void aNeedlessElectionFailsEvenIfEtcdHasOneToo() {
+        assertEquals(List.of("kvd misses the aim: elections"),
+                faults("Syncs of 1.3 s at all", cost(0, 300, 1), cost(0, 300, 1)));
+    }
+
+    @Test
+    void theManualListsExactlyTheLargerAllowances() throws IOException {
+        String page = Files.readString(Path.of(System.getProperty("kvd.root"), "docs/testing.md"));
+        String section = page.split("### Sick parts")[1].split("\n#")[0];
+        Map<String, Duration> listed = ALLOWANCE.matcher(section).results()
+                .collect(Collectors.toMap(row -> row.group(1),
+                        row -> Duration.parse("PT" + row.group(2) + "S")));
+        assertEquals(EtcdComparison.LARGER_ALLOWANCES, listed);
+        assertTrue(SickPartsIT.conditions().stream().map(Condition::name).toList()
+                .containsAll(listed.keySet()), "an allowance names no condition");
+    }
+
+    private static List<String> faults(String name, Cost kvd, Cost etcd) {
+        Condition condition = SickPartsIT.conditions().stream()
+                .filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        return new Row(condition, Optional.of(kvd), Optional.of(etcd), List.of()).faults();
+    }
+
+    private static Cost cost(int failed, int pauseMs, int elections) {
+        return new Cost(new Cost.Writes(100, failed, Duration.ofMillis(pauseMs)),
+                new Cost.Elections(elections, elections), 0, 0, 0);
+    }
+}
