@@ -104,6 +104,18 @@ final class Released {
                 .start("--storage-engine", engine, List.of(flags));
     }
 
+    /// Restores the directory of a cluster's member, whose name ends the path, without starting it.
+    /// The recorded peer URLs are Unix sockets in the working directory, so they need no free port.
+    static Member clusterMember(String path, Path folder) throws IOException {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        String peer = "unix://" + name + ":2380";
+        return Member.kvd(unpack(path, folder.resolve(name)))
+                .launchedBy(command -> command.in(folder))
+                .with("--name", name, "--listen-peer-urls", peer,
+                        "--initial-advertise-peer-urls", peer,
+                        "--initial-cluster", name + "=" + peer);
+    }
+
     /// Unpacks a data directory or a backup.
     static Path unpack(String name, Path target) throws IOException {
         try (ZipFile zip = archive(name)) {

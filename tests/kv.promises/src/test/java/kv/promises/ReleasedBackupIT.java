@@ -24,7 +24,8 @@ class ReleasedBackupIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"backup/d9b154be/clear", "backup/8171441c/clear"})
+    @ValueSource(strings = {
+        "backup/d9b154be/clear", "backup/8171441c/clear", "backup/420b4f05/clear"})
     void clearBackupIsRestored(String name) throws IOException {
         long earlier = Served.recorded(name).revision() - Served.OLDER;
         assertRestored(name, List.of(), "--to-revision=" + earlier);

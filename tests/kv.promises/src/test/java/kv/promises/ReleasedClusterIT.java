@@ -58,14 +58,8 @@ class ReleasedClusterIT {
         }
     }
 
-    /// The recorded peer URLs are Unix sockets in the working directory, so they need no free port.
     private Member member(String cluster, String name) throws IOException {
-        String peer = "unix://" + name + ":2380";
-        return Member.kvd(Released.unpack(cluster + "/" + name, folder.resolve(name)))
-                .launchedBy(command -> command.in(folder))
-                .with("--name", name, "--max-learners=2", "--listen-peer-urls", peer,
-                        "--initial-advertise-peer-urls", peer,
-                        "--initial-cluster", name + "=" + peer);
+        return Released.clusterMember(cluster + "/" + name, folder).with("--max-learners=2");
     }
 
     private static JsonObject report(Member member, String call) throws Exception {

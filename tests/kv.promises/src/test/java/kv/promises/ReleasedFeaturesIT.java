@@ -20,8 +20,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
+import kv.harness.Await;
 import kv.harness.Image;
 import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a released version stored besides keys must keep its effect: users, the key index, v2 keys,
-/// the files of etcd, limits, times of revisions, audit records, and exports.
+/// the files of etcd, limits, times of revisions, audit records, the origin of an alarm, and
+/// exports.
 @Timeout(180)
 class ReleasedFeaturesIT {
 
@@ -38,9 +41,10 @@ class ReleasedFeaturesIT {
     private static final String V2 = "data/4c0bf616/rocksdb-v2";
     private static final String TAKEOVER = "data/4c0bf616/rocksdb-takeover";
     private static final String LIMITS = "data/d9b154be/rocksdb-limits";
+    private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
 
     /// The directories that this class opens, so that [ReleasedDataIT] need not.
-    static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS);
+    static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE);
 
     @TempDir
     private Path folder;
@@ -139,6 +143,19 @@ class ReleasedFeaturesIT {
             assertEquals(429, access(url, "", "range", "k0001"));
             report(url, "lift-all-limits");
             Served.assertWhole(LIMITS, server);
+        }
+    }
+
+    /// The mode clears only an alarm that the member itself has raised.
+    @Tag("long")
+    @Test
+    void memberClearsTheAlarmThatItHasRaised() throws Exception {
+        try (Member server = Released.start(NOSPACE, folder)) {
+            assertEquals(429, access(server.clientUrl(), "", "put", "key"));
+            server.stop();
+            server.start("--auto-compaction-mode=space");
+            Await.until("the alarm is cleared", () -> server.status().getErrorsCount() == 0);
+            assertEquals(200, access(server.clientUrl(), "", "put", "key"));
         }
     }
 

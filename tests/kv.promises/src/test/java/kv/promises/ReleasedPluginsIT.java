@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plugins that were compiled against a released version must work with this one.
 @Timeout(180)
@@ -35,13 +37,14 @@ class ReleasedPluginsIT {
 
     @Test
     void theNewestExamplesServe() throws Exception {
-        assertExamplesServe("8171441c");
+        assertExamplesServe("420b4f05");
     }
 
     @Tag("long")
-    @Test
-    void olderExamplesServe() throws Exception {
-        assertExamplesServe("d9b154be");
+    @ParameterizedTest
+    @ValueSource(strings = {"d9b154be", "8171441c"})
+    void olderExamplesServe(String release) throws Exception {
+        assertExamplesServe(release);
     }
 
     /// A key arrives through the transport `registry`, outlasts a restart in the engine `journal`,

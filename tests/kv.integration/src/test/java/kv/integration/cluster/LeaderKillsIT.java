@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills the leader again and again, under writers at all members whose every put has its own key.
-/// Each acknowledged put must be there, and no put may be applied twice. Where all members are of
-/// this build, no put may fail at a member that survives.
+/// Each acknowledged put must be there, and no put may be applied twice. Where all members run kvd,
+/// no put may fail at a member that survives.
 ///
 /// `-Dkvd.leader.kills=N` sets the kills among three members; the others get a tenth as many.
 @Tag("long")
@@ -85,6 +85,7 @@ class LeaderKillsIT {
             killLeaders(cluster.start(), List.of(), FEWER_KILLS,
                     member -> member.become(toggle(old, member) ? released : Program.KVD));
         }
+        assertEquals(List.of(), List.copyOf(failures));
     }
 
     /// Returns whether the member is in the set afterwards.

@@ -90,7 +90,7 @@ class ChartIT {
     @Test
     void keepsWhatCannotChangeInTheReleasedStatefulSet() throws IOException {
         Manifest present = Release.render("image=kvd").statefulSet();
-        for (Path chart : List.of(Release.FIRST_CHART, Release.PREVIOUS_CHART)) {
+        for (Path chart : Release.RELEASED_CHARTS) {
             Manifest released = Release.render(chart, "image=kvd").statefulSet();
             for (String part : List.of(
                     "selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates")) {
@@ -193,7 +193,7 @@ class ChartIT {
     void rendersTheSamePodsWithTheValuesOfReleasedCharts(@TempDir Path copy) throws IOException {
         Command.of("cp", "-rT", Release.CHART, copy).succeed();
         Manifest present = Release.render("image=kvd").statefulSet();
-        for (Path chart : List.of(Release.FIRST_CHART, Release.PREVIOUS_CHART)) {
+        for (Path chart : Release.RELEASED_CHARTS) {
             Command.of("cp", chart.resolve("values.yaml"), copy).succeed();
             assertEquals(present, Release.render(copy, "image=kvd").statefulSet());
         }

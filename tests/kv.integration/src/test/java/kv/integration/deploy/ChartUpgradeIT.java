@@ -36,11 +36,22 @@ class ChartUpgradeIT {
         }
     }
 
+    /// That chart has no record of the founding, and its hooks do not check the voters.
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void upgradesTheSecondChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(Release.SECOND_CHART, directory);
+    }
+
     @Test
     @ExtendWith(OwnNetwork.class)
     void upgradesThePreviousChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(Release.PREVIOUS_CHART, directory);
+    }
+
+    private static void upgradeAndRollBack(Path chart, Path directory) throws Exception {
         try (var cluster = new ChartCluster(directory)) {
-            install(cluster, Release.PREVIOUS_CHART, "join.certSecret=admin");
+            install(cluster, chart, "join.certSecret=admin");
             cluster.awaitMembers(3, 0);
             cluster.startWritesAsUser();
             cluster.step("the new chart and image", UPGRADE + "image=kvd", 3, 0);

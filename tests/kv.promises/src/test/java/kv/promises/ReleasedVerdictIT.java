@@ -1,0 +1,56 @@
+package kv.promises;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import kv.harness.Member;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Members of a released version must keep their events, and their verdicts on their own data. The
+/// third voter stays down, so no majority can arrive at these verdicts again.
+@Tag("long")
+@Timeout(180)
+class ReleasedVerdictIT {
+
+    private static final String RECORD = "verdict/420b4f05/";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void verdictsAndEventsAreKept() throws Exception {
+        try (Member trusted = member("trusted"); Member contradicted = member("contradicted")) {
+            trusted.launch();
+            contradicted.start();
+            trusted.awaitReady();
+
+            assertTrue(report(trusted, "integrity").get("trusted").getAsBoolean());
+            assertFalse(report(trusted, "integrity").get("contradicted").getAsBoolean());
+            assertTrue(report(contradicted, "integrity").get("contradicted").getAsBoolean());
+            assertHasEvents(trusted, "trusted");
+            assertHasEvents(contradicted, "contradicted");
+        }
+    }
+
+    private static void assertHasEvents(Member member, String name) throws Exception {
+        List<JsonElement> events = report(member, "events").getAsJsonArray("events").asList();
+        List<JsonElement> recorded = Released.json(RECORD + name).getAsJsonArray("events").asList();
+        assertTrue(!recorded.isEmpty() && events.containsAll(recorded), name + " has " + events);
+    }
+
+    private Member member(String name) throws IOException {
+        return Released.clusterMember(RECORD + name, folder);
+    }
+
+    private static JsonObject report(Member member, String call) throws Exception {
+        return Http.json(Http.get(member.clientUrl().resolve("/kvd/" + call)));
+    }
+}
