@@ -166,7 +166,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /// Sends a signal such as `STOP`, unless the server has ended.
-    void signal(String signal) throws IOException, InterruptedException {
+    public void signal(String signal) throws IOException, InterruptedException {
         String command = "kill -" + signal + " " + process.pid();
         if (process.isAlive() && new ProcessBuilder("sh", "-c", command).start().waitFor() != 0) {
             throw new IOException(command + " has failed");

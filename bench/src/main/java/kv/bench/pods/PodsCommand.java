@@ -72,6 +72,11 @@ public final class PodsCommand implements Callable<Integer> {
 
     private enum Group { HIGHEST, LIST, FIXED, RESTART, REPLACE }
 
+    private interface Measurement {
+
+        void run(Contest.Turn turn, Rig rig) throws IOException, InterruptedException;
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         boolean learnsRate = groups.contains(Group.HIGHEST) && contest.hasPeer();
@@ -94,20 +99,31 @@ public final class PodsCommand implements Callable<Integer> {
     private List<Contest.Trial> trials(Stage stage, Rig.Size size) {
         List<Contest.Trial> trials = new ArrayList<>();
         if (groups.contains(Group.HIGHEST) || groups.contains(Group.LIST)) {
-            trials.add(turn -> highestAndList(turn, stage.enter(turn, size)));
+            trials.add(trial(stage, size, Measure.PODS_HIGHEST_ELECTIONS, this::highestAndList));
         }
         if (groups.contains(Group.FIXED)) {
-            trials.add(turn -> fixed(turn, stage.enter(turn, size)));
+            trials.add(trial(stage, size, Measure.PODS_FIXED_ELECTIONS, this::fixed));
         }
         if (groups.contains(Group.RESTART)) {
-            trials.add(turn -> turn.read(
-                    Measure.PODS_RESTART, recovery(stage.enter(turn, size)).seconds(false)));
+            trials.add(trial(stage, size, Measure.PODS_RESTART_ELECTIONS,
+                    (turn, rig) -> turn.read(Measure.PODS_RESTART, recovery(rig).seconds(false))));
         }
         if (groups.contains(Group.REPLACE)) {
-            trials.add(turn -> turn.read(
-                    Measure.PODS_REPLACE, recovery(stage.enter(turn, size)).seconds(true)));
+            trials.add(trial(stage, size, Measure.PODS_REPLACE_ELECTIONS,
+                    (turn, rig) -> turn.read(Measure.PODS_REPLACE, recovery(rig).seconds(true))));
         }
         return trials;
+    }
+
+    /// Also counts the elections, but none that the suspension between two turns has caused.
+    private static Contest.Trial trial(
+            Stage stage, Rig.Size size, Measure elections, Measurement measurement) {
+        return turn -> {
+            Rig rig = stage.enter(turn, size);
+            long term = rig.term();
+            measurement.run(turn, rig);
+            turn.read(elections, rig.term() - term);
+        };
     }
 
     private void highestAndList(Contest.Turn turn, Rig rig)

@@ -55,6 +55,15 @@ record Rig(ServerCluster cluster, Connections connections, PodLoad load, Consume
         return cluster.members().stream().map(ServerProcess::costs).toList();
     }
 
+    /// The highest Raft term of any member. Each election raises it, whoever wins.
+    long term() throws InterruptedException {
+        long term = 0;
+        for (int member = 0; member < cluster.members().size(); member++) {
+            term = Math.max(term, load.read(member).getRaftTerm());
+        }
+        return term;
+    }
+
     Meter meter() {
         return new Meter(costs());
     }

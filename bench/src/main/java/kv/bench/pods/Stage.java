@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import kv.bench.contest.Contest;
+import kv.bench.contest.Measure;
 import kv.bench.contest.Readings;
 
 /// Lets clusters take turns, so that each is filled only once. Those that wait are suspended: they
@@ -51,8 +52,12 @@ final class Stage implements AutoCloseable {
     private Rig prepare(Contest.Turn turn, Rig.Size size) throws IOException, InterruptedException {
         Rig rig = Rig.start(turn, Files.createTempDirectory(directory, "servers"), size);
         try {
+            long term = rig.term();
             rig.fill();
             rig.warmUp(warmUpRate, warmUpS);
+            if (size.members() > 1) {
+                turn.read(Measure.PODS_FILL_ELECTIONS, rig.term() - term);
+            }
             return rig;
         } catch (RuntimeException failure) {
             rig.close();

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// The groups of rows that `--only` selects.
 enum Group {
-    APISERVER, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, GAP,
+    APISERVER, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, SILENT, GAP,
     VALUES, CONNECTIONS, WATCHERS, SHELL, RESTART;
 
     @Override

@@ -1,0 +1,124 @@
+package kv.bench.production;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.service.AwaitedReply;
+import kv.api.service.ClientCall;
+import kv.api.service.LeaseService;
+import kv.bench.kube.Tally;
+import kv.bench.load.Clients;
+import kv.bench.load.KeySpace;
+import kv.bench.load.Responses;
+
+/// Sends 67 puts a second to each of two members, and optionally 13 lease renewals. No request
+/// waits for an earlier one. Used by one thread.
+final class FailoverLoad {
+
+    private static final long EVERY_NS = TimeUnit.MICROSECONDS.toNanos(7_500);
+    /// Odd, so that the renewals alternate between the members as the puts do.
+    private static final int PUTS_PER_RENEWAL = 5;
+    /// A request that has been open for so long is still held up by the failure.
+    private static final long DELAYED_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final long TTL_S = 3_600;
+    private static final KeySpace KEYS = new KeySpace(2, 64, 256);
+
+    private final Clients clients;
+    private final SplittableRandom random = new SplittableRandom();
+    private final Tally writes = new Tally();
+    private final Tally renewals = new Tally();
+    /// In the order in which they were sent.
+    private final ArrayDeque<Request> open = new ArrayDeque<>();
+    /// 0 if the load has no renewals.
+    private long leaseId;
+    private long sent;
+
+    private record Request(long sentNs, CompletableFuture<?> end) {
+    }
+
+    FailoverLoad(Clients clients) {
+        this.clients = clients;
+    }
+
+    void addRenewals() {
+        leaseId = clients.caller(0).ask(LeaseService.class, LeaseService::leaseGrant,
+                LeaseGrantRequest.newBuilder().setTTL(TTL_S).build()).getID();
+    }
+
+    Tally writes() {
+        return writes;
+    }
+
+    Tally renewals() {
+        return renewals;
+    }
+
+    /// Runs for this time, and then until all requests that were delayed have ended.
+    ///
+    /// @throws IllegalStateException if the servers do not catch up
+    void run(Duration atLeast) {
+        long startNs = System.nanoTime();
+        for (long dueNs = startNs; dueNs - startNs < atLeast.toNanos() || hasDelayedRequest();
+                dueNs += EVERY_NS) {
+            if (dueNs - startNs > LIMIT.toNanos()) {
+                throw new IllegalStateException("requests are still delayed after a minute");
+            }
+            int member = (int) (++sent % 2);
+            track(writes, System.nanoTime(), put(member));
+            if (leaseId != 0 && sent % PUTS_PER_RENEWAL == 0) {
+                track(renewals, System.nanoTime(), renew(member));
+            }
+            LockSupport.parkNanos(dueNs + EVERY_NS - System.nanoTime());
+        }
+    }
+
+    private boolean hasDelayedRequest() {
+        while (!open.isEmpty() && open.element().end().isDone()) {
+            open.remove();
+        }
+        return !open.isEmpty() && System.nanoTime() - open.element().sentNs() > DELAYED_NS;
+    }
+
+    private void track(Tally tally, long sentNs, CompletableFuture<?> response) {
+        open.add(new Request(sentNs, response.whenComplete((_, failure) -> {
+            if (failure == null) {
+                tally.written(sentNs);
+            } else {
+                tally.failed(failure, sentNs);
+            }
+        })));
+    }
+
+    private CompletableFuture<?> put(int member) {
+        var reply = new AwaitedReply<PutResponse>();
+        clients.kv(member).put(ClientCall.unlimited(), PutRequest.newBuilder()
+                .setKey(KEYS.key(member)).setValue(KEYS.value(random)).build(), reply);
+        return reply.future();
+    }
+
+    /// Each renewal has its own stream, because a server answers those of one stream in order.
+    private CompletableFuture<?> renew(int member) {
+        ClientCall call = ClientCall.unlimited();
+        var response = new CompletableFuture<LeaseKeepAliveResponse>();
+        var responses = new Responses<LeaseKeepAliveResponse>(response::complete);
+        responses.end().whenComplete((_, failure) -> response.completeExceptionally(
+                new IllegalStateException("no renewal: " + failure)));
+        clients.leases(member).leaseKeepAlive(call, responses)
+                .next(LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
+        return response.thenAccept(renewed -> {
+            call.cancel();
+            if (renewed.getTTL() <= 0) {
+                throw new IllegalStateException("the lease is lost");
+            }
+        });
+    }
+}
