@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Await;
 import kv.harness.Cluster;
@@ -32,12 +32,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// Each acknowledged put must be there, and no put may be applied twice. Where all members run kvd,
 /// no put may fail at a member that survives.
 ///
+/// Where all are of this build, [LockContenders] run too, and every fourth leader is silent for an
+/// election before its kill. Beside older programs, a lock can have two holders.
+///
 /// `-Dkvd.leader.kills=N` sets the kills among three members; the others get a tenth as many.
 @Tag("long")
 class LeaderKillsIT {
 
     private static final int KILLS = Integer.getInteger("kvd.leader.kills", 20);
     private static final int FEWER_KILLS = Math.max(4, KILLS / 10);
+    private static final int SILENT_EVERY = 4;
     private static final int WRITERS_PER_MEMBER = 3;
     private static final int PAUSE_MS = 10;
 
@@ -51,7 +55,7 @@ class LeaderKillsIT {
     @Tag("faults")
     void threeMembers() throws IOException {
         try (Cluster cluster = Cluster.ofThree(folder).start()) {
-            killLeaders(cluster, List.of(), KILLS, _ -> { });
+            killLeadersUnderLocks(cluster, List.of(), KILLS);
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
@@ -62,7 +66,7 @@ class LeaderKillsIT {
         try (Cluster cluster = new Cluster(folder).add(5, Program.KVD).start();
                 Member replica = Member.kvd(folder.resolve("replica"))) {
             replica.start("--replica", "--join", cluster.member(1).clientUrl());
-            killLeaders(cluster, List.of(replica), FEWER_KILLS, _ -> { });
+            killLeadersUnderLocks(cluster, List.of(replica), FEWER_KILLS);
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
@@ -71,7 +75,8 @@ class LeaderKillsIT {
     @Tag("newer-etcd")
     void besideEtcd() throws IOException {
         try (Cluster cluster = new Cluster(folder).add(1, Program.etcd()).add(2, Program.KVD)) {
-            killLeaders(cluster.start(), List.of(), FEWER_KILLS, _ -> { });
+            killLeaders(cluster.start(), List.of(), FEWER_KILLS, false, _ -> { });
+            requireEachPutOnce(cluster);
         }
     }
 
@@ -82,8 +87,9 @@ class LeaderKillsIT {
         Program released = Program.kvd(Image.released());
         try (Cluster cluster = new Cluster(folder).add(1, released).add(2, Program.KVD)) {
             Set<Member> old = new HashSet<>(Set.of(cluster.member(1)));
-            killLeaders(cluster.start(), List.of(), FEWER_KILLS,
+            killLeaders(cluster.start(), List.of(), FEWER_KILLS, false,
                     member -> member.become(toggle(old, member) ? released : Program.KVD));
+            requireEachPutOnce(cluster);
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
@@ -93,11 +99,21 @@ class LeaderKillsIT {
         return !set.remove(member) && set.add(member);
     }
 
+    private void killLeadersUnderLocks(Cluster cluster, List<Member> replicas, int kills)
+            throws IOException {
+        List<Member> all = Stream.concat(cluster.members().stream(), replicas.stream()).toList();
+        try (var contenders = new LockContenders(all)) {
+            killLeaders(cluster, replicas, kills, true, _ -> contenders.awaitGrants());
+        }
+        requireEachPutOnce(cluster);
+    }
+
     /// The members lead in turn, so that each program is killed.
     ///
-    /// @param beforeStart changes a killed member
-    private void killLeaders(Cluster cluster, List<Member> replicas, int kills,
-            Consumer<Member> beforeStart) throws IOException {
+    /// @param silences whether some leaders are suspended first
+    /// @param beforeStart runs while a killed member is down
+    private void killLeaders(Cluster cluster, List<Member> replicas, int kills, boolean silences,
+            MemberAction beforeStart) throws IOException {
         Map<Member, Writers> writers = new HashMap<>();
         try {
             cluster.awaitLeader();
@@ -106,22 +122,48 @@ class LeaderKillsIT {
             for (int i = 0; i < kills; i++) {
                 Member victim = cluster.members().get(i % cluster.members().size());
                 awaitWrites(writers);
-                if (!victim.leads()) {
-                    cluster.leader().transferLeadershipTo(victim);
-                    awaitWrites(writers);
+                if (silences && i % SILENT_EVERY == 0) {
+                    makeLeader(cluster, victim, writers);
+                    suspendUntilReplaced(victim, writers);
                 }
+                makeLeader(cluster, victim, writers);
                 writers.get(victim).expectsFailures = true;
                 victim.kill();
                 writers.remove(victim).stop();
                 awaitWrites(writers);
-                beforeStart.accept(victim);
+                beforeStart.run(victim);
                 writers.put(victim, new Writers(victim.start()));
             }
         } finally {
             writers.values().forEach(Writers::stop);
         }
-        requireEachPutOnce(cluster.leader());
-        cluster.requireEqualData("at the end");
+    }
+
+    private interface MemberAction {
+
+        void run(Member member) throws IOException;
+    }
+
+    private static void makeLeader(Cluster cluster, Member member, Map<Member, Writers> writers)
+            throws IOException {
+        if (!member.leads()) {
+            cluster.leader().transferLeadershipTo(member);
+            awaitWrites(writers);
+        }
+    }
+
+    /// Meanwhile calls are given up whose writes are lost. Then the old leader gets them after all.
+    private static void suspendUntilReplaced(Member leader, Map<Member, Writers> writers)
+            throws IOException {
+        Map<Member, Writers> others = new HashMap<>(writers);
+        others.remove(leader).expectsFailures = true;
+        leader.process().signal("STOP");
+        try {
+            awaitWrites(others);
+        } finally {
+            leader.process().signal("CONT");
+        }
+        awaitWrites(writers);
     }
 
     private static void awaitWrites(Map<Member, Writers> writers) throws IOException {
@@ -131,13 +173,15 @@ class LeaderKillsIT {
         }
     }
 
-    private void requireEachPutOnce(Member member) {
+    private void requireEachPutOnce(Cluster cluster) throws IOException {
+        Member member = cluster.leader();
         Set<String> lost = new HashSet<>(acknowledged);
         for (KeyValue stored : member.rpc().range(Rpc.allKeys().setKeysOnly(true)).getKvsList()) {
             assertEquals(1, stored.getVersion(), stored.getKey().toStringUtf8());
             lost.remove(stored.getKey().toStringUtf8());
         }
         assertTrue(lost.isEmpty(), () -> "lost: " + lost);
+        cluster.requireEqualData("at the end");
         System.out.printf("LeaderKillsIT: %d puts acknowledged, %d failed at surviving members%n",
                 acknowledged.size(), failures.size());
     }
