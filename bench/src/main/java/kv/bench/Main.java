@@ -8,6 +8,7 @@ import kv.bench.flood.FloodCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.micro.IndexCommand;
+import kv.bench.mixed.MixedSoakCommand;
 import kv.bench.pods.GrowthCommand;
 import kv.bench.pods.PodsCommand;
 import kv.bench.pods.SendCommand;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Command;
             ProductionCommand.class, ReportCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,
-            IndexCommand.class})
+            MixedSoakCommand.class, IndexCommand.class})
 public final class Main {
 
     private Main() {

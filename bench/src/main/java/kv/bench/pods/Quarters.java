@@ -3,26 +3,39 @@ package kv.bench.pods;
 import java.util.Locale;
 
 /// The highest value of a quantity in each quarter of a run. Used by one thread.
-final class Quarters {
+public final class Quarters {
 
-    static final int COUNT = 4;
+    /// The number of quarters.
+    public static final int COUNT = 4;
 
     private static final double TOLERANCE = 1.1;
 
     private final double[] peaks = new double[COUNT];
+    private final double slack;
 
-    void add(int quarter, double value) {
+    Quarters() {
+        this(0);
+    }
+
+    /// @param slack the growth that is tolerated in addition to a tenth
+    public Quarters(double slack) {
+        this.slack = slack;
+    }
+
+    /// Adds a sample to a quarter, counted from 0.
+    public void add(int quarter, double value) {
         peaks[quarter] = Math.max(peaks[quarter], value);
     }
 
-    double last() {
+    /// The highest value of the last quarter.
+    public double last() {
         return peaks[COUNT - 1];
     }
 
     /// Whether the last quarter is at most a tenth above the second. The first is the warm-up, and
     /// the third would hide a slow growth.
-    boolean levelsOff() {
-        return last() <= TOLERANCE * peaks[1];
+    public boolean levelsOff() {
+        return last() <= TOLERANCE * peaks[1] + slack;
     }
 
     @Override

@@ -1,0 +1,66 @@
+package kv.bench.mixed;
+
+import java.io.File;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import kv.bench.pods.Quarters;
+import kv.bench.process.ProcessCosts;
+
+/// The highest use of disk, memory and open files in each quarter of a run. Used by one thread.
+final class GrowthTable {
+
+    private static final double MB = 1 << 20;
+    // These quantities rise and fall in steps, so a peak may be one step higher by chance.
+    private static final int SEGMENT_MB = 64;
+    private static final int SNAPSHOT_MB = 64;
+    private static final int STORE_MB = 16;
+    private static final int HEAP_MB = 32;
+    private static final int FILES = 32;
+
+    /// The log fills up to this size by design, which a slow machine may reach only late in a run:
+    /// 512 MB for the backup, and 256 MB of entries that are not released yet.
+    private static final int FULL_LOG_MB = 768;
+    private static final String LOG = " log, MB";
+
+    private final Map<String, Quarters> rows = new LinkedHashMap<>();
+
+    /// @param data the member's data directory
+    void sampleMember(int quarter, String name, Path data, ProcessCosts process) {
+        File log = data.resolve("member/wal").toFile();
+        add(name + " store, MB", STORE_MB, quarter, bytes(data.toFile(), log) / MB);
+        add(name + LOG, SEGMENT_MB, quarter, bytes(log, null) / MB);
+        add(name + " resident, MB", HEAP_MB, quarter, process.rssMegabytes());
+        add(name + " open files", FILES, quarter, process.openFiles());
+    }
+
+    void sampleBackup(int quarter, Path backup) {
+        add("backup, MB", SNAPSHOT_MB, quarter, bytes(backup.toFile(), null) / MB);
+    }
+
+    private void add(String name, double slack, int quarter, double value) {
+        rows.computeIfAbsent(name, _ -> new Quarters(slack)).add(quarter, value);
+    }
+
+    /// The names of the quantities that have not levelled off.
+    List<String> growing() {
+        return rows.keySet().stream().filter(name -> !rows.get(name).levelsOff())
+                .filter(name -> !name.endsWith(LOG) || rows.get(name).last() > FULL_LOG_MB)
+                .toList();
+    }
+
+    void print(PrintWriter out) {
+        out.println("the highest value of each quarter:");
+        rows.forEach((name, quarters) -> out.printf("  %-18s %s%n", name, quarters));
+    }
+
+    /// A file that is deleted meanwhile counts as empty.
+    private static long bytes(File file, File excluded) {
+        File[] children = file.listFiles(child -> !child.equals(excluded));
+        return children == null ? file.length()
+                : Arrays.stream(children).mapToLong(child -> bytes(child, excluded)).sum();
+    }
+}

@@ -1,0 +1,201 @@
+package kv.bench.mixed;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.MoveLeaderRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.service.ClientCall;
+import kv.api.service.MaintenanceService;
+import kv.bench.contest.ServerCluster;
+import kv.bench.contest.ServerProcess;
+import kv.bench.load.Clients;
+import kv.bench.pods.Quarters;
+import kv.client.call.Caller;
+
+/// One run of the soak. Used by one thread.
+///
+/// The run has twelve periods. In the middle of each, one of the first two members is killed, every
+/// other time as the leader. The third member is never killed, so that its leaks can show.
+final class MixedSoak {
+
+    /// The log has reached its full size only after a quarter of an hour, because each member keeps
+    /// 512 MB for the backup. Growth is judged against the second quarter of the run.
+    static final int JUDGED_MINUTES = 40;
+
+    private static final int PERIODS = 12;
+    private static final long SAMPLE_MS = 2_000;
+    private static final Duration DOWN_TIME = Duration.ofSeconds(30);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+
+    private final String kvd;
+    private final Path directory;
+    private final Duration length;
+    private final PrintWriter out;
+    private final GrowthTable growth = new GrowthTable();
+    private ServerCluster cluster;
+    private Clients clients;
+    private CompletableFuture<Void> writing;
+    private long startNs;
+
+    MixedSoak(String kvd, Path directory, Duration length, PrintWriter out) {
+        this.kvd = kvd;
+        this.directory = directory;
+        this.length = length;
+        this.out = out;
+    }
+
+    /// @return what has failed
+    List<String> run(int quotaMegabytes, long seed) throws IOException, InterruptedException {
+        Files.createDirectories(backup());
+        try (ServerCluster started = ServerCluster.launch(kvd, directory, ServerCluster.MEMBERS,
+                        member -> configure(member, quotaMegabytes)).healthy();
+                Clients connected = Clients.connect(started.endpoints(), ServerCluster.MEMBERS)) {
+            cluster = started;
+            clients = connected;
+            MixedWrites writes = new MixedWrites(seed);
+            SerialWriter writer = new SerialWriter(writes, this::caller);
+            List<String> failures = new ArrayList<>();
+            try {
+                load(writer);
+                FinalChecks checks = new FinalChecks(cluster.members(), writes.expected(), out);
+                checks.compareRestored(kvd, backupUrl(), checks.compareMembers(),
+                        directory.resolve("restored"));
+            } catch (IllegalStateException | CompletionException | KvException failure) {
+                failures.add(failure.getMessage());
+            }
+            failures.addAll(judge(writer));
+            return failures;
+        }
+    }
+
+    private void configure(ServerProcess member, int quotaMegabytes) {
+        long intervalS = Math.max(20, length.toSeconds() / 30);
+        member.addFlags("--quota-backend-bytes", Long.toString((long) quotaMegabytes << 20),
+                "--auto-compaction-mode", "space", "--memory-limit", "512m",
+                // So few that a member which was killed often needs a snapshot.
+                "--snapshot-catchup-entries", "100",
+                "--backup-url", backupUrl(), "--backup-snapshot-interval", intervalS + "s",
+                "--backup-retention", 2 * intervalS + "s");
+    }
+
+    private void load(SerialWriter writer) throws IOException, InterruptedException {
+        startNs = System.nanoTime();
+        writing = CompletableFuture.runAsync(writer, Thread.ofPlatform().daemon()::start);
+        Duration period = length.dividedBy(PERIODS);
+        try {
+            for (int number = 0; number < PERIODS; number++) {
+                Duration middle = period.multipliedBy(number).plus(period.dividedBy(2));
+                sampleUntil(middle, null);
+                // A short run would otherwise consist of restarts.
+                if (period.compareTo(DOWN_TIME) > 0 || number % Quarters.COUNT == 1) {
+                    killAndRestart(number);
+                }
+                sampleUntil(period.multipliedBy(number + 1), null);
+                printProgress(writer);
+            }
+        } finally {
+            writer.stop();
+            growth.print(out);
+            out.println(writer);
+            out.flush();
+        }
+        writing.join();
+    }
+
+    private void killAndRestart(int period) throws IOException, InterruptedException {
+        int number = period / 2 % 2;
+        if (period % 2 == 1) {
+            makeLeader(number);
+        }
+        ServerProcess victim = cluster.members().get(number);
+        victim.kill();
+        long downNs = Math.min(DOWN_TIME.toNanos(), length.toNanos() / PERIODS);
+        sampleUntil(elapsed().plusNanos(downNs), victim);
+        cluster.revive(victim);
+    }
+
+    private void makeLeader(int number) throws InterruptedException {
+        try {
+            long id = caller(number).ask(MaintenanceService.class, MaintenanceService::status,
+                    StatusRequest.getDefaultInstance()).getHeader().getMemberId();
+            caller(cluster.members().indexOf(cluster.leader())).ask(MaintenanceService.class,
+                    MaintenanceService::moveLeader,
+                    MoveLeaderRequest.newBuilder().setTargetID(id).build());
+        } catch (KvException failure) {
+            out.println("  m" + number + " has not become the leader: " + failure.getMessage());
+        }
+    }
+
+    /// Fails if a member or the writer ends.
+    ///
+    /// @param down the member that does not run; null if all do
+    private void sampleUntil(Duration end, ServerProcess down) throws InterruptedException {
+        while (elapsed().compareTo(end) < 0) {
+            int quarter = (int) Math.min(Quarters.COUNT - 1,
+                    elapsed().multipliedBy(Quarters.COUNT).dividedBy(length));
+            for (int i = 0; i < ServerCluster.MEMBERS; i++) {
+                ServerProcess member = cluster.members().get(i);
+                if (member != down) {
+                    member.pause(SAMPLE_MS / ServerCluster.MEMBERS);
+                    growth.sampleMember(
+                            quarter, "m" + i, directory.resolve("m" + i + "/data"), member.costs());
+                }
+            }
+            growth.sampleBackup(quarter, backup());
+            writing.getNow(null);
+        }
+    }
+
+    private void printProgress(SerialWriter writer) throws InterruptedException {
+        ServerProcess steady = cluster.members().getLast();
+        double percent = steady.metric("etcd_server_quota_backend_bytes").orElse(Double.NaN) / 100;
+        out.printf(Locale.ROOT, "%5d s: %s; m2: %.0f %% of the quota in use, files %.0f %%,"
+                        + " compacted at %.0f, %.0f s of CPU%n", elapsed().toSeconds(), writer,
+                steady.metric("etcd_mvcc_db_total_size_in_use_in_bytes").orElse(0) / percent,
+                steady.metric("etcd_mvcc_db_total_size_in_bytes").orElse(0) / percent,
+                steady.metric("etcd_debugging_mvcc_compact_revision").orElse(0),
+                steady.costs().cpuSeconds());
+        out.flush();
+    }
+
+    private List<String> judge(SerialWriter writer) {
+        List<String> failures = new ArrayList<>();
+        if (writer.lost() > 0) {
+            failures.add("acknowledged writes were lost");
+        }
+        if (writer.refusedForSpace() > 0) {
+            failures.add("writes were refused for space");
+        }
+        if (length.toMinutes() >= JUDGED_MINUTES) {
+            growth.growing().forEach(name -> failures.add("this keeps growing: " + name));
+        } else {
+            out.println("growth is not judged in a run of under " + JUDGED_MINUTES + " minutes");
+        }
+        return failures;
+    }
+
+    private Caller caller(int number) {
+        return new Caller(clients.caller(number).services(), () -> ClientCall.within(CALL_TIMEOUT));
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNs);
+    }
+
+    private Path backup() {
+        return directory.resolve("backup");
+    }
+
+    private String backupUrl() {
+        return "file://" + backup();
+    }
+}

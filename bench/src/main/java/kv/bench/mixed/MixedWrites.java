@@ -1,0 +1,137 @@
+package kv.bench.mixed;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+
+/// Chooses writes of several kinds, and knows the keys that they leave. The live data levels off at
+/// about 30 MB in the storage engine. Used by one thread at a time.
+final class MixedWrites {
+
+    /// The folder of all keys that [#expected()] lists.
+    static final String KEPT = "/kept/";
+    /// The folder of the keys that end with their leases.
+    static final String LEASED = "/leased/";
+
+    private static final int JSON_KEYS = 2_000;
+    private static final int RANDOM_KEYS = 800;
+    private static final int LONG_KEYS = 20_000;
+    private static final int LONG_KEY_PARTS = 12;
+    /// The values lie on both sides of the size from which RocksDB stores them in blob files.
+    private static final int MAX_VALUE_BYTES = 32_000;
+    private static final int FAILED_VALUE_BYTES = 400_000;
+    private static final int FOLDER_VALUE_BYTES = 500;
+    private static final int WRITES_PER_FOLDER = 40;
+    private static final int FEW_PUTS = 4;
+    private static final int MANY_PUTS = 100;
+
+    private final SplittableRandom random;
+    private final NavigableMap<String, Integer> expected = new TreeMap<>();
+    private int folderWrites;
+    private long newKeys;
+
+    MixedWrites(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /// The hash code of the value of each key in [#KEPT], once all chosen writes are applied.
+    NavigableMap<String, Integer> expected() {
+        return expected;
+    }
+
+    /// Values that compress well.
+    List<RequestOp> jsonValues() {
+        return random.ints(0, JSON_KEYS).distinct().limit(FEW_PUTS)
+                .mapToObj(number -> keptPut("json/" + number, json())).toList();
+    }
+
+    /// Values that do not compress.
+    List<RequestOp> randomValues() {
+        return random.ints(0, RANDOM_KEYS).distinct().limit(FEW_PUTS).mapToObj(number ->
+                keptPut("random/" + number, noise(random.nextInt(MAX_VALUE_BYTES)))).toList();
+    }
+
+    /// Keys that outweigh their values.
+    List<RequestOp> longKeys() {
+        return random.ints(0, LONG_KEYS).distinct().limit(MANY_PUTS).mapToObj(number -> {
+            StringBuilder key = new StringBuilder("long");
+            new SplittableRandom(number).longs(LONG_KEY_PARTS)
+                    .forEach(part -> key.append('/').append(Long.toHexString(part)));
+            return keptPut(key.toString(), noise(1));
+        }).toList();
+    }
+
+    /// A large transaction whose comparison fails, so that it only fills the log.
+    List<RequestOp> failedTransaction() {
+        String key = KEPT + "never";
+        return List.of(RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(ByteString.copyFromUtf8(key))
+                        .setTarget(Compare.CompareTarget.VERSION).setVersion(1))
+                .addSuccess(put(key, noise(FAILED_VALUE_BYTES), 0))).build());
+    }
+
+    /// New keys in a folder, or now and then the deletion of that folder.
+    List<RequestOp> folder() {
+        if (++folderWrites % WRITES_PER_FOLDER != 0) {
+            return many(() -> keptPut("folder/" + newKeys++, noise(FOLDER_VALUE_BYTES)));
+        }
+        String folder = KEPT + "folder/";
+        expected.subMap(folder, endOf(folder)).clear();
+        return List.of(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(folder))
+                .setRangeEnd(ByteString.copyFromUtf8(endOf(folder)))).build());
+    }
+
+    /// New keys that end with a lease.
+    List<RequestOp> leasedKeys(long leaseId) {
+        return many(() -> put(LEASED + newKeys++, noise(1), leaseId));
+    }
+
+    /// The first key after a folder, whose name ends with a slash.
+    static String endOf(String folder) {
+        return folder.substring(0, folder.length() - 1) + '0';
+    }
+
+    static RequestOp put(String key, ByteString value, long leaseId) {
+        return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key)).setValue(value).setLease(leaseId)).build();
+    }
+
+    private static List<RequestOp> many(Supplier<RequestOp> put) {
+        List<RequestOp> puts = new ArrayList<>();
+        while (puts.size() < MANY_PUTS) {
+            puts.add(put.get());
+        }
+        return puts;
+    }
+
+    private RequestOp keptPut(String name, ByteString value) {
+        expected.put(KEPT + name, value.hashCode());
+        return put(KEPT + name, value, 0);
+    }
+
+    private ByteString json() {
+        int sizeBytes = random.nextInt(MAX_VALUE_BYTES);
+        StringBuilder text = new StringBuilder("[");
+        while (text.length() < sizeBytes) {
+            text.append("{\"kind\":\"condition\",\"status\":\"ready\",\"observedGeneration\":")
+                    .append(random.nextInt(JSON_KEYS)).append("},");
+        }
+        return ByteString.copyFromUtf8(text.append("{}]").toString());
+    }
+
+    private ByteString noise(int sizeBytes) {
+        byte[] bytes = new byte[sizeBytes];
+        random.nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
+    }
+}

@@ -1,0 +1,154 @@
+package kv.bench.mixed;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.client.call.Caller;
+
+/// Sends the [MixedWrites] one after the other, ten a second, which is about 1 MB of log.
+///
+/// Each write is a transaction that also counts up one key, and compares its version. So a write
+/// can be repeated at another member without being applied twice, and the next write notices if an
+/// acknowledged one was lost. One thread runs it; any thread may stop it and read its counts.
+final class SerialWriter implements Runnable {
+
+    private static final String COUNTER = "/counter";
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /// A delay of up to this length is made up for, because the backup's size follows the rate.
+    private static final long MAX_ARREARS_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int LEASE_SECONDS = 20;
+    private static final int ROUNDS_PER_LEASE = 20;
+
+    private final MixedWrites writes;
+    private final IntFunction<Caller> members;
+    private final AtomicLong acknowledged = new AtomicLong();
+    private final AtomicLong refusedForSpace = new AtomicLong();
+    private final AtomicLong repeated = new AtomicLong();
+    private final AtomicLong lost = new AtomicLong();
+    private long counterVersion;
+    private int memberNumber;
+    private long dueNs = System.nanoTime();
+    private volatile boolean stopped;
+
+    /// @param members returns a caller for any number, and different members for successive ones
+    SerialWriter(MixedWrites writes, IntFunction<Caller> members) {
+        this.writes = writes;
+        this.members = members;
+    }
+
+    @Override
+    public void run() {
+        long leaseId = 0;
+        for (int round = 0; !stopped; round++) {
+            if (round % ROUNDS_PER_LEASE == 0) {
+                leaseId = untilAccepted(member -> member.ask(LeaseService.class,
+                        LeaseService::leaseGrant,
+                        LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build())).getID();
+                memberNumber++;
+            }
+            write(writes.jsonValues());
+            write(writes.randomValues());
+            write(writes.longKeys());
+            write(writes.failedTransaction());
+            write(writes.folder());
+            writeUnlessExpired(writes.leasedKeys(leaseId));
+        }
+    }
+
+    /// Makes [#run()] return after its current round.
+    void stop() {
+        stopped = true;
+    }
+
+    long refusedForSpace() {
+        return refusedForSpace.get();
+    }
+
+    long lost() {
+        return lost.get();
+    }
+
+    @Override
+    public String toString() {
+        return acknowledged + " writes acknowledged, " + lost + " lost, " + refusedForSpace
+                + " attempts refused for space, " + repeated + " repeated after other errors";
+    }
+
+    private void writeUnlessExpired(List<RequestOp> operations) {
+        try {
+            write(operations);
+        } catch (KvException _) {
+            // The lease has expired while the cluster had no leader.
+        }
+    }
+
+    private void write(List<RequestOp> operations) {
+        dueNs = Math.max(dueNs + PAUSE_NS, System.nanoTime() - MAX_ARREARS_NS);
+        LockSupport.parkNanos(dueNs - System.nanoTime());
+        long found = send(operations);
+        while (found != counterVersion + 1) {
+            lost.addAndGet(Math.abs(counterVersion - found));
+            counterVersion = found;
+            found = send(operations);
+        }
+        counterVersion = found;
+        acknowledged.incrementAndGet();
+    }
+
+    /// @return the version of the counter afterwards
+    private long send(List<RequestOp> operations) {
+        ByteString counter = ByteString.copyFromUtf8(COUNTER);
+        TxnRequest request = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(counter)
+                        .setTarget(Compare.CompareTarget.VERSION).setVersion(counterVersion))
+                .addAllSuccess(operations).addSuccess(MixedWrites.put(COUNTER, ByteString.EMPTY, 0))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(counter)))
+                .build();
+        TxnResponse response =
+                untilAccepted(member -> member.ask(KvService.class, KvService::txn, request));
+        return response.getSucceeded() ? counterVersion + 1
+                : response.getResponses(0).getResponseRange().getKvsList().stream()
+                        .mapToLong(row -> row.getVersion()).sum();
+    }
+
+    /// Repeats a call at one member after the other.
+    ///
+    /// @throws KvException if its lease does not exist
+    private <A> A untilAccepted(Function<Caller, A> call) {
+        long startNs = System.nanoTime();
+        while (true) {
+            try {
+                return call.apply(members.apply(memberNumber));
+            } catch (KvException failure) {
+                ErrorCode code = failure.code().orElse(null);
+                if (code == ErrorCode.LEASE_NOT_FOUND) {
+                    throw failure;
+                }
+                (code == ErrorCode.NO_SPACE ? refusedForSpace : repeated).incrementAndGet();
+                if (System.nanoTime() - startNs > PATIENCE.toNanos()) {
+                    throw new IllegalStateException("no member accepts a write for "
+                            + PATIENCE.toMinutes() + " minutes: " + failure.getMessage(), failure);
+                }
+                memberNumber++;
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        }
+    }
+}
