@@ -153,6 +153,42 @@ tests:
             exp_annotations:
               summary: Writes will be refused. Compact, or raise --quota-backend-bytes.
 
+  # In the mode space, "good" is compacted at 70 %, and "full" has no history to remove.
+  - interval: 1m
+    input_series:
+      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd", instance="bad"}'
+        values: 0+4x240
+      - {series: 'etcd_server_quota_backend_bytes{job="kvd", instance="bad"}', values: 1000x240}
+      - {series: 'kvd_auto_compaction_mode{job="kvd", instance="bad", mode="off"}', values: 1x240}
+      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd", instance="slow"}'
+        values: 100+1x240
+      - {series: 'etcd_server_quota_backend_bytes{job="kvd", instance="slow"}', values: 1000x240}
+      - {series: 'kvd_auto_compaction_mode{job="kvd", instance="slow", mode="off"}', values: 1x240}
+      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd", instance="good"}'
+        values: 0+4x175 550+4x37 550+4x26
+      - {series: 'etcd_server_quota_backend_bytes{job="kvd", instance="good"}', values: 1000x240}
+      - {series: 'kvd_auto_compaction_mode{job="kvd", instance="good", mode="space"}', values: 1x240}
+      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd", instance="full"}'
+        values: 0+4x240
+      - {series: 'etcd_server_quota_backend_bytes{job="kvd", instance="full"}', values: 1000x240}
+      - {series: 'kvd_auto_compaction_mode{job="kvd", instance="full", mode="space"}', values: 1x240}
+    alert_rule_test:
+      - alertname: KvdQuotaFillsFast
+        eval_time: 170m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: warning}
+            exp_annotations:
+              summary: At this rate the quota is used up within four hours. Compact, or raise it.
+      - alertname: KvdQuotaFillsFast
+        eval_time: 210m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: warning}
+            exp_annotations:
+              summary: At this rate the quota is used up within four hours. Compact, or raise it.
+          - exp_labels: {job: kvd, instance: full, severity: warning}
+            exp_annotations:
+              summary: At this rate the quota is used up within four hours. Compact, or raise it.
+
   - interval: 1m
     input_series:
       - {series: 'kvd_data_needed_bytes{job="kvd", instance="bad"}', values: 80x60}

@@ -85,6 +85,19 @@ groups:
         annotations:
           summary: Writes will be refused. Compact, or raise --quota-backend-bytes.
 
+      # Replaces etcdExcessiveDatabaseGrowth. The mode space lets the data grow to 70 % of the quota
+      # on purpose, and the files also contain deleted data that the quota does not count.
+      - alert: KvdQuotaFillsFast
+        expr: |
+          predict_linear(etcd_mvcc_db_total_size_in_use_in_bytes{job="kvd"}[4h], 4 * 3600)
+            > (etcd_server_quota_backend_bytes > 0)
+          unless (etcd_mvcc_db_total_size_in_use_in_bytes / etcd_server_quota_backend_bytes < 0.75
+            and ignoring (mode) kvd_auto_compaction_mode{mode="space"})
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: At this rate the quota is used up within four hours. Compact, or raise it.
+
       - alert: KvdDataMemoryNearlyFull
         expr: kvd_data_needed_bytes{job="kvd"} / kvd_data_limit_bytes > 0.75
         for: 5m

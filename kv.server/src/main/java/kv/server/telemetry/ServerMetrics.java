@@ -1,6 +1,7 @@
 package kv.server.telemetry;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.RunningMember;
@@ -27,6 +28,10 @@ public final class ServerMetrics {
         registry.gauge("etcd_server_quota_backend_bytes",
                 "Current backend storage quota size in bytes.", Map.of(),
                 () -> config.limits().quotaBytes());
+        String mode = config.compaction().enabled()
+                ? config.compaction().mode().name().toLowerCase(Locale.ROOT) : "off";
+        registry.gauge("kvd_auto_compaction_mode", "1 for the mode of automatic compaction:"
+                + " off, periodic, revision or space.", Map.of("mode", mode), () -> 1);
         feature(registry, "InitialCorruptCheck", config.corruption().initial());
         feature(registry, "CompactHashCheck", config.corruption().compactions());
     }
