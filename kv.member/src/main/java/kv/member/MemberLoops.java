@@ -113,6 +113,8 @@ public final class MemberLoops {
                 wal::durableIndex, (at, storedBytes) -> raft.tell(
                         new RaftEvent.Synced(at, storedBytes, freeBytes(config, world))),
                 wakeups.apply(), wakeups.engine());
+        engine.keepFilesBelowQuota(config.limits().quotaBytes());
+        store.committer().countOldLog(recoveredLog.wal().sizeBytes());
         state.store().awaitEngineBy(condition -> runEngineUntil(condition, world.clock()));
         retired = new RetiredEngines(
                 state.engines()::retire, world.clock(), wakeups.engine());

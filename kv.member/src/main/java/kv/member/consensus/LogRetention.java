@@ -21,6 +21,9 @@ import kv.raft.model.Entry;
 public final class LogRetention {
 
     static final long MAX_BYTES = 4L << 30;
+    /// The most that the log's files add to the size of an entry: the frame of its record, and a
+    /// record with the commit index. For tiny entries, that doubles the size.
+    static final int FRAMING_BYTES = 64;
     /// The space that the member's own log and engine may take before the next decision.
     private static final int RESERVED_SEGMENTS = 4;
     /// Even a full disk keeps this part of a segment, or each small lag would cost a snapshot.
@@ -52,7 +55,7 @@ public final class LogRetention {
     /// Called when entries have been written to the log.
     void wrote(List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
-            writtenBytes += entries.get(i).sizeBytes();
+            writtenBytes += entries.get(i).sizeBytes() + FRAMING_BYTES;
             if (writtenBytes - markedBytes >= sizes.segmentBytes() / MARKS_PER_SEGMENT) {
                 mark(entries.get(i).index());
             }

@@ -218,12 +218,12 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         }
         Path place = found.engineAt(at);
         files.deleteTree(place);
+        files.createDirectories(place); // `filled` makes its name durable
         return open(place);
     }
 
     @Override
     public void filled(WalPosition at) throws IOException {
-        files.syncDirectory(found.engineAt(at));
         files.syncDirectory(directory.memberDirectory());
         if (durable()) {
             files.delete(found.snapshotAt(at));

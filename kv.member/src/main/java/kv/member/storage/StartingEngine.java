@@ -13,6 +13,7 @@ import kv.api.spi.storage.WriteBatch;
 final class StartingEngine implements StorageEngine {
 
     private volatile StorageEngine engine;
+    private volatile long targetBytes = Long.MAX_VALUE;
 
     StartingEngine(StorageEngine readOnly) {
         engine = readOnly;
@@ -24,6 +25,7 @@ final class StartingEngine implements StorageEngine {
         CommitPoint checked = engine.lastCommit();
         engine.close();
         engine = writable.get();
+        engine.setTargetSize(targetBytes);
         if (!engine.lastCommit().equals(checked)) {
             throw new StorageException("the engine was at " + checked + " when it was checked,"
                     + " but is at " + engine.lastCommit() + " now", null);
@@ -83,6 +85,12 @@ final class StartingEngine implements StorageEngine {
     @Override
     public Garbage garbage() {
         return engine.garbage();
+    }
+
+    @Override
+    public void setTargetSize(long totalBytes) {
+        targetBytes = totalBytes;
+        engine.setTargetSize(totalBytes);
     }
 
     @Override

@@ -35,8 +35,8 @@ class LogRetentionTest {
 
     /// Writes up to an index and cuts there. Returns the newest entry that is dropped.
     private long cut(long index, Flow flow, long match, long next) {
-        Payload payload =
-                new Sized(MIB - new Entry(1, 1, EntryKind.NORMAL, Payload.EMPTY).sizeBytes());
+        Payload payload = new Sized(MIB - LogRetention.FRAMING_BYTES
+                - new Entry(1, 1, EntryKind.NORMAL, Payload.EMPTY).sizeBytes());
         while (last < index) {
             retention.wrote(List.of(new Entry(1, ++last, EntryKind.NORMAL, payload)));
         }

@@ -23,11 +23,12 @@ public final class EngineLoader {
             Table.AUTH_USERS, Table.CLUSTER, Table.LEASE, Table.MEMBERS, Table.MEMBERS_REMOVED,
             Table.META, Table.KEY);
 
-    private static final long BATCH_BYTES = 4L << 20;
+    private static final long MIN_BATCH_BYTES = 4L << 20;
 
     private final StorageEngine engine;
     private final RowSink observer;
     private final LongConsumer progress;
+    private long batchBytes = MIN_BATCH_BYTES;
     private LoadBatch batch;
     private long loadedBytes;
 
@@ -76,6 +77,12 @@ public final class EngineLoader {
         this.observer = observer;
         this.progress = progress;
         next(0);
+    }
+
+    /// Lets the batches take this much memory, if that is more than the usual 4 MiB. An engine
+    /// writes its files between two commits, so larger batches need fewer syncs.
+    public void allowBatchBytes(long bytes) {
+        batchBytes = Math.max(MIN_BATCH_BYTES, bytes);
     }
 
     /// Loads the content and syncs the engine.
@@ -146,7 +153,7 @@ public final class EngineLoader {
     }
 
     private void add(Table table, byte[] key, byte[] value) {
-        if (batch.sizeBytes() >= BATCH_BYTES) {
+        if (batch.sizeBytes() >= batchBytes) {
             next(0);
         }
         batch.add(new Row(table, key, value));

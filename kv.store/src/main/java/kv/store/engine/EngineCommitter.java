@@ -102,7 +102,7 @@ public final class EngineCommitter {
         }
         engine.commit(EngineBatch.of(batch, engine.lastCommit()));
         batches.committed(batch);
-        unsyncedBytes += batch.sizeBytes();
+        unsyncedBytes += Math.max(batch.sizeBytes(), batch.entryBytes());
         changesSinceStep += batch.operations();
     }
 
@@ -179,7 +179,14 @@ public final class EngineCommitter {
         return syncedIndex;
     }
 
-    /// Bytes of rows committed since the last [#sync].
+    /// Counts the log that an earlier run has left towards [#unsyncedBytes()]. Otherwise a member
+    /// that restarts often would never release it. Called before kvd-engine runs.
+    public void countOldLog(long sizeBytes) {
+        unsyncedBytes += sizeBytes;
+    }
+
+    /// Bytes committed since the last [#sync]: of each batch its rows or its log entries, whichever
+    /// are larger.
     public long unsyncedBytes() {
         return unsyncedBytes;
     }

@@ -98,6 +98,12 @@ public final class WriteTxn {
         rows.end();
     }
 
+    /// Counts the size of the entry in the log towards the next sync of the engine, after which the
+    /// log can release it.
+    public void countEntryBytes(long bytes) {
+        state.batches.open().addEntryBytes(bytes);
+    }
+
     /// Raft index of the entry.
     public long index() {
         return state.batches.open().consistentIndex();

@@ -43,6 +43,7 @@ public final class PendingBatch {
     private int chunkUsed;
     private final List<RowChange> changes = new ArrayList<>(0);
     private long sizeBytes;
+    private long entryBytes;
     private volatile int publishedRows;
     private long consistentIndex;
     private long term;
@@ -91,6 +92,17 @@ public final class PendingBatch {
     /// Size of all rows and changes in bytes.
     public long sizeBytes() {
         return sizeBytes;
+    }
+
+    /// Size of the log entries that this batch completes. They can be far larger than their
+    /// changes, as a failed transaction is.
+    public long entryBytes() {
+        return entryBytes;
+    }
+
+    /// Adds to [#entryBytes()].
+    public void addEntryBytes(long bytes) {
+        entryBytes += bytes;
     }
 
     /// Heap memory that all rows and changes take. Other threads get a recent value.

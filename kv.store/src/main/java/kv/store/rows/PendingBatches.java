@@ -34,7 +34,7 @@ public final class PendingBatches {
     ///
     /// @param ageNs time since the batch was first seen to be non-empty
     /// @param operations number of changes
-    /// @param sizeBytes memory of the rows in bytes
+    /// @param sizeBytes memory of the rows in bytes, and also the size of their log entries
     public record SealLimits(long ageNs, int operations, long sizeBytes) {
     }
 
@@ -114,6 +114,7 @@ public final class PendingBatches {
         }
         halfFull = open.heldBytes() >= limits.sizeBytes / 2;
         boolean due = open.operations() >= limits.operations
+                || open.entryBytes() >= limits.sizeBytes
                 || full() || nowNs - openedNs >= limits.ageNs;
         return due && !backlogged() && seal();
     }

@@ -58,6 +58,14 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
         return Garbage.NONE;
     }
 
+    /// Asks the engine to keep [Sizes#totalBytes] below this size by freeing its garbage earlier,
+    /// as far as that is cheap enough. It is only a hint: no commit may fail because of it. Any
+    /// thread; must not wait for the disk. The default ignores it.
+    ///
+    /// @param totalBytes [Long#MAX_VALUE] for no target, as after opening
+    default void setTargetSize(long totalBytes) {
+    }
+
     /// The memory that the engine uses now, for metrics. Any thread; must not wait for the disk.
     /// The default reports none.
     default Memory memory() {

@@ -205,6 +205,7 @@ public final class ApplyLoop implements Loop {
         } else if (entry.payload() != Payload.EMPTY) {
             applyCommand((CommandPayload) entry.payload(), txn);
         }
+        txn.countEntryBytes(entry.sizeBytes());
         txn.end();
     }
 

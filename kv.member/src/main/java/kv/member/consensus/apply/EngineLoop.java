@@ -28,6 +28,9 @@ public final class EngineLoop implements Loop {
     private static final int MEASURES_UNTIL_REST = 20;
     /// It may also do so much later, when a reader ends, and an idle member must notice that.
     private static final long RESTING_SIZE_AGE_NS = TimeUnit.SECONDS.toNanos(10);
+    /// The part of the quota that the engine's files should stay below. etcd's alert on the quota
+    /// measures the files, and fires at 95 %.
+    private static final double TARGET_FRACTION = 0.9;
 
     private EngineCommitter committer;
     private final SyncPolicy policy;
@@ -40,6 +43,7 @@ public final class EngineLoop implements Loop {
     private long syncDueNs = Long.MAX_VALUE;
     private long sizesNs;
     private int measuresDue;
+    private long targetBytes = Long.MAX_VALUE;
     private volatile StorageEngine.Sizes sizes;
 
     /// The last sync: the index of the last entry that it contains, and its time.
@@ -51,7 +55,7 @@ public final class EngineLoop implements Loop {
     ///
     /// @param entries number of log entries since the last sync
     /// @param entriesAgeNs minimum time between two syncs because of `entries`
-    /// @param sizeBytes bytes written since the last sync
+    /// @param sizeBytes bytes of rows or of log entries since the last sync
     /// @param ageNs time since the oldest commit that is not synced
     public record SyncPolicy(long entries, long entriesAgeNs, long sizeBytes, long ageNs) {
     }
@@ -83,6 +87,15 @@ public final class EngineLoop implements Loop {
 
     private StorageEngine engine() {
         return committer.engine();
+    }
+
+    /// Asks the engine, and each one that replaces it, to free deleted data before its files reach
+    /// the quota. Called before the loop runs.
+    ///
+    /// @param quotaBytes 0 or negative if there is no quota
+    public void keepFilesBelowQuota(long quotaBytes) {
+        targetBytes = quotaBytes > 0 ? (long) (TARGET_FRACTION * quotaBytes) : Long.MAX_VALUE;
+        engine().setTargetSize(targetBytes);
     }
 
     /// Runs a task on this loop's thread. Any thread.
@@ -211,6 +224,7 @@ public final class EngineLoop implements Loop {
         committer.finishBatches(durableLogIndex);
         change.run();
         committer = other;
+        engine().setTargetSize(targetBytes);
         synced = new Synced(engine().lastCommit().consistentIndex(), synced.atNs());
         sizes = engine().sizes();
     }

@@ -27,6 +27,7 @@ import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.memory.MemoryPlan;
 import kv.store.mvcc.EngineState;
+import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.restore.LoadedKeys;
 import kv.store.wal.WalPosition;
@@ -40,6 +41,7 @@ public final class SnapshotInstall {
 
     private final Parts parts;
     private final long maxBlockBytes;
+    private final long batchBytes;
     private final AtomicReference<Incoming> incoming = new AtomicReference<>();
     private volatile boolean applying;
     private volatile Optional<Message.InstallSnapshot> installed = Optional.empty();
@@ -64,6 +66,7 @@ public final class SnapshotInstall {
         this.parts = parts;
         // Only a single row can make a block large. While it is loaded, it exists three times.
         maxBlockBytes = RowEncoder.BLOCK_BYTES + plan.heapBytes() / 4;
+        batchBytes = MvccOptions.batchBytes(plan);
     }
 
     /// A snapshot that is being received or installed.
@@ -169,6 +172,7 @@ public final class SnapshotInstall {
             engine = parts.engines().prepare(one.at);
             loader = keys.map(index -> new EngineLoader(engine, index::row))
                     .orElseGet(() -> new EngineLoader(engine));
+            loader.allowBatchBytes(batchBytes);
         }
 
         /// Checks the loaded state, and passes the snapshot to the Raft core.

@@ -1,8 +1,12 @@
 package kv.member.consensus.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.loop.Clock;
@@ -20,7 +24,10 @@ class EngineLoopTest {
 
     private static final long SECOND_NS = 1_000_000_000;
     private static final long HOUR_NS = 3600 * SECOND_NS;
+    private static final long SYNC_BYTES = 1 << 20;
 
+    private final List<Long> released = new ArrayList<>();
+    private final List<Long> targets = new ArrayList<>();
     private StorageEngine.Sizes sizes = new StorageEngine.Sizes(9, 9);
     private StorageEngine.Garbage garbage = StorageEngine.Garbage.NONE;
 
@@ -71,19 +78,80 @@ class EngineLoopTest {
         assertEquals(sizes, loop.sizes());
     }
 
+    @Test
+    void releasesTheLogAfterEntriesThatChangeNothing() {
+        MvccStore store = store();
+        EngineLoop loop = loop(store);
+        for (int index = 1; index <= 9; index++) {
+            applyWithoutChange(store, loop, index, SYNC_BYTES / 4);
+        }
+        assertEquals(List.of(4L, 8L), released);
+    }
+
+    @Test
+    void releasesTheLogThatEarlierRunsHaveLeft() {
+        MvccStore store = store();
+        store.committer().countOldLog(SYNC_BYTES - 1500);
+        EngineLoop loop = loop(store);
+        for (int index = 1; index <= 4; index++) {
+            applyWithoutChange(store, loop, index, 1000);
+        }
+        assertEquals(List.of(2L), released);
+    }
+
+    @Test
+    void largeEntriesThatChangeNothingDoNotWaitForTheCommitInterval() {
+        MvccStore store = store();
+        WriteTxn txn = store.begin(1, 1);
+        txn.end();
+        assertFalse(store.sealIfDue(1));
+        txn = store.begin(2, 1);
+        txn.countEntryBytes(64 << 20);
+        txn.end();
+        assertTrue(store.sealIfDue(1));
+    }
+
+    @Test
+    void givesEachEngineATargetBelowTheQuota() {
+        EngineLoop loop = loop(store());
+        loop.keepFilesBelowQuota(-1);
+        loop.keepFilesBelowQuota(1000);
+        loop.replaceBy(store().committer(), () -> { });
+        assertEquals(List.of(Long.MAX_VALUE, 900L, 900L), targets);
+    }
+
+    private static void applyWithoutChange(
+            MvccStore store, EngineLoop loop, long index, long entryBytes) {
+        WriteTxn txn = store.begin(index, 1);
+        txn.countEntryBytes(entryBytes);
+        txn.end();
+        store.publish();
+        store.seal();
+        loop.doWork(0);
+    }
+
     private static void assertRests(EngineLoop loop) {
         long nowNs = loop.nextDeadlineNs();
         loop.doWork(nowNs);
         assertEquals(nowNs + 10 * SECOND_NS, loop.nextDeadlineNs());
     }
 
-    private EngineLoop compacted() {
-        MvccStore store = MvccStore.open(engine(), MvccOptions.defaults(), Headers.REVISION_ONLY);
+    private MvccStore store() {
+        return MvccStore.open(engine(), MvccOptions.defaults(), Headers.REVISION_ONLY);
+    }
+
+    private EngineLoop loop(MvccStore store) {
         Stopwatch times = new Stopwatch(Clock.SYSTEM, _ -> { });
-        EngineLoop loop = new EngineLoop(store.committer(),
+        return new EngineLoop(store.committer(),
                 new EngineMeter(MetricRegistry.none(), times, times),
-                new EngineLoop.SyncPolicy(100, HOUR_NS, 1 << 20, HOUR_NS),
-                () -> 1, (_, _) -> { }, Wakeup.NONE, Wakeup.NONE);
+                new EngineLoop.SyncPolicy(100, HOUR_NS, SYNC_BYTES, HOUR_NS),
+                () -> Long.MAX_VALUE, (at, _) -> released.add(at.index()), Wakeup.NONE,
+                Wakeup.NONE);
+    }
+
+    private EngineLoop compacted() {
+        MvccStore store = store();
+        EngineLoop loop = loop(store);
         WriteTxn txn = store.begin(1, 1);
         txn.compact(1);
         txn.end();
@@ -109,6 +177,8 @@ class EngineLoopTest {
                         switch (method.getName()) {
                             case "sizes" -> sizes;
                             case "garbage" -> garbage;
+                            case "setTargetSize" -> targets.add((Long) arguments[0]);
+                            case "sync" -> heap.lastCommit(); // as if the heap were durable
                             default -> method.invoke(heap, arguments);
                         });
     }

@@ -22,7 +22,8 @@ record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) 
     /// The tolerated share of garbage in all files. If values die at random, each is then written
     /// 1.5 times on average; if they die in order, once.
     private static final double GARBAGE_SHARE = 0.4;
-    /// The share on a disk that is nearly full, where each value may be written ten times.
+    /// The share on a disk that is nearly full, and the least that a target size can ask for. Each
+    /// value may then be written ten times.
     private static final double TIGHT_SHARE = 0.1;
     /// A step moves about this part of a small store, so that it is not cleaned too early.
     private static final int STEPS_PER_STORE = 8;
@@ -35,18 +36,24 @@ record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) 
     }
 
     /// Whether there is too much garbage, or there are too many small files.
-    boolean due() throws RocksDBException {
+    ///
+    /// @param targetBytes the size that the files should stay below
+    boolean due(long targetBytes) throws RocksDBException {
         Scale scale = files.scale();
         long bytes = files.blobBytes() + files.tableBytes();
         boolean tight = room.free().getAsLong() < scale.workingBytes();
-        long tolerated = (long) ((tight ? TIGHT_SHARE : GARBAGE_SHARE) * bytes);
+        long tolerated = Math.clamp(targetBytes - files.inUseBytes(), (long) (TIGHT_SHARE * bytes),
+                (long) ((tight ? TIGHT_SHARE : GARBAGE_SHARE) * bytes));
         return files.garbageBytes() > Math.max(tolerated, scale.fileBytes())
                 || files.property("num-blob-files") > FEW_FILES + bytes / scale.smallFileBytes();
     }
 
     /// By how much the garbage may grow with the present values before a cleaning is due.
-    long growthBytes() throws RocksDBException {
-        long tolerated = (long) (files.liveBlobBytes() * GARBAGE_SHARE / (1 - GARBAGE_SHARE));
+    long growthBytes(long targetBytes) throws RocksDBException {
+        long live = files.liveBlobBytes();
+        long tolerated = Math.clamp(targetBytes - files.inUseBytes(),
+                (long) (live * TIGHT_SHARE / (1 - TIGHT_SHARE)),
+                (long) (live * GARBAGE_SHARE / (1 - GARBAGE_SHARE)));
         return Math.max(0, tolerated - files.garbageBytes());
     }
 

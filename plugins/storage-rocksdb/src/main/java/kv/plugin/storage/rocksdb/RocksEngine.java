@@ -173,6 +173,13 @@ final class RocksEngine implements StorageEngine {
     }
 
     @Override
+    public void setTargetSize(long totalBytes) {
+        if (!settings.readOnly()) {
+            upkeep.setTargetSize(totalBytes);
+        }
+    }
+
+    @Override
     public Memory memory() {
         long cache = property("rocksdb.block-cache-usage");
         return new Memory(cache + property("rocksdb.estimate-table-readers-mem"),

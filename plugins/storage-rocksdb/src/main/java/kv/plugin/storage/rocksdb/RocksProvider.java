@@ -64,12 +64,16 @@ public final class RocksProvider implements StorageProvider {
 
     static StorageEngine open(
             Path directory, StorageOptions options, boolean readOnly, DiskRoom room) {
-        RocksSettings settings =
-                new RocksSettings(options, readOnly, openFiles(directory, readOnly), room.scale());
+        boolean create = !readOnly && EmptyDatabase.fits(directory);
+        RocksSettings settings = new RocksSettings(
+                options, readOnly, openFiles(directory, readOnly), room.scale(), create);
         List<ColumnFamilyHandle> families = new ArrayList<>();
         String path = directory.toString();
         RocksDB db = null;
         try {
+            if (create) {
+                EmptyDatabase.write(directory, settings);
+            }
             db = readOnly
                     ? RocksDB.openReadOnly(settings.database(), path, settings.families(), families)
                     : RocksDB.open(settings.database(), path, settings.families(), families);
@@ -77,11 +81,13 @@ public final class RocksProvider implements StorageProvider {
         } catch (RocksDBException e) {
             settings.close();
             throw OpenFailure.of(directory, e);
-        } catch (StorageException unreadable) {
+        } catch (StorageException failure) {
             families.forEach(ColumnFamilyHandle::close);
-            db.close();
+            if (db != null) {
+                db.close();
+            }
             settings.close();
-            throw unreadable;
+            throw failure;
         }
     }
 

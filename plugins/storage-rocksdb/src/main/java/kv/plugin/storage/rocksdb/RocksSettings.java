@@ -62,10 +62,16 @@ final class RocksSettings implements AutoCloseable {
     private final boolean readOnly;
 
     /// @param openFiles the most files to keep open; [#ALL_FILES] opens and checks every table
-    RocksSettings(StorageOptions options, boolean readOnly, int openFiles, Scale scale) {
+    /// @param created whether [EmptyDatabase] has just written the files
+    RocksSettings(
+            StorageOptions options, boolean readOnly, int openFiles, Scale scale, boolean created) {
         this.readOnly = readOnly;
         cache = new LRUCache(options.cacheBytes(), CACHE_SHARD_BITS);
-        database = database(options)
+        database = database(options, created)
+                // Each flush and compaction appends to the manifest. RocksDB writes it anew at this
+                // size, or at six times that of its live content if that is more.
+                .setMaxManifestFileSize(scale.manifestBytes())
+                .setManifestPreallocationSize(scale.manifestBytes())
                 .setMaxOpenFiles(openFiles)
                 .setTableCacheNumshardbits(
                         openFiles == ALL_FILES || openFiles >= FILES_FOR_ALL_SHARDS ? 6 : 2)
@@ -104,8 +110,13 @@ final class RocksSettings implements AutoCloseable {
         cache.close();
     }
 
-    private static DBOptions database(StorageOptions options) {
-        return new DBOptions()
+    private static DBOptions database(StorageOptions options, boolean created) {
+        // A new database needs no new manifest, and has its id in the one that it has. Each of the
+        // two files would cost several syncs.
+        Properties named = new Properties();
+        named.setProperty("reuse_manifest_on_open", Boolean.toString(created));
+        named.setProperty("write_identity_file", Boolean.toString(!created));
+        return DBOptions.getDBOptionsFromProps(named)
                 // All tables are flushed together, so that the state after a crash is the state
                 // after one commit.
                 .setAtomicFlush(true)

@@ -25,6 +25,11 @@ record Scale(long fileBytes) {
         return fileBytes / 32;
     }
 
+    /// The size at which RocksDB's manifest is written anew, after about 2,000 flushes.
+    long manifestBytes() {
+        return fileBytes / 8;
+    }
+
     /// A segment of the member's log, which may be on the same disk.
     long logBytes() {
         return 8 * fileBytes;

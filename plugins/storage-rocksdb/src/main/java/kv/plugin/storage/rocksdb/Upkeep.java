@@ -34,6 +34,7 @@ final class Upkeep {
     /// The free space that the steps of this turn have lacked.
     private long lackedBytes;
     private volatile Garbage garbage = Garbage.NONE;
+    private volatile long targetBytes = Long.MAX_VALUE;
 
     /// @param guard runs a call while the engine is open, and makes its failure that of the engine
     Upkeep(RocksReads reads, DiskRoom room, Consumer<NativeCall> guard) {
@@ -55,6 +56,12 @@ final class Upkeep {
 
     Garbage garbage() {
         return garbage;
+    }
+
+    /// Sets the size that the files should stay below. Any thread.
+    void setTargetSize(long totalBytes) {
+        targetBytes = totalBytes;
+        thread.wake();
     }
 
     /// Takes up the work that the last run has left, for which an idle member brings no sync.
@@ -170,7 +177,7 @@ final class Upkeep {
     }
 
     private Next clean() throws RocksDBException {
-        if (!cleaning.due()) {
+        if (!cleaning.due(targetBytes)) {
             return Next.REST;
         }
         newest = newest == 0 ? files.map().newest() : newest;
@@ -192,7 +199,7 @@ final class Upkeep {
 
     /// Reports a disk that is too small for the usual garbage, which is long before no step fits.
     private void publish() throws RocksDBException {
-        long wanted = cleaning.growthBytes()
+        long wanted = cleaning.growthBytes(targetBytes)
                 + Math.min(files.scale().workingBytes(), files.inUseBytes());
         garbage = new Garbage(files.garbageBytes() + Math.max(0, files.heldBytes()),
                 Math.max(lackedBytes, wanted - room.free().getAsLong()));

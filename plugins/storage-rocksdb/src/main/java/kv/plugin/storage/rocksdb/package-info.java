@@ -24,5 +24,6 @@
 ///    So a value is written once if values die in order, and about 1.5 times if they die at random.
 ///
 /// `Scale` bounds the steps of both. On a disk that is nearly full, the cleaning begins earlier and
-/// takes smaller steps (`DiskRoom`). If none fits, it reports that and keeps trying.
+/// takes smaller steps (`DiskRoom`). If none fits, it reports that and keeps trying. It also begins
+/// earlier when the files near the target size, which the server derives from its quota.
 package kv.plugin.storage.rocksdb;

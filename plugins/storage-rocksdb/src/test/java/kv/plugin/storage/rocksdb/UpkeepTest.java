@@ -66,6 +66,25 @@ class UpkeepTest {
     }
 
     @Test
+    void garbageIsFreedEarlierToKeepTheFilesBelowTheTargetSize() {
+        put(0, 600, _ -> LARGE);
+        delete(IntStream.range(0, 600).filter(row -> row % 3 == 0));
+        await(() -> engine.garbage().bytes() > 6_000_000, this::state);
+        engine.setTargetSize(16_000_000);
+        await(() -> disk.usedBytes() < 16_000_000, this::state);
+    }
+
+    @Test
+    void aTargetSizeLeavesATenthOfGarbageAlone() {
+        put(0, 600, _ -> LARGE);
+        engine.setTargetSize(1);
+        delete(IntStream.range(0, 600).filter(row -> row % 15 == 0));
+        await(() -> engine.garbage().bytes() > 1_280_000, this::state);
+        delete(IntStream.range(0, 600).filter(row -> row % 15 == 1));
+        await(() -> disk.usedBytes() < 18_600_000, this::state);
+    }
+
+    @Test
     void aDiskThatIsTooSmallIsReportedBeforeThereIsGarbage() {
         put(0, 600, _ -> LARGE);
         disk.leaveFree(40);
