@@ -39,7 +39,7 @@ class ModelTest {
         String result = search(calls, terms, "0");
 
         assertTrue(result.contains("errors: 0"), result);
-        assertFalse(result.contains("Search not completed") || result.contains("too small"), result);
+        assertFalse(result.contains("not completed") || result.contains("too small"), result);
         System.out.printf("%d calls in %d terms: %s%n", calls, terms, result.lines()
                 .filter(line -> line.contains("states, stored")).findFirst().orElseThrow().strip());
     }
