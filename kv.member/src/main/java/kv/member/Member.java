@@ -17,6 +17,8 @@ import kv.member.backup.BackupMetrics;
 import kv.member.backup.BackupWriter;
 import kv.member.backup.MemberSource;
 import kv.member.backup.archive.ApplyInputs;
+import kv.member.backup.archive.EngineSize;
+import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Origin;
 import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCall;
@@ -267,7 +269,8 @@ public final class Member {
     private Origin origin(BackupConfig backup) {
         return new Origin(state.clusterId(), state.id(), Version.own(),
                 backup.retentionMs(), new ApplyInputs(config.timing().minLeaseTtlSeconds(),
-                        config.limits().maxLearners(), ""));
+                        config.limits().maxLearners(), ""), Notes.NONE,
+                new EngineSize(config.storage().engine(), loops.engine().sizes().inUseBytes()));
     }
 
     /// Announces this member's name and addresses to the cluster.

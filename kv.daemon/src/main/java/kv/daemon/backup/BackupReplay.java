@@ -1,18 +1,15 @@
 package kv.daemon.backup;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kv.api.spi.storage.StorageEngine;
-import kv.api.spi.storage.StorageOptions;
-import kv.api.spi.storage.StorageProvider;
 import kv.daemon.backup.progress.ProgressLines;
 import kv.member.backup.archive.ApplyInputs;
 import kv.member.backup.archive.Archive;
@@ -22,26 +19,24 @@ import kv.member.backup.archive.Expiry;
 import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.RestoreMark;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.offline.Replay;
 import kv.net.FileThreads;
 import kv.raft.model.InvariantError;
-import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltStreamReader;
 import kv.store.bolt.EngineLoader;
-import kv.store.file.DiskFiles;
 import kv.store.mvcc.MvccOptions;
 import kv.store.wal.EncodedEntry;
 
-/// Computes the state at a point of a backup, and writes it as a snapshot file. It loads a snapshot
-/// into a temporary storage engine, and applies the entries after it. Used once, by one thread.
+/// Computes the state at a point of a backup. It loads a snapshot into a storage engine straight
+/// from the target, and applies the entries after it. Used once, by one thread.
 final class BackupReplay {
 
     private static final long STEP_BYTES = 64L << 20;
 
     private final Archive archive;
     private final RestorePoint point;
-    private final StorageProvider provider;
-    private final StorageOptions options;
     private final PrintStream err;
     /// The writers of withdrawn snapshots. Their entries are those of the cluster, but the
     /// revisions that they have recorded follow from their own data.
@@ -52,19 +47,16 @@ final class BackupReplay {
     private boolean checksRevisions = true;
     private Reached reached;
 
-    /// The state in the file.
+    /// The restored state.
     ///
     /// @param revision without the bump
     record Reached(long index, long revision) {
     }
 
     /// @param err receives progress and warnings
-    BackupReplay(Archive archive, RestorePoint point, StorageProvider provider,
-            StorageOptions options, PrintStream err) {
+    BackupReplay(Archive archive, RestorePoint point, PrintStream err) {
         this.archive = archive;
         this.point = point;
-        this.provider = provider;
-        this.options = options;
         this.err = err;
     }
 
@@ -73,47 +65,37 @@ final class BackupReplay {
         checksRevisions = false;
     }
 
-    /// Writes the file.
+    /// Fills an empty engine, and syncs it.
     ///
-    /// @param work an empty directory for temporary files
     /// @param revisionBump as in [Restore.Plan]
-    void write(Path target, Path work, long revisionBump) {
-        try {
-            Path copy = work.resolve("snapshot.db");
-            Piece snapshot = copyNewestSnapshot(copy);
-            Path engineFiles = Files.createDirectory(work.resolve("engine"));
-            try (StorageEngine engine = provider.open(engineFiles, options)) {
-                load(copy, snapshot, engine);
-                Files.delete(copy);
-                reached = Replay.onLargeStack(() -> applyEntries(snapshot, engine));
-                if (revisionBump > 0) {
-                    EngineLoader.addRows(engine, RestoredRows.bumpedTo(
-                            Math.addExact(reached.revision(), revisionBump)));
-                }
-                SnapshotWriter.write(engine, target, err);
-            }
-            DiskFiles.INSTANCE.deleteTree(engineFiles);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    void into(StorageEngine engine, long revisionBump) throws IOException {
+        Piece snapshot = loadNewestSnapshot(engine);
+        Contents.check(engine);
+        reached = Replay.onLargeStack(() -> applyEntries(snapshot, engine));
+        EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
+                : RestoredRows.bumpedTo(Math.addExact(reached.revision(), revisionBump)),
+                reached.index()));
     }
 
-    /// The state that [#write] has written.
+    /// The state that [#into] has reached.
     Reached reached() {
         return reached;
     }
 
+    /// Where that state comes from.
+    RestoreMark mark() {
+        return new RestoreMark(point.history().id(), reached.index());
+    }
+
     /// An older snapshot with more entries can take the place of a damaged one.
-    private Piece copyNewestSnapshot(Path copy) throws IOException {
+    private Piece loadNewestSnapshot(StorageEngine engine) throws IOException {
         for (Piece snapshot : point.snapshots()) {
             err.println("starting from the "
                     + BackupList.describe(archive, point.history(), snapshot));
-            ProgressLines progress = new ProgressLines(err, "copied");
-            try (OutputStream out = progress.counting(Files.newOutputStream(copy))) {
-                archive.readSnapshot(snapshot, out);
+            Optional<BoltStreamReader> intact = open(snapshot);
+            if (intact.isPresent()) {
+                load(intact.get(), snapshot, engine);
                 return snapshot;
-            } catch (DamagedPiece damaged) {
-                err.println("warning: " + damaged.getMessage());
             }
         }
         requireNotExpired(point.snapshots().getFirst().last());
@@ -122,12 +104,28 @@ final class BackupReplay {
                 + " can be reached; if they are in another history, choose it with --history.");
     }
 
-    private void load(Path copy, Piece snapshot, StorageEngine engine) throws IOException {
-        try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, copy)) {
-            file.check();
-            Contents.check(file);
-            Replay.load(file, engine, snapshot.last(), new ProgressLines(err, "loaded")::reached);
+    /// Reads the whole snapshot, so damage shows before the engine has any of it.
+    private Optional<BoltStreamReader> open(Piece snapshot) throws IOException {
+        Iterator<String> passes = List.of("checked", "loaded").iterator();
+        try {
+            return Optional.of(BoltStreamReader.open(Path.of(snapshot.name()), out -> archive
+                    .readSnapshot(snapshot, new ProgressLines(err, passes.next()).counting(out))));
+        } catch (DamagedPiece damaged) {
+            err.println("warning: " + damaged.getMessage());
+            return Optional.empty();
         }
+    }
+
+    private void load(BoltStreamReader rows, Piece snapshot, StorageEngine engine)
+            throws IOException {
+        EngineLoader loader = new EngineLoader(engine);
+        try {
+            rows.readRows(loader::row);
+        } catch (DamagedPiece damaged) {
+            requireNotExpired(snapshot.last());
+            throw damaged;
+        }
+        loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.last()));
     }
 
     private Reached applyEntries(Piece snapshot, StorageEngine engine) {

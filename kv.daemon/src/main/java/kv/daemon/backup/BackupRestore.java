@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
+import kv.daemon.backup.disk.RestoreSpace;
 import kv.daemon.backup.once.NewCluster;
-import kv.daemon.backup.progress.ProgressLines;
 import kv.member.backup.archive.Ancestry;
 import kv.member.backup.archive.Archive;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.RestoreMark;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
@@ -24,8 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command `backup restore`. It always makes a snapshot file first; a data directory is then
-/// restored from that file, as by `snapshot restore`.
+/// The command `backup restore`.
 @Command(name = "restore", description = "Restores a moment into a new data directory or a snapshot"
         + " file. Every member of the cluster restores the same index.")
 final class BackupRestore implements Callable<Integer> {
@@ -102,12 +101,13 @@ final class BackupRestore implements Callable<Integer> {
             if (givenBump.isEmpty()) {
                 requireRoomInDefaultBump(point, used);
             }
-            var replay =
-                    new BackupReplay(archive, point, provider, source.settings().options(), err);
+            var replay = new BackupReplay(archive, point, err);
             if (skipRevisionCheck) {
                 replay.skipRevisionCheck();
             }
-            String next = file.isPresent() ? toFile(replay) : toDirectory(replay, provider, point);
+            String next = restore(replay, provider, RestoreSpace.of(archive, new RestoreSpace.Plan(
+                    point.snapshots().getFirst(), point.end(), provider.name(), file.isPresent()),
+                    file.orElseGet(member::directory)));
             report(point.history(), replay.reached(), used);
             out.println(next);
         } catch (BrokenStore broken) {
@@ -185,30 +185,40 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private String toFile(BackupReplay replay) throws IOException {
+    /// @return the next step for the operator
+    private String restore(BackupReplay replay, StorageProvider provider, RestoreSpace space)
+            throws IOException {
+        space.refusal().ifPresent(reason -> {
+            throw SnapshotFailure.because(reason);
+        });
+        try {
+            return file.isPresent() ? toFile(replay, provider) : toDirectory(replay, provider);
+        } catch (IOException | RuntimeException failed) {
+            space.explain(failed).ifPresent(reason -> {
+                throw SnapshotFailure.because(reason);
+            });
+            throw failed;
+        }
+    }
+
+    private String toFile(BackupReplay replay, StorageProvider provider) throws IOException {
         Path path = file.orElseThrow();
         PrivateFile.requireRegular(path);
         Path work = Files.createTempDirectory(
                 path.toAbsolutePath().getParent(), path.getFileName() + ".work");
-        try {
-            replay.write(path, work, bump());
+        try (StorageEngine engine = provider.open(work, source.settings().options())) {
+            replay.into(engine, bump());
+            SnapshotWriter.write(engine, path, err);
         } finally {
             DiskFiles.INSTANCE.deleteTree(work);
         }
         return "Snapshot saved at " + path;
     }
 
-    private String toDirectory(BackupReplay replay, StorageProvider provider, RestorePoint point)
-            throws IOException {
-        Path work = Restore.workDirectory(member.directory());
-        Restore.Plan plan =
-                member.plan(work.resolve("restored.db"), true, 0, source.settings(), providers);
-        new Restore(DiskFiles.INSTANCE, provider, source.settings().options(), plan)
-                .run(() -> replay.write(plan.snapshot(), work, bump()),
-                        new ProgressLines(err, "loaded")::reached)
+    private String toDirectory(BackupReplay replay, StorageProvider provider) {
+        Restore.Plan plan = member.plan(Path.of(""), true, bump(), source.settings(), providers);
+        new Restore(DiskFiles.INSTANCE, provider, source.settings().options(), plan).run(replay)
                 .forEach(warning -> err.println("warning: " + warning));
-        new RestoreMark(point.history().id(), replay.reached().index())
-                .write(DiskFiles.INSTANCE, member.directory());
         return member.howToStart();
     }
 

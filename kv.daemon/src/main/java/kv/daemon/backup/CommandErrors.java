@@ -59,7 +59,8 @@ public final class CommandErrors {
                     "open " + missing.getFile() + ": no such file or directory";
             case AccessDeniedException denied -> "open " + denied.getFile() + ": permission denied";
             case DamagedPiece damaged -> damaged.getMessage();
-            default -> failure.toString();
+            default -> failure + Shortage.in(failure).filter(Shortage.SPACE::equals)
+                    .map(lack -> ". Next: " + lack.nextStep()).orElse("");
         };
     }
 }

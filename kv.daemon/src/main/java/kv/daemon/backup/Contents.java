@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
-import kv.store.bolt.BoltFile;
 import kv.store.schema.MetaRows;
 
 /// Checks the metadata of a database file before it is loaded.
@@ -25,7 +25,7 @@ final class Contents {
     ///
     /// @return warnings for the operator
     /// @throws SnapshotFailure when a newer version wrote it
-    static List<String> check(BoltFile file) {
+    static List<String> check(StorageReads file) {
         String version = row(file, Table.META, MetaRows.STORAGE_VERSION)
                 .map(row -> new String(row, StandardCharsets.US_ASCII)).orElse("");
         Matcher parts = VERSION.matcher(version);
@@ -44,8 +44,7 @@ final class Contents {
         return major > NEWEST_MAJOR || major == NEWEST_MAJOR && minor > NEWEST_MINOR;
     }
 
-    private static Optional<byte[]> row(BoltFile file, Table table, String key) {
-        return file.root().bucket(MetaRows.key(table.bucket()))
-                .flatMap(bucket -> bucket.get(MetaRows.key(key)));
+    private static Optional<byte[]> row(StorageReads file, Table table, String key) {
+        return Optional.ofNullable(file.get(table, MetaRows.key(key)));
     }
 }

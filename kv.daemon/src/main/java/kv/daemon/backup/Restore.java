@@ -19,6 +19,7 @@ import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.ClusterBootstrap;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.DataDirectory;
@@ -30,7 +31,7 @@ import kv.store.wal.WalDirectory;
 import kv.store.wal.WalSnapshot;
 import kv.store.wal.WalState;
 
-/// Creates the data directory of a member of a new cluster from a database file.
+/// Creates the data directory of a member of a new cluster from a database file or a backup.
 ///
 /// All files are written and synced in `<data-dir>/restoring`; then `member` is moved to its place
 /// by one rename. After an earlier crash, neither a server nor another restore accepts the
@@ -61,7 +62,7 @@ public final class Restore {
 
     /// What to restore, and for which member.
     ///
-    /// @param snapshot the database file
+    /// @param snapshot the database file; not read in a restore of a backup
     /// @param dataDirectory missing, or without the files of a member
     /// @param walDirectory directory for the log, if it is outside of the data directory
     /// @param founding the members and ids of the new cluster
@@ -75,6 +76,11 @@ public final class Restore {
     /// The steps after the check of the directories; they return warnings.
     private interface Steps {
         List<String> run() throws IOException;
+    }
+
+    /// Fills the empty engine of the new member, and syncs it.
+    private interface Filling {
+        void into(StorageEngine engine) throws IOException;
     }
 
     /// Prepares a restore into a storage engine without settings.
@@ -103,25 +109,22 @@ public final class Restore {
         return inUnusedDirectory(() -> load(progress));
     }
 
-    /// Creates the data directory from a file that does not exist yet.
+    /// Creates the data directory from a backup. The replay runs in the engine of the new member,
+    /// so the disk needs no room for a copy of the data.
     ///
-    /// @param maker writes the file of the plan, which must be in [#workDirectory]
-    List<String> run(Runnable maker, LongConsumer progress) {
+    /// @return warnings for the operator
+    List<String> run(BackupReplay replay) {
         return inUnusedDirectory(() -> {
-            try {
-                files.createDurably(workDirectory(plan.dataDirectory()));
-                maker.run();
-                return load(progress);
-            } finally {
-                files.deleteTree(staging);
-            }
+            List<String> warnings = new ArrayList<>();
+            stage(engine -> {
+                replay.into(engine, plan.revisionBump());
+                warnings.addAll(Contents.check(engine));
+                replay.mark().write(files, staging);
+                EngineLoader.amend(engine, contents(RestoredRows.fullLeases(engine)));
+            });
+            finish();
+            return warnings;
         });
-    }
-
-    /// A directory for temporary files, which is deleted at the end of the restore. It is in the
-    /// data directory, which may be the only place with enough room.
-    static Path workDirectory(Path dataDirectory) {
-        return DataDirectory.restoring(dataDirectory.toAbsolutePath()).resolve("work");
     }
 
     /// @throws SnapshotFailure if the engine keeps its data in memory
@@ -148,8 +151,9 @@ public final class Restore {
         refuseWrongHash();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
             file.check();
-            List<String> warnings = Contents.check(file);
-            stage(file, progress);
+            List<String> warnings = Contents.check(new BoltRows(file));
+            stage(engine -> EngineLoader.load(file, engine, contents(plan.revisionBump() > 0
+                    ? RestoredRows.bumped(file, plan.revisionBump()) : List.of()), progress));
             finish();
             return warnings;
         }
@@ -179,7 +183,7 @@ public final class Restore {
         }
     }
 
-    private void stage(BoltFile file, LongConsumer progress) throws IOException {
+    private void stage(Filling filling) throws IOException {
         files.createDurably(plan.dataDirectory());
         try (DataDirectory directory = DataDirectory.open(files, staging)) {
             directory.claimEngine(provider.name());
@@ -187,7 +191,7 @@ public final class Restore {
             Path engineFiles = directory.engineDirectory(provider.name());
             files.createDirectories(engineFiles);
             try (StorageEngine engine = provider.open(engineFiles, options)) {
-                EngineLoader.load(file, engine, contents(file), progress);
+                filling.into(engine);
             }
             files.syncDirectory(engineFiles);
             if (plan.walDirectory().isEmpty()) {
@@ -202,11 +206,8 @@ public final class Restore {
 
     /// Replaces the members, the Raft metadata and the cluster version by those of the new cluster.
     /// Keeps keys, leases, users, roles and alarms.
-    private EngineLoader.Contents contents(BoltFile file) {
-        List<EngineLoader.Row> rows = new ArrayList<>();
-        if (plan.revisionBump() > 0) {
-            rows.addAll(RestoredRows.bumped(file, plan.revisionBump()));
-        }
+    private EngineLoader.Contents contents(List<EngineLoader.Row> added) {
+        List<EngineLoader.Row> rows = new ArrayList<>(added);
         List<MemberRow> members = plan.founding().members();
         rows.addAll(RestoredRows.of(members, TERM));
         return new EngineLoader.Contents(
@@ -234,7 +235,22 @@ public final class Restore {
         files.syncDirectory(plan.dataDirectory().toAbsolutePath().getParent());
         files.deleteTree(staging);
         if (plan.walDirectory().isPresent()) {
-            makeLog(plan.walDirectory().get());
+            makeLogOutside(plan.walDirectory().get());
+        }
+    }
+
+    /// If that disk is full, the restore is undone, so that it can be run again.
+    private void makeLogOutside(Path directory) throws IOException {
+        try {
+            makeLog(directory);
+        } catch (RuntimeException failed) {
+            files.deleteTree(plan.dataDirectory().resolve("member"));
+            for (String name : files.list(directory)) {
+                if (!name.equals(LOST_AND_FOUND)) {
+                    files.deleteTree(directory.resolve(name));
+                }
+            }
+            throw failed;
         }
     }
 }

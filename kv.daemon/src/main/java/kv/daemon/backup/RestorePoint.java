@@ -28,6 +28,14 @@ record RestorePoint(History history, long index, long revision, Set<Piece> exclu
                 .filter(piece -> piece.last() <= index && piece.revision() <= revision).toList();
     }
 
+    /// The piece that has the point, if the names tell; else the newest snapshot before it.
+    Piece end() {
+        Piece snapshot = snapshots().getFirst();
+        return history.logs().stream().filter(log -> log.last() > snapshot.last()
+                && (log.first() <= index && index <= log.last() || log.revision() >= revision))
+                .findFirst().orElse(snapshot);
+    }
+
     /// The same point, reached from snapshots that are not withdrawn.
     ///
     /// @param err receives a warning if that changes the snapshot

@@ -2,10 +2,12 @@ package kv.daemon.backup;
 
 import java.util.ArrayList;
 import java.util.List;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader.Row;
 import kv.store.schema.ConfStateRow;
+import kv.store.schema.LeaseRow;
 import kv.store.schema.MemberRow;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
@@ -29,6 +31,20 @@ final class RestoredRows {
         rows.add(meta(MetaRows.CONF_STATE, confState.encode()));
         rows.add(meta(MetaRows.CONSISTENT_INDEX, MetaRows.number(members.size())));
         rows.add(meta(MetaRows.TERM, MetaRows.number(term)));
+        return rows;
+    }
+
+    /// The rows that give each lease its full time again, as a snapshot file does.
+    static List<Row> fullLeases(StorageReads state) {
+        List<Row> rows = new ArrayList<>();
+        state.scan(Table.LEASE, new byte[0], null, (key, value) -> {
+            LeaseRow lease = LeaseRow.decode(value);
+            if (lease.remainingTtlSeconds() != 0) {
+                byte[] full = new LeaseRow(lease.id(), lease.ttlSeconds(), 0).encode();
+                rows.add(new Row(Table.LEASE, key, full));
+            }
+            return true;
+        });
         return rows;
     }
 

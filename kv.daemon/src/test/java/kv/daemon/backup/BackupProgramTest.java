@@ -1,5 +1,6 @@
 package kv.daemon.backup;
 
+import static kv.daemon.backup.WrittenHistory.PLUGINS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,14 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.client.ClientProvider;
+import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
@@ -46,6 +51,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupProgramTest {
 
     private static final long BEGIN_MS = Instant.parse("2026-01-31T09:00:00Z").toEpochMilli();
+    /// The engine `heap`, accepted for a restore, so that most tests do not wait for the disk.
+    private static final String IN_MEMORY = "in-memory";
 
     @TempDir
     Path temp;
@@ -80,9 +87,9 @@ class BackupProgramTest {
     }
 
     private String restoreFile(int exitCode, String... flags) {
-        return run(exitCode, "restore", Stream.concat(Stream.of(flags), Stream.of(
-                "--snapshot-file", temp.resolve("out.db").toString(), "--bump-revision", "0"))
-                .toArray(String[]::new));
+        return run(exitCode, "restore", Stream.concat(Stream.of("--storage-engine", IN_MEMORY,
+                "--snapshot-file", temp.resolve("out.db").toString(), "--bump-revision", "0"),
+                Stream.of(flags)).toArray(String[]::new));
     }
 
     private String assertRestores(WrittenHistory from, long index, String... flags)
@@ -598,11 +605,31 @@ class BackupProgramTest {
         assertHas(restoreFile(128, "--data-dir", temp.resolve("data").toString()), "either");
     }
 
-    private static final class Engines implements Providers {
+    private static final class Engines implements Providers, StorageProvider {
 
         @Override
         public StorageProvider storage(String engine, PluginConfig plugins) {
-            return Fixtures.engine(engine);
+            return engine.equals(IN_MEMORY) ? this : PLUGINS.engine(engine).provider();
+        }
+
+        @Override
+        public String name() {
+            return IN_MEMORY;
+        }
+
+        @Override
+        public Set<Capability> capabilities() {
+            return Set.of(Capability.DURABLE);
+        }
+
+        @Override
+        public StorageEngine open(Path directory, StorageOptions options) {
+            return PLUGINS.engine("heap").provider().open(directory, options);
+        }
+
+        @Override
+        public BackupTarget backupTarget(URI url, Optional<Path> keyFile, PluginConfig plugins) {
+            return PLUGINS.backupTarget(url, keyFile);
         }
 
         @Override

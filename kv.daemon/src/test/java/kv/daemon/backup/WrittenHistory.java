@@ -12,9 +12,9 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
-import kv.daemon.Fixtures;
 import kv.member.backup.archive.ApplyInputs;
 import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.EngineSize;
 import kv.member.backup.archive.Fingerprint;
 import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.Moment;
@@ -41,6 +41,7 @@ record WrittenHistory(
     static final long GRANT = 100;
     static final long WRONG = 0xbad;
     static final long MIN_TTL_SECONDS = 8;
+    static final PluginCatalog PLUGINS = PluginCatalog.open(PluginConfig.STANDARD);
     private static final long RETENTION_MS = 3_600_000;
 
     WrittenHistory(Path directory, String id, long beginMs, Notes notes) {
@@ -58,7 +59,7 @@ record WrittenHistory(
 
     private Origin origin() {
         return new Origin(clusterId, memberId, "test", RETENTION_MS,
-                new ApplyInputs(MIN_TTL_SECONDS, 1, ""), notes);
+                new ApplyInputs(MIN_TTL_SECONDS, 1, ""), notes, EngineSize.UNKNOWN);
     }
 
     Moment moment(long index) {
@@ -83,7 +84,8 @@ record WrittenHistory(
     }
 
     private StorageEngine state(long index) {
-        StorageEngine engine = Fixtures.engine("heap").open(directory, StorageOptions.small());
+        StorageEngine engine = PLUGINS.engine("heap").provider()
+                .open(directory, StorageOptions.small());
         WrittenHistory source =
                 memberId == WRONG ? new WrittenHistory(directory, "wrong", beginMs) : this;
         new Replay(engine, MvccOptions.defaults().withValueCacheBytes(0))
@@ -131,7 +133,6 @@ record WrittenHistory(
     }
 
     private BackupTarget target() {
-        return PluginCatalog.open(PluginConfig.STANDARD)
-                .backupTarget(directory.toUri(), Optional.empty());
+        return PLUGINS.backupTarget(directory.toUri(), Optional.empty());
     }
 }

@@ -1,19 +1,15 @@
 package kv.member.offline;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.loop.LoopThread;
 import kv.member.service.Headers;
-import kv.store.bolt.BoltFile;
-import kv.store.bolt.EngineLoader;
 import kv.store.memory.Share;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
@@ -23,30 +19,29 @@ import kv.store.wal.EncodedEntry;
 /// this state. Used by one thread; see [#onLargeStack].
 ///
 /// A compaction walks all keys, so running each one would take quadratic time. They are collected
-/// until the key index has doubled or exceeds its share, and then run as one.
+/// until the key index has doubled or exceeds its share, and then run as one. With large values the
+/// disk would be full long before that, so they also run when the entries have brought an eighth of
+/// the space in use.
 public final class Replay {
 
+    private static final long MIN_STEP_BYTES = 32L << 20;
+    private static final int STEPS_PER_SPACE_IN_USE = 8;
+
+    private final StorageEngine engine;
     private final MvccStore store;
     private final long shareBytes;
     private LogReplay log;
     private long compactedBytes;
+    /// The bytes of entries after which space is released next.
+    private long untilReleaseBytes = MIN_STEP_BYTES;
 
     /// @param engine has the state to which entries are applied; closed by the caller
     public Replay(StorageEngine engine, MvccOptions options) {
+        this.engine = engine;
         store = MvccStore.open(engine, options, Headers.REVISION_ONLY);
         shareBytes = options.memory().bytes(Share.DATA);
         compactedBytes = store.footprint().neededBytes();
         use(options.minLeaseTtlSeconds(), 1, ApplyRules.CURRENT);
-    }
-
-    /// Copies all tables of a snapshot into an empty engine.
-    ///
-    /// @param index the last entry that the snapshot contains
-    /// @param progress receives the number of loaded bytes
-    public static void load(
-            BoltFile snapshot, StorageEngine engine, long index, LongConsumer progress) {
-        EngineLoader.load(
-                snapshot, engine, new EngineLoader.Contents(Set.of(), List.of(), index), progress);
     }
 
     /// Runs a replay on a thread like `kvd-apply`, because commands may be nested too deeply for an
@@ -87,7 +82,12 @@ public final class Replay {
             // An entry makes at most one revision.
             int count = (int) Math.min(lastRevision - revision(),
                     Math.min(entries.size() - done, LogReplay.BATCH_ENTRIES));
-            log.apply(entries.subList(done, done + count), this::finishIfGrown);
+            List<EncodedEntry> batch = entries.subList(done, done + count);
+            log.apply(batch, this::finishIfGrown);
+            untilReleaseBytes -= batch.stream().mapToLong(EncodedEntry::sizeBytes).sum();
+            if (untilReleaseBytes <= 0) {
+                releaseSpace();
+            }
             done += count;
         }
         return revision() < lastRevision;
@@ -97,6 +97,14 @@ public final class Replay {
         if (store.footprint().neededBytes() >= Math.min(2 * compactedBytes, shareBytes)) {
             finish();
         }
+    }
+
+    /// An engine frees the space of deleted rows only after a sync.
+    private void releaseSpace() {
+        finish();
+        engine.sync();
+        untilReleaseBytes =
+                Math.max(MIN_STEP_BYTES, engine.sizes().inUseBytes() / STEPS_PER_SPACE_IN_USE);
     }
 
     /// Runs the collected compactions. The engine then has the rows of a member at [#index()] whose

@@ -153,6 +153,33 @@ class ReplayTest {
         assertTrue(scans > 0 && scans < 20, scans + " scans");
     }
 
+    /// The key index hardly grows, so only the bytes can tell that a compaction is due.
+    @Test
+    void largeValuesDoNotPileUpAndTheEngineIsSyncedToFreeThem() {
+        ByteString value = ByteString.copyFrom(new byte[1 << 20]);
+        List<Integer> rowsAtSync = new ArrayList<>();
+        StorageEngine watched = (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
+                    int[] rows = {0};
+                    engine.scanSizes(Table.KEY, new byte[0], (_, _) -> ++rows[0] > 0);
+                    mostRows = Math.max(mostRows, rows[0]);
+                    return switch (method.getName()) {
+                        case "sizes" -> new StorageEngine.Sizes(0, 0);
+                        case "sync" -> rowsAtSync.add(rows[0]) ? engine.lastCommit() : null;
+                        default -> method.invoke(engine, arguments);
+                    };
+                });
+        Replay replay = new Replay(watched, MvccOptions.defaults());
+        for (int i = 1; i <= 70; i++) {
+            add(InternalRaftRequest.newBuilder()
+                    .setPut(PutRequest.newBuilder().setKey(key(1)).setValue(value)));
+            compact(i + 1);
+            replay.apply(entries.subList(2 * i - 2, 2 * i), Long.MAX_VALUE);
+        }
+        assertTrue(mostRows <= 33, mostRows + " rows");
+        assertEquals(List.of(1, 1), rowsAtSync);
+    }
+
     @Test
     void aLeaseGetsTheMinimumOfTheMemberThatAppliedIt() {
         grant(1);

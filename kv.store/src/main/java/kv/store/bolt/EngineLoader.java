@@ -131,12 +131,17 @@ public final class EngineLoader {
         engine.sync();
     }
 
-    /// Adds rows to a loaded engine, whose consistent index stays the same.
-    public static void addRows(StorageEngine engine, List<Row> rows) {
+    /// Changes a filled engine as if it had been loaded with these contents, and syncs it.
+    public static void amend(StorageEngine engine, Contents contents) {
         LoadBatch batch = new LoadBatch(engine.lastCommit().sequence() + 1);
-        rows.forEach(batch::add);
-        batch.reach(engine.lastCommit().consistentIndex());
+        contents.left().forEach(table -> engine.scan(table, new byte[0], null, (key, value) -> {
+            batch.delete(new Row(table, key, value));
+            return true;
+        }));
+        contents.added().forEach(batch::add);
+        batch.reach(contents.consistentIndex());
         engine.commit(batch);
+        engine.sync();
     }
 
     private static Set<Table> tables(BoltFile file) {

@@ -12,6 +12,7 @@ final class LoadBatch implements WriteBatch {
 
     private final long sequence;
     private final List<Row> rows = new ArrayList<>();
+    private final List<Row> deleted = new ArrayList<>();
     private long sizeBytes;
     private long consistentIndex;
 
@@ -22,6 +23,11 @@ final class LoadBatch implements WriteBatch {
     void add(Row row) {
         rows.add(row);
         sizeBytes += row.key().length + row.value().length;
+    }
+
+    /// Deletes a row, before any is added.
+    void delete(Row row) {
+        deleted.add(row);
     }
 
     void reach(long index) {
@@ -45,6 +51,9 @@ final class LoadBatch implements WriteBatch {
 
     @Override
     public void forEach(Visitor visitor) {
+        for (Row row : deleted) {
+            visitor.delete(row.table(), Slice.of(row.key()));
+        }
         for (Row row : rows) {
             visitor.put(row.table(), Slice.of(row.key()), Slice.of(row.value()));
         }

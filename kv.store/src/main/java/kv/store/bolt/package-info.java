@@ -10,6 +10,8 @@
 /// [SnapshotTrailer] verifies the SHA-256. `PageLayout` and `Meta` define the format. Any damage is
 /// reported as [BoltDamage] with its position.
 ///
+/// [BoltStreamReader] reads the file of a [BoltStream] without random access, for the backup.
+///
 /// Memory for users' data: 512 KiB and twice the largest row while a stream is read ([BoltStream]),
 /// one batch of 4 MiB while an engine is filled ([EngineLoader]).
 ///

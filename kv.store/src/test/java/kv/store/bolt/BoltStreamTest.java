@@ -1,7 +1,9 @@
 package kv.store.bolt;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -21,6 +23,8 @@ import kv.store.file.DiskFiles;
 import kv.store.schema.BigEndian;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BoltStreamTest {
 
@@ -61,7 +65,45 @@ class BoltStreamTest {
             Tables tables = random(random);
             Path file = write(tables, pageSizes[round % pageSizes.length], random);
             readBack(tables, file, "round " + round);
+            Tables streamed = new Tables();
+            reader(Files.readAllBytes(file), random.nextInt(1, 70_000))
+                    .readRows((table, key, value) -> streamed.rows.get(table).put(key, value));
+            readBack(streamed, file, "stream of round " + round);
         }
+    }
+
+    private static BoltStreamReader reader(byte[] file, int partBytes) throws IOException {
+        return BoltStreamReader.open(Path.of("stream"), out -> {
+            for (int at = 0; at < file.length; at += partBytes) {
+                out.write(file, at, Math.min(partBytes, file.length - at));
+            }
+        });
+    }
+
+    /// The first leaf is at offset 2048. Negative offsets stand for other kinds of damage.
+    @ParameterizedTest
+    @CsvSource({"16, invalid database", "2048, wrong number or length",
+        "2063, wrong number or length", "2056, neither a leaf", "-1, ends too early",
+        "-2, not greater", "-3, unknown to etcd"})
+    void theReaderOfAStreamReportsDamage(int offset, String problem) throws IOException {
+        Tables tables = new Tables();
+        for (int i = 0; i < 200; i++) {
+            tables.rows.get(Table.KEY).put(("row " + (100 + i)).getBytes(ISO_8859_1), new byte[9]);
+        }
+        byte[] file = Files.readAllBytes(write(tables, 1024, new SplittableRandom(1)));
+        String text = new String(file, ISO_8859_1);
+        byte[] damaged = switch (offset) {
+            case -1 -> Arrays.copyOf(file, file.length - 1);
+            case -2 -> text.replace("row 201", "row 200").getBytes(ISO_8859_1);
+            case -3 -> text.replace("alarm", "alien").getBytes(ISO_8859_1);
+            default -> {
+                file[offset] ^= 0x40;
+                yield file;
+            }
+        };
+        String message = assertThrows(BoltDamage.class,
+                () -> reader(damaged, 100).readRows((_, _, _) -> { })).getMessage();
+        assertTrue(message.contains(problem), message);
     }
 
     @Test

@@ -123,6 +123,13 @@ public final class Archive {
         return read(piece, in -> PieceCodec.header(piece, in));
     }
 
+    /// The size of a snapshot at the target; 0 if it is gone.
+    public long storedBytes(Piece snapshot) throws IOException {
+        return target.list(Piece.CATALOG + snapshot.history() + "/").stream()
+                .filter(object -> object.name().equals(snapshot.name()))
+                .mapToLong(StoredObject::size).sum();
+    }
+
     /// The id of the member that has written a piece; empty if its header is damaged.
     public Optional<Long> writerId(Piece piece) throws IOException {
         try {

@@ -40,6 +40,10 @@ final class HeaderJson {
         if (!origin.notes().equals(Notes.NONE)) {
             json.add("history", encode(origin.notes()));
         }
+        if (!origin.size().equals(EngineSize.UNKNOWN)) {
+            json.addProperty("engine", origin.size().engine());
+            json.addProperty("inUseBytes", origin.size().inUseBytes());
+        }
         return json.toString();
     }
 
@@ -96,7 +100,9 @@ final class HeaderJson {
                 new ApplyInputs(json.get("minLeaseTtlSeconds").getAsLong(),
                         json.get("maxLearners").getAsInt(),
                         json.get("assumedRules").getAsString()),
-                json.has("history") ? notes(json.getAsJsonObject("history")) : Notes.NONE);
+                json.has("history") ? notes(json.getAsJsonObject("history")) : Notes.NONE,
+                json.has("engine") ? new EngineSize(json.get("engine").getAsString(),
+                        json.get("inUseBytes").getAsLong()) : EngineSize.UNKNOWN);
     }
 
     private static Notes notes(JsonObject json) {

@@ -5,16 +5,16 @@ package kv.member.backup.archive;
 /// @param release the version of kvd
 /// @param retentionMs how long it keeps moments; no other writer removes its history sooner
 public record Origin(long clusterId, long memberId, String release, long retentionMs,
-        ApplyInputs inputs, Notes notes) {
+        ApplyInputs inputs, Notes notes, EngineSize size) {
 
-    /// A writer that knows nothing about the history.
+    /// A writer that knows nothing about the history, and has not measured its data.
     public Origin(
             long clusterId, long memberId, String release, long retentionMs, ApplyInputs inputs) {
-        this(clusterId, memberId, release, retentionMs, inputs, Notes.NONE);
+        this(clusterId, memberId, release, retentionMs, inputs, Notes.NONE, EngineSize.UNKNOWN);
     }
 
     /// The same writer with the retention and the notes of a history.
     public Origin with(long keptMs, Notes known) {
-        return new Origin(clusterId, memberId, release, keptMs, inputs, known);
+        return new Origin(clusterId, memberId, release, keptMs, inputs, known, size);
     }
 }

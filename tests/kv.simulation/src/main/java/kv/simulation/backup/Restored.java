@@ -4,7 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.member.backup.archive.ApplyInputs;
@@ -19,6 +21,7 @@ import kv.member.service.Headers;
 import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeap;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.EngineLoader;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 import kv.store.memory.MemberMemory;
@@ -27,7 +30,8 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.ReadView;
 
-/// Restores a state from a backup, with the reader and the replay of `kvd backup restore`.
+/// Restores a state from a backup, with the replay of `kvd backup restore`. It reads snapshots as
+/// any file of etcd, which that command does not.
 public final class Restored {
 
     private static final Path FILE = Path.of("/snapshot.db");
@@ -75,7 +79,8 @@ public final class Restored {
         }
         StorageEngine engine = new CrashingHeap(0).open(Path.of("/"), StorageOptions.small());
         try (BoltFile file = BoltFile.open(disk, FILE)) {
-            Replay.load(file, engine, index, _ -> { });
+            EngineLoader.load(
+                    file, engine, new EngineLoader.Contents(Set.of(), List.of(), index), _ -> { });
         }
         return engine;
     }

@@ -1,0 +1,93 @@
+package kv.daemon.backup.disk;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import kv.api.process.Shortage;
+import kv.api.text.SizeText;
+import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.DamagedPiece;
+import kv.member.backup.archive.EngineSize;
+import kv.member.backup.archive.Header;
+import kv.member.backup.archive.Piece;
+
+/// The disk space that a restore needs, and the space that was free before it began. The need is
+/// a low estimate, so that no restore is refused on a disk on which the member could run.
+///
+/// @param directory an existing one on that disk
+public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
+
+    /// What a member needs besides twice its space in use, by docs/maintenance.md.
+    private static final long MEMBER_RESERVE_BYTES = 256_000_000;
+
+    /// What the space of a restore depends on.
+    ///
+    /// @param snapshot the one from which it starts
+    /// @param end the piece with its last entry, which may be the snapshot
+    /// @param engine the name of the storage engine that it uses
+    /// @param writesFile whether it writes a snapshot file beside the engine's files
+    public record Plan(Piece snapshot, Piece end, String engine, boolean writesFile) {
+    }
+
+    /// Reads the recorded sizes, and looks at the disk. Blocks.
+    ///
+    /// @param destination the directory or the file that the restore creates
+    public static RestoreSpace of(Archive archive, Plan plan, Path destination) throws IOException {
+        Path existing = destination.toAbsolutePath();
+        while (!Files.isDirectory(existing)) {
+            existing = existing.getParent();
+        }
+        // Unlike a FileStore, a File needs no /proc/mounts, which a hardened service may lack.
+        File disk = existing.toFile();
+        boolean measured = disk.getTotalSpace() > 0; // some network file systems report no sizes
+        return new RestoreSpace(
+                existing, measured ? neededBytes(archive, plan) : 0, disk.getUsableSpace());
+    }
+
+    private static long neededBytes(Archive archive, Plan plan) throws IOException {
+        Optional<Header> snapshot = header(archive, plan.snapshot());
+        Optional<Long> recorded = inUseBytes(snapshot, plan.engine());
+        // Without a record, assume that the engine compresses as well as the backup.
+        long first = recorded.isPresent() ? recorded.get() : archive.storedBytes(plan.snapshot());
+        long last = inUseBytes(header(archive, plan.end()), plan.engine()).orElse(first);
+        // The file is not compressed. It is smaller than the snapshot if the data has shrunk since.
+        double fileBytes = plan.writesFile() ? snapshot.map(Header::sizeBytes).orElse(0L)
+                * Math.min(1, (last + 1.0) / (first + 1)) : 0;
+        return Math.max(first, last + (long) fileBytes);
+    }
+
+    private static Optional<Long> inUseBytes(Optional<Header> header, String engine) {
+        return header.map(read -> read.origin().size()).filter(size -> size.engine().equals(engine))
+                .map(EngineSize::inUseBytes);
+    }
+
+    private static Optional<Header> header(Archive archive, Piece piece) throws IOException {
+        try {
+            return Optional.of(archive.header(piece));
+        } catch (DamagedPiece _) {
+            return Optional.empty(); // the restore reports it, or does without the piece
+        }
+    }
+
+    /// The message for the operator, if the restore cannot fit.
+    public Optional<String> refusal() {
+        return freeBytes >= neededBytes ? Optional.empty()
+                : Optional.of("the restore needs at least " + SizeText.of(neededBytes) + " in "
+                        + directory + ", but only " + SizeText.of(freeBytes) + " are free."
+                        + nextStep(neededBytes));
+    }
+
+    /// The message for the operator, if a restore has failed because the estimate was too low.
+    public Optional<String> explain(Exception failure) {
+        return Shortage.in(failure).filter(Shortage.SPACE::equals).map(_ -> "a disk is full ("
+                + failure.getMessage() + "). Before the restore, " + SizeText.of(freeBytes)
+                + " were free in " + directory + "." + nextStep(freeBytes));
+    }
+
+    private static String nextStep(long bytes) {
+        return " Nothing is restored. Next: free space, or restore to another disk; to run a member"
+                + " too, provide " + SizeText.of(2 * bytes + MEMBER_RESERVE_BYTES) + " or more.";
+    }
+}

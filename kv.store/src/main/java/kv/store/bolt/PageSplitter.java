@@ -1,0 +1,96 @@
+package kv.store.bolt;
+
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.function.ObjLongConsumer;
+
+/// Cuts the bytes of a database file without free pages into its tree pages, in the order of their
+/// numbers. It keeps one page, and ignores what follows the last one. One thread.
+final class PageSplitter extends OutputStream {
+
+    private final Path name;
+    private final ObjLongConsumer<Page> pages;
+    /// Collects the bytes from `offset` on, up to its limit.
+    private ByteBuffer buffer = allocate(Meta.SIZE);
+    private long offset;
+    /// Null until the first meta page is read.
+    private Meta meta;
+
+    /// @param name stands for the file in messages
+    /// @param pages receives each page with its number; the page is only valid during the call
+    PageSplitter(Path name, ObjLongConsumer<Page> pages) {
+        this.name = name;
+        this.pages = pages;
+    }
+
+    private static ByteBuffer allocate(int length) {
+        return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    @Override
+    public void write(int value) {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) {
+        int done = 0;
+        while (done < length && !isComplete()) {
+            int count = Math.min(length - done, buffer.remaining());
+            buffer.put(bytes, from + done, count);
+            done += count;
+            if (!buffer.hasRemaining()) {
+                onFull();
+            }
+        }
+    }
+
+    /// @throws BoltDamage if pages are missing
+    void requireComplete() {
+        if (!isComplete()) {
+            throw new BoltDamage(name, offset + buffer.position(), "the file ends too early");
+        }
+    }
+
+    private boolean isComplete() {
+        return meta != null && offset / meta.pageSize() >= meta.highWater();
+    }
+
+    /// The first bytes tell how long the rest is, so the buffer is full twice for a long page.
+    private void onFull() {
+        int length = offset == 0 ? metaPagesLength() : treePageLength();
+        if (length > buffer.limit()) {
+            buffer = length <= buffer.capacity() ? buffer.limit(length)
+                    : allocate(length).put(buffer.flip());
+            return;
+        }
+        if (offset > 0) {
+            pages.accept(new Page(name, offset, buffer), offset / meta.pageSize());
+        }
+        offset += length;
+        buffer.clear().limit(meta.pageSize());
+    }
+
+    private int metaPagesLength() {
+        Meta.problem(buffer).ifPresent(problem -> {
+            throw new BoltDamage(name, 0, problem);
+        });
+        meta = Meta.decode(buffer);
+        if (meta.freelist() != Meta.NO_FREELIST) {
+            throw new BoltDamage(name, 0, "a list of free pages, which kvd does not write");
+        }
+        return PageLayout.META_PAGES * meta.pageSize();
+    }
+
+    private int treePageLength() {
+        long id = offset / meta.pageSize();
+        long slots = 1 + Integer.toUnsignedLong(buffer.getInt(12));
+        if (buffer.getLong(0) != id || slots > meta.highWater() - id
+                || slots * meta.pageSize() > Integer.MAX_VALUE) {
+            throw new BoltDamage(name, offset, "page " + id + " has a wrong number or length");
+        }
+        return (int) slots * meta.pageSize();
+    }
+}
