@@ -89,7 +89,7 @@ record Goal(Scale scale, long value) {
         for (History one : ancestry.histories()) {
             if (one == chosen || !line.contains(one) && !succession.supersedes(one, chosen)
                     && ancestry.hadSnapshot(one)
-                    && first(one).timeMs() <= Math.min(value, first(chosen).timeMs())) {
+                    && first(one).timeMs() <= first(chosen).timeMs()) {
                 candidates.add("\n  " + one.id() + ", " + ancestry.of(one) + ", ends at "
                         + last(one));
             }

@@ -28,12 +28,11 @@ record RestorePoint(History history, long index, long revision, Set<Piece> exclu
                 .filter(piece -> piece.last() <= index && piece.revision() <= revision).toList();
     }
 
-    /// The piece that has the point, if the names tell; else the newest snapshot before it.
+    /// The first piece of the log that reaches the point; without one, the newest snapshot.
     Piece end() {
-        Piece snapshot = snapshots().getFirst();
-        return history.logs().stream().filter(log -> log.last() > snapshot.last()
-                && (log.first() <= index && index <= log.last() || log.revision() >= revision))
-                .findFirst().orElse(snapshot);
+        return history.logs().stream()
+                .filter(log -> log.last() >= index || log.revision() >= revision)
+                .findFirst().orElse(snapshots().getFirst());
     }
 
     /// The same point, reached from snapshots that are not withdrawn.
