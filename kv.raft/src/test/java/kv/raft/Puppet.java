@@ -14,6 +14,7 @@ import kv.raft.model.ReadState;
 import kv.raft.model.Ready;
 import kv.raft.model.SoftState.RoleKind;
 import kv.raft.testing.MemoryLog;
+import kv.raft.testing.Rounds;
 
 /// A Raft node with id 1. The test plays the other members of its cluster. Pre-vote and
 /// check-quorum are off, and every write is durable at once.
@@ -108,7 +109,7 @@ final class Puppet {
     /// Processes the output of the member and returns all messages that it sends.
     List<Message> take() {
         List<Message> sent = new ArrayList<>();
-        while (node.hasReady()) {
+        Rounds.repeatWhile(node::hasReady, () -> {
             Ready ready = node.ready();
             sent.addAll(ready.messages());
             disk.write(ready.persist());
@@ -119,7 +120,7 @@ final class Puppet {
                 handedOut.add(entry.index());
                 node.applied(entry.index());
             }
-        }
+        });
         return sent;
     }
 }

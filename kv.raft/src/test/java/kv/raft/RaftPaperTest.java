@@ -16,6 +16,7 @@ import kv.raft.model.EntryId;
 import kv.raft.model.EntryKind;
 import kv.raft.model.HardState;
 import kv.raft.model.InvariantError;
+import kv.raft.model.Message;
 import kv.raft.model.Message.Append;
 import kv.raft.model.Message.AppendResponse;
 import kv.raft.model.Message.Heartbeat;
@@ -23,10 +24,10 @@ import kv.raft.model.Message.HeartbeatResponse;
 import kv.raft.model.Message.InstallSnapshot;
 import kv.raft.model.Message.Vote;
 import kv.raft.model.Message.VoteResponse;
-import kv.raft.model.Message;
 import kv.raft.model.ReadState;
 import kv.raft.model.SnapshotMeta;
 import kv.raft.model.SoftState.RoleKind;
+import kv.raft.testing.Rounds;
 import kv.raft.testing.Text;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -164,11 +165,8 @@ class RaftPaperTest {
             TreeSet<Integer> timeouts = new TreeSet<>();
             for (int draw = 0; draw < 10; draw++) {
                 Puppet other = new Puppet(draw, new long[] {1, 2, 3});
-                int ticks = 0;
-                while (other.role() == RoleKind.FOLLOWER) {
-                    other.tick(1);
-                    ticks++;
-                }
+                int ticks = Rounds.repeatWhile(
+                        () -> other.role() == RoleKind.FOLLOWER, () -> other.tick(1));
                 timeouts.add(ticks);
             }
             assertEquals(10, timeouts.size());

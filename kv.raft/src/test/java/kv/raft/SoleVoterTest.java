@@ -23,6 +23,7 @@ import kv.raft.model.ReadState;
 import kv.raft.model.Ready;
 import kv.raft.model.SoftState.RoleKind;
 import kv.raft.testing.MemoryLog;
+import kv.raft.testing.Rounds;
 import kv.raft.testing.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -180,14 +181,14 @@ class SoleVoterTest {
     }
 
     private void drive() {
-        while (node.hasReady()) {
+        Rounds.repeatWhile(node::hasReady, () -> {
             Ready ready = node.ready();
             sent.addAll(ready.messages());
             log.write(ready.persist());
             node.persisted(ready.persist().sequence());
             apply(ready);
             reads.addAll(ready.readStates());
-        }
+        });
     }
 
     private void apply(Ready ready) {

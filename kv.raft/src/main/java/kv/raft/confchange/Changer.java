@@ -57,8 +57,6 @@ public final class Changer {
         InvariantError.check(!from.isJoint(), "a simple change in a joint membership");
         Changer changer = new Changer(from, NodeIds.of());
         changer.takeSteps(change);
-        InvariantError.check(difference(from.voters(), changer.voters) <= 1,
-                "a simple change of more than one voter");
         return changer.result(false);
     }
 
@@ -114,10 +112,5 @@ public final class Changer {
 
     private ConfState result(boolean autoLeave) {
         return new ConfState(voters, learners, outgoing, learnersNext, autoLeave);
-    }
-
-    private static int difference(NodeIds left, NodeIds right) {
-        int union = left.union(right).size();
-        return 2 * union - left.size() - right.size();
     }
 }

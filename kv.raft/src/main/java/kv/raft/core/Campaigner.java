@@ -18,20 +18,20 @@ sealed interface Campaigner extends Role permits PreCandidate, Candidate {
 
     @Override
     default void append(Append message) {
-        follow(message.from()).append(message);
+        follow().append(message);
     }
 
     @Override
     default void heartbeat(Heartbeat message) {
-        follow(message.from()).heartbeat(message);
+        follow().heartbeat(message);
     }
 
     @Override
     default void installSnapshot(InstallSnapshot message) {
-        follow(message.from()).installSnapshot(message);
+        follow().installSnapshot(message);
     }
 
-    private Role follow(long leader) {
-        return raft().becomeFollower(raft().term(), leader);
+    private Role follow() {
+        return raft().becomeFollower(raft().term());
     }
 }

@@ -68,7 +68,7 @@ final class Candidate implements Campaigner {
         tally.record(id, grants);
         switch (raft.voters().voteResult(tally)) {
             case WON -> raft.becomeLeader();
-            case LOST -> raft.becomeFollower(raft.term(), 0);
+            case LOST -> raft.becomeFollower(raft.term());
             case PENDING -> { }
         }
     }

@@ -125,7 +125,7 @@ final class Elector {
         // Two pre-candidates that grant each other's requests would split the votes.
         if (granted && raft.softState().role() == RoleKind.PRE_CANDIDATE
                 && Long.compareUnsigned(request.from(), raft.id()) < 0) {
-            raft.becomeFollower(raft.term(), 0);
+            raft.becomeFollower(raft.term());
         }
     }
 

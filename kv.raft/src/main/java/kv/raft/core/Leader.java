@@ -95,7 +95,7 @@ final class Leader implements Role {
         if (raft.timer().hasPassedBase()) {
             raft.timer().restart();
             if (raft.config().election().checkQuorum() && !tracker.checkQuorum(raft.id())) {
-                raft.becomeFollower(raft.term(), 0);
+                raft.becomeFollower(raft.term());
                 return;
             }
             abandonTransfer();
@@ -257,7 +257,7 @@ final class Leader implements Role {
     public boolean awaitsDisk() {
         ConfState membership = raft.membership();
         return membership.voters().size() < 2 || membership.isJoint()
-                || tracker.highestMatch() > own.match() || log.commit() > own.match();
+                || tracker.highestMatch() > own.match();
     }
 
     private void noteDurable() {
@@ -318,7 +318,7 @@ final class Leader implements Role {
     }
 
     private void askPostponedReads() {
-        if (reads.hasPostponed() && hasCommittedInTerm()) {
+        if (reads.hasPostponed()) {
             reads.takePostponed().forEach(this::ask);
         }
     }
@@ -418,7 +418,7 @@ final class Leader implements Role {
     @Override
     public void membershipChanged() {
         tracker.follow(raft.membership(), log.lastIndex() + 1);
-        if (transferee != 0 && !tracker.isVoter(transferee)) {
+        if (!tracker.isVoter(transferee)) {
             transferee = 0;
         }
         if (!tracker.isVoter(raft.id())) {
@@ -431,11 +431,8 @@ final class Leader implements Role {
     }
 
     /// A leader that is no longer a voter steps down (thesis §4.2.2), but only when a quorum of
-    /// the others knows that the removal is committed. Until then they may need its vote:
-    ///
-    /// 1. The removal is committed by 1 and 2, the only voters, and applied by the leader 1.
-    /// 2. 2 has the entry, but has not heard that it is committed. It still counts two voters.
-    /// 3. If 1 stopped now, 2 could never be elected.
+    /// the others knows that the removal is committed. Until then they may need its vote; see
+    /// "Members" in `docs/consensus.md`.
     ///
     /// So append an empty entry. Its append message carries the commit index of the removal. When a
     /// quorum of the others holds the entry, they know that the removal is committed.
@@ -447,7 +444,7 @@ final class Leader implements Role {
 
     private void maybeStepDown() {
         if (stepDownIndex != 0 && log.commit() >= stepDownIndex) {
-            raft.becomeFollower(raft.term(), 0);
+            raft.becomeFollower(raft.term());
             raft.elector().removalKnown();
         }
     }

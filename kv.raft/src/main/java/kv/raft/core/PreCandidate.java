@@ -13,12 +13,8 @@ import kv.raft.quorum.VoteTally;
 /// vote, so that a hopeless campaign does not depose a leader (thesis §9.6). Confined to the raft
 /// thread.
 ///
-/// A voter ignores the request while its own election timeout has not passed, which may be only one
-/// tick later. So the pre-candidate repeats the request on each of the next two ticks. Otherwise
-/// the cluster could remain without a leader for another election timeout.
-///
-/// A candidate that has timed out is a pre-candidate in the same term, so it still counts the votes
-/// of that term. Otherwise voters whose syncs take longer than the timeout could elect nobody.
+/// Unlike etcd's, it repeats its request, and still counts the votes of its term if it was a
+/// candidate: see "Elections and transfers" in `docs/consensus.md`.
 final class PreCandidate implements Campaigner {
 
     private static final int MAX_REPEATS = 2;
@@ -100,7 +96,7 @@ final class PreCandidate implements Campaigner {
         tally.record(id, grants);
         switch (raft.voters().voteResult(tally)) {
             case WON -> raft.becomeCandidate(false);
-            case LOST -> raft.becomeFollower(raft.term(), 0);
+            case LOST -> raft.becomeFollower(raft.term());
             case PENDING -> { }
         }
     }

@@ -152,7 +152,6 @@ public final class Raft {
     /// Replaces the log and the membership by those of a snapshot.
     void restore(SnapshotMeta meta) {
         log.restore(meta);
-        writes.cutFrom(meta.index() + 1);
         membership = meta.confState();
         voters = JointConfig.of(membership);
     }
@@ -167,10 +166,10 @@ public final class Raft {
         }
     }
 
-    /// Becomes a follower of a leader, or of none (0) while it is unknown.
-    Role becomeFollower(long newTerm, long leader) {
+    /// Becomes a follower, which learns its leader from that leader's next message.
+    Role becomeFollower(long newTerm) {
         enterTerm(newTerm);
-        lead = leader;
+        lead = 0;
         timer.redraw();
         role = new Follower(this);
         return role;
@@ -258,7 +257,7 @@ public final class Raft {
 
     public void resign() {
         if (role.kind() == RoleKind.LEADER) {
-            becomeFollower(term, 0);
+            becomeFollower(term);
         }
     }
 
@@ -292,9 +291,7 @@ public final class Raft {
     public void persisted(long sequence) {
         PendingWrites.Write write = writes.pollUpTo(sequence);
         while (write != null) {
-            if (write.snapshotIndex() > 0) {
-                log.snapshotStable(write.snapshotIndex());
-            }
+            log.snapshotStable(write.snapshotIndex());
             log.stableTo(write.lastIndex());
             write = writes.pollUpTo(sequence);
         }
@@ -353,7 +350,7 @@ public final class Raft {
         } else if (message instanceof PreVoteResponse response && !response.rejected()) {
             role.answer(response);
         } else if (!(message instanceof Vote request && elector.isDisturbedBy(request))) {
-            becomeFollower(message.term(), message instanceof FromLeader ? message.from() : 0);
+            becomeFollower(message.term());
             route(message);
         }
     }

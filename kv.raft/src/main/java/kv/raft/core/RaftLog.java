@@ -132,9 +132,7 @@ final class RaftLog {
             throw new InvariantError(
                     "entry " + index + " conflicts with the log, committed up to " + commit);
         }
-        if (index <= lastIndex()) {
-            unstable.truncateFrom(index);
-        }
+        unstable.truncateFrom(index);
         for (int i = start; i < entries.size(); i++) {
             unstable.append(entries.get(i));
         }
@@ -220,8 +218,7 @@ final class RaftLog {
     /// Whether there are committed entries to apply, and the byte limit for entries being applied
     /// allows more.
     boolean hasCommitted() {
-        return !loading && !unstable.hasSnapshot() && applying.totalBytes() < applyingBytesLimit
-                && holdsCommitted();
+        return !loading && applying.totalBytes() < applyingBytesLimit && holdsCommitted();
     }
 
     /// Whether there are committed entries that could be applied, but were not handed out.

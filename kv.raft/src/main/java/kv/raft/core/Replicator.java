@@ -155,7 +155,7 @@ final class Replicator {
         }
         long meeting = hint.term() > 0
                 ? log.newestUpTo(hint.index(), hint.term()).index() : hint.index();
-        if (progress.isRefused() || !progress.retreat(response.index(), meeting)) {
+        if (!progress.retreat(response.index(), meeting)) {
             return;
         }
         if (progress.isReplicating()) {
@@ -204,7 +204,6 @@ final class Replicator {
     /// if the member has installed a different snapshot from the one being sent.
     private void resumeAfterSnapshot(Progress progress) {
         if (progress.match() + 1 >= log.firstIndex()) {
-            progress.becomeProbe();
             progress.becomeReplicate();
         }
     }

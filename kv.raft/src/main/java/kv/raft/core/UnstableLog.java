@@ -130,7 +130,6 @@ final class UnstableLog {
     void snapshotStable(long index) {
         if (snapshot.index() == index) {
             snapshot = SnapshotMeta.NONE;
-            snapshotTaken = false;
         }
     }
 

@@ -135,7 +135,7 @@ public final class Progress {
 
     /// Whether the window of a replicating member is full.
     public boolean isWindowFull() {
-        return isReplicating() && inflights.isFull();
+        return inflights.isFull();
     }
 
     /// Whether the member should get this commit index: it was not sent yet, and the member can

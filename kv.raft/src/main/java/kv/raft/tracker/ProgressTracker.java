@@ -102,13 +102,11 @@ public final class ProgressTracker {
     }
 
     private long matchOf(long id) {
-        Progress progress = find(id);
-        return progress == null ? 0 : progress.countedMatch();
+        return find(id).countedMatch();
     }
 
     private long readAckOf(long id) {
-        Progress progress = find(id);
-        return progress == null ? 0 : progress.readAcked();
+        return find(id).readAcked();
     }
 
     private Progress find(long id) {

@@ -69,6 +69,18 @@ class ChangerTest {
         }
 
         @Test
+        void isNotEnteredWithoutVoters() {
+            membership = ConfState.EMPTY;
+            assertThrows(InvariantError.class, () -> after("+1", "+2"));
+        }
+
+        @Test
+        void outlastsAChangeThatTheServerHasRefused() {
+            after("+4", "-2");
+            assertEquals("(1 3 4)&(1 2 3) auto", after("+0"));
+        }
+
+        @Test
         void isEnteredForOneStepIfRequested() {
             assertEquals("(1 2 3 4)&(1 2 3)", after(Transition.JOINT_EXPLICIT, "+4"));
             assertEquals("(1 2 3 4)", leave());

@@ -13,6 +13,7 @@ import kv.raft.model.Message;
 import kv.raft.model.Message.Append;
 import kv.raft.model.Message.AppendResponse;
 import kv.raft.model.Message.Heartbeat;
+import kv.raft.model.Message.PreVote;
 import kv.raft.model.Payload;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,22 @@ class MessageBatchTest {
                 AppendResponse.accept(1, 2, 1, 9), AppendResponse.accept(1, 2, 1, 8));
         expect(AppendResponse.accept(1, 2, 1, 9), refusal,
                 AppendResponse.accept(1, 2, 1, 9), AppendResponse.accept(1, 2, 1, 8));
+    }
+
+    @Test
+    void aCommitIndexJoinsAnAppendOfAnySize() {
+        add(append(2, 7, 5, 8, 9, 10, 11), append(2, 11, 7));
+        expect(append(2, 7, 7, 8, 9, 10, 11));
+    }
+
+    @Test
+    void questionsAboutDifferentEntriesAreAllSent() {
+        Message[] questions = {
+            new PreVote(2, 1, 3, new EntryId(1, 7)), new PreVote(2, 1, 3, new EntryId(1, 8)),
+            new Append(2, 1, 2, new EntryId(1, 7), List.of(), 0),
+            new Append(2, 1, 2, new EntryId(2, 7), List.of(), 0)};
+        add(questions);
+        expect(questions);
     }
 
     @Test

@@ -19,6 +19,7 @@ import kv.raft.model.Ready.Persist;
 import kv.raft.model.SoftState;
 import kv.raft.testing.Member;
 import kv.raft.testing.MemoryLog;
+import kv.raft.testing.Rounds;
 import kv.raft.testing.Text;
 import kv.raft.testing.Words;
 
@@ -93,9 +94,7 @@ final class Cluster {
 
     /// Takes every `Ready` of a member, and prints the details on request.
     boolean ready(Member member, boolean detailed) {
-        boolean any = false;
-        while (member.node().hasReady()) {
-            any = true;
+        return 0 < Rounds.repeatWhile(member.node()::hasReady, () -> {
             Ready ready = member.takeReady();
             printSoftState(member.id(), ready.softState());
             if (detailed) {
@@ -106,8 +105,7 @@ final class Cluster {
             ready.losses().forEach(loss -> print(member.id() + " refuses " + loss.member()
                     + ", which ends at " + loss.last() + " of " + loss.acknowledged()));
             network.addAll(ready.messages());
-        }
-        return any;
+        });
     }
 
     private void printSoftState(long id, SoftState state) {
@@ -204,16 +202,17 @@ final class Cluster {
 
     /// Runs these members until they have nothing more to do.
     void stabilize(List<Member> among, Predicate<Message> which) {
+        Rounds.repeatWhile(() -> runRound(among, which), () -> { });
+    }
+
+    private boolean runRound(List<Member> among, Predicate<Message> which) {
         List<Long> ids = among.stream().map(Member::id).toList();
-        boolean active = true;
-        while (active) {
-            active = false;
-            for (Member member : among) {
-                active |= settle(member);
-            }
-            active |= deliver(message -> which.test(message) && ids.contains(message.to())
-                    && (ids.contains(message.from()) || !members.containsKey(message.from())));
+        boolean active = false;
+        for (Member member : among) {
+            active |= settle(member);
         }
+        return active | deliver(message -> which.test(message) && ids.contains(message.to())
+                && (ids.contains(message.from()) || !members.containsKey(message.from())));
     }
 
     private boolean settle(Member member) {

@@ -55,6 +55,7 @@ import kv.raft.testing.Words;
 /// elect 1                      `campaign` and `stabilize` without output
 /// log 1, status 1              print a member's log or status
 /// compact 1 5, offer 1 7       remove the log up to an index, provide a snapshot at an index
+/// trim 1 5                     `compact` without providing a snapshot
 /// snapshot-arrived 1 2, snapshot-failed 1 2, unreachable 1 2
 ///                              report to member 1 what happened to its messages to member 2
 /// crash 1 [writes that reached the disk], start 1 [applied]    stop and restart a member
@@ -153,6 +154,7 @@ final class ScenarioRunner {
         commands.put("arrive", _ -> cluster.arriveLate());
         commands.put("repeat", a -> cluster.repeat(filter(a)));
         commands.put("compact", a -> member(a).compact(a.number(1)));
+        commands.put("trim", a -> member(a).disk().compact(a.number(1)));
         commands.put("offer", a -> member(a).offer(a.number(1)));
         commands.put("crash", this::crash);
         commands.put("start", a -> member(a).start(a.number(1, 0)));

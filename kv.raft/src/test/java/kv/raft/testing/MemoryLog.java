@@ -43,6 +43,7 @@ public final class MemoryLog implements LogStorage {
     public void write(Persist persist) {
         if (!persist.snapshot().isNone()) {
             entries.clear();
+            loaded = true;
             start = persist.snapshot();
             snapshot = start;
         }

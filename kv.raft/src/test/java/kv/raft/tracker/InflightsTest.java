@@ -39,7 +39,7 @@ class InflightsTest {
             window.add(i, 1);
         }
         assertEquals(35, window.count());
-        assertTrue(window.toString().startsWith("[6, 7, 8, "));
+        assertTrue(window.toString().startsWith("[6, 7, 8, 9, 10, 11, 12, 13, 14, "));
         window.freeTo(39);
         assertEquals("[40]", window.toString());
     }
@@ -56,6 +56,7 @@ class InflightsTest {
         window.freeTo(2);
         assertFalse(window.isFull());
         window.add(3, 100);
+        assertTrue(window.isFull());
         window.clear();
         assertFalse(window.isFull());
     }

@@ -103,6 +103,43 @@ class ProgressTest {
     }
 
     @Test
+    void aLossCheckIsNotEndedByAnOlderAcknowledgement() {
+        progress.acknowledge(9);
+        progress.startLossCheck();
+        progress.acknowledge(8);
+        assertEquals(0, progress.countedMatch());
+    }
+
+    @Test
+    void aPassedLossCheckDoesNotInterruptASnapshot() {
+        progress.startLossCheck();
+        progress.becomeSnapshot(20);
+        progress.passLossCheck();
+        assertTrue(progress.isReceivingSnapshot());
+    }
+
+    @Test
+    void aCommitIndexIsSentAgainIfItsEntriesMayBeLost() {
+        progress.acknowledge(9);
+        progress.becomeReplicate();
+        progress.sent(1, 10, 10);
+        progress.retreat(10, 9);
+        assertCommitIsSentAgain();
+        progress.becomeProbe();
+        assertCommitIsSentAgain();
+        progress.becomeSnapshot(10);
+        progress.abandonSnapshot();
+        assertCommitIsSentAgain();
+    }
+
+    private void assertCommitIsSentAgain() {
+        progress.becomeReplicate();
+        progress.sent(1, 10, 9);
+        assertTrue(progress.canLearnCommit(10));
+        progress.sent(0, 0, 10);
+    }
+
+    @Test
     void aCommitIndexIsSentOnce() {
         progress.acknowledge(9);
         progress.becomeReplicate();
