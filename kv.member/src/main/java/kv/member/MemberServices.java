@@ -248,8 +248,8 @@ public final class MemberServices {
     private Quota newQuota() {
         long configured = config.limits().quotaBytes();
         Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
-                () -> loops.engine().sizes().inUseBytes(),
-                () -> state.store().committer().tombstones().storedBytes(), room()::overfull,
+                new Quota.Usage(() -> loops.engine().sizes().inUseBytes(),
+                        () -> state.store().tombstones().storedBytes(), room()::overfull),
                 state.alarms(), context.proposer(), state.id());
         state.alarms().onGrowth(costBytes -> {
             if (growth.settled()) {

@@ -33,17 +33,22 @@ public final class Quota {
     private final AtomicBoolean proposing = new AtomicBoolean();
     private final AtomicBoolean raised = new AtomicBoolean();
 
-    /// @param quotaBytes maximum size of the data; 0 or less means no limit
+    /// What is measured of the stored data.
+    ///
     /// @param storedBytes returns the size of the live data in the storage engine. Free space does
     ///     not count, because the engine reuses it
     /// @param tombstoneBytes returns the weight of the [kv.store.engine.KeptTombstones]
     /// @param overfull whether the data needs more heap than this member can give it
-    public Quota(long quotaBytes, LongSupplier storedBytes, LongSupplier tombstoneBytes,
-            BooleanSupplier overfull, Alarms alarms, Proposer proposer, long memberId) {
-        this.tombstoneBytes = tombstoneBytes;
-        this.overfull = overfull;
+    public record Usage(
+            LongSupplier storedBytes, LongSupplier tombstoneBytes, BooleanSupplier overfull) {
+    }
+
+    /// @param quotaBytes maximum size of the data; 0 or less means no limit
+    public Quota(long quotaBytes, Usage usage, Alarms alarms, Proposer proposer, long memberId) {
+        this.tombstoneBytes = usage.tombstoneBytes();
+        this.overfull = usage.overfull();
         this.quotaBytes = quotaBytes;
-        this.storedBytes = storedBytes;
+        this.storedBytes = usage.storedBytes();
         this.alarms = alarms;
         this.proposer = proposer;
         this.memberId = memberId;

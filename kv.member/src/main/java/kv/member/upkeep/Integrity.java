@@ -91,7 +91,7 @@ public final class Integrity {
         Garbage waiting = garbage.get();
         json.addProperty("garbageBytes", waiting.bytes());
         json.addProperty("missingBytes", waiting.missingBytes());
-        json.addProperty("keptTombstoneBytes", store.committer().tombstones().storedBytes());
+        json.addProperty("keptTombstoneBytes", store.tombstones().storedBytes());
         return json;
     }
 }

@@ -89,7 +89,7 @@ public final class CompactionPass {
 
     /// The weight of the tombstones that the finished pass has kept. Empty if it was resumed after
     /// a start, because the index may then lack them.
-    OptionalLong keptTombstoneBytes() {
+    public OptionalLong keptTombstoneBytes() {
         return order.acceptedAt().isPresent()
                 ? OptionalLong.of(walk.keptTombstoneBytes()) : OptionalLong.empty();
     }

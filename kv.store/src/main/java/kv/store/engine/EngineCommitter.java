@@ -28,7 +28,6 @@ public final class EngineCommitter {
     private final PendingBatches batches;
     private final int compactionBatchRows;
     private final CompactionTimes compactionTimes;
-    private final KeptTombstones tombstones;
     private final CompactionHashes hashes = new CompactionHashes();
     private final ConcurrentLinkedQueue<SnapshotOrder> orders = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<CompactionPass> passes = new ConcurrentLinkedQueue<>();
@@ -46,8 +45,7 @@ public final class EngineCommitter {
     /// @param compactionBatchRows rows that a compaction step hashes or deletes
     /// @param compactionTimes receives the duration of each compaction step
     public EngineCommitter(StorageEngine engine, PendingBatches batches, int compactionBatchRows,
-            CompactionTimes compactionTimes, long compactRevision) {
-        tombstones = new KeptTombstones(engine, compactRevision, compactionTimes::nowNs);
+            CompactionTimes compactionTimes) {
         this.compactionTimes = compactionTimes;
         this.engine = engine;
         this.batches = batches;
@@ -142,7 +140,6 @@ public final class EngineCommitter {
         compactionTimes.deleted((int) (pass.deletedRows() - deletedBefore), startNs);
         if (finished) {
             finishedPass = pass.summary();
-            pass.keptTombstoneBytes().ifPresent(tombstones::onCompaction);
             pass = null;
         } else if (compactionTimes.pauseNs() > 0) {
             pass.pauseUntil(compactionTimes.nowNs() + compactionTimes.pauseNs());
@@ -213,11 +210,6 @@ public final class EngineCommitter {
     /// Queues the deletion of compacted rows. Called by kvd-apply.
     public void add(CompactionPass newPass) {
         passes.add(newPass);
-    }
-
-    /// The tombstones that compactions have kept. Any thread.
-    public KeptTombstones tombstones() {
-        return tombstones;
     }
 
     /// The hashes of finished compactions. Any thread.

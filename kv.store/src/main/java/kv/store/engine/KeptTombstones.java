@@ -10,7 +10,7 @@ import kv.store.schema.RevisionKey;
 
 /// Counts the tombstones at the compact revision, without compression. They stay stored until the
 /// next compaction, which needs a newer revision. A store that is full of them could never get one,
-/// so the quota leaves them out. Changed by kvd-engine; any thread may read.
+/// so the quota leaves them out. Changed by kvd-apply; any thread may read.
 public final class KeptTombstones {
 
     /// The time that an engine has to release the space of a compaction.
@@ -42,7 +42,7 @@ public final class KeptTombstones {
     }
 
     /// Called when a compaction has deleted the former tombstones, and has kept these bytes.
-    void onCompaction(long keptBytes) {
+    public void onCompaction(long keptBytes) {
         Count last = count;
         count = last.keptBytes >= unreleasedBytes(last)
                 ? new Count(keptBytes, last.keptBytes, nowNs.getAsLong() + RELEASE_NS)

@@ -28,6 +28,7 @@ final class Changes {
     private LongEntry store;
     private long main;
     private long subs;
+    private long writtenBytes;
 
     Changes(StoreState state) {
         this.state = state;
@@ -55,6 +56,11 @@ final class Changes {
     /// that the previous one.
     long revision() {
         return subs == 0 ? main - 1 : main;
+    }
+
+    /// The weight of the changes of all entries so far.
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     /// Reads the state that includes the changes made so far.
@@ -144,7 +150,7 @@ final class Changes {
     /// @param lease the lease to which the key was attached before; 0 for none
     private void add(Hit version, long lease) {
         state.index.add(version);
-        state.writtenBytes += version.weightBytes(version.key().length);
+        writtenBytes += version.weightBytes(version.key().length);
         state.lessor.move(version.key(), lease, version.lease());
         subs++;
     }

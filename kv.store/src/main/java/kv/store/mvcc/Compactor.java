@@ -9,6 +9,7 @@ import kv.store.engine.CompactionPass;
 import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
+import kv.store.engine.KeptTombstones;
 import kv.store.memory.Share;
 import kv.store.watch.WatchFeed;
 
@@ -28,6 +29,7 @@ final class Compactor {
     private final StoreState state;
     private final EngineCommitter committer;
     private final CompactionTimes times;
+    private final KeptTombstones tombstones;
     private final ArrayDeque<Accepted> waiting = new ArrayDeque<>();
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
     private Accepted current;
@@ -49,6 +51,11 @@ final class Compactor {
         this.times = times;
         this.state = state;
         this.committer = committer;
+        tombstones = new KeptTombstones(committer.engine(), state.compactRevision, times::nowNs);
+    }
+
+    KeptTombstones tombstones() {
+        return tombstones;
     }
 
     /// Queues an accepted compaction.
@@ -132,7 +139,10 @@ final class Compactor {
             pass.hurry(hurry);
             return false;
         }
-        pass = null;
+        if (pass != null) {
+            pass.keptTombstoneBytes().ifPresent(tombstones::onCompaction);
+            pass = null;
+        }
         if (next == null) {
             end(); // in a slice of its own, when the store has measured the freed memory
             return true;

@@ -45,7 +45,7 @@ public final class EngineState {
         keys = new StoreState(restored, lessor == null ? found : lessor, batches, engine, cache,
                 options.memory());
         committer = new EngineCommitter(engine, batches, options.compactionBatchRows(),
-                options.compactionTimes(), restored.compactRevision());
+                options.compactionTimes());
         compactor = new Compactor(keys, committer, options.compactionTimes());
         txn = new WriteTxn(keys, compactor, headers);
         if (restored.compactRevision() != restored.finishedRevision()) {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
+import kv.store.engine.KeptTombstones;
 import kv.store.lease.Lessor;
 import kv.store.memory.Footprint;
 import kv.store.memory.Share;
@@ -242,7 +243,7 @@ public final class MvccStore {
     public ReadView publish() {
         view = state.publish(newest);
         footprint = state.measure();
-        writtenBytes = state.keys().writtenBytes;
+        writtenBytes = state.txn().writtenBytes();
         watch.published(view.reads());
         return view;
     }
@@ -323,6 +324,11 @@ public final class MvccStore {
     /// @param condition asked on kvd-apply when a compaction begins
     public void hashCompactionsWhile(BooleanSupplier condition) {
         hashed = condition;
+    }
+
+    /// The tombstones that compactions have kept. Any thread.
+    public KeptTombstones tombstones() {
+        return state.compactor().tombstones();
     }
 
     /// Whether a compaction is unfinished. Any thread.

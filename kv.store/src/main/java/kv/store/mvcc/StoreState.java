@@ -34,8 +34,6 @@ final class StoreState {
     long revision;
     /// Revision of the newest accepted compaction; -1 if there was none.
     long compactRevision;
-    /// The weight of all rows that were written to this state.
-    long writtenBytes;
     TableRows tables;
     AuthState auth;
 

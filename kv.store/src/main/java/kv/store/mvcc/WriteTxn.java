@@ -267,4 +267,8 @@ public final class WriteTxn {
     public void confState(ConfStateRow confState) {
         putRow(Table.META, MetaRows.key(MetaRows.CONF_STATE), confState.encode());
     }
+
+    long writtenBytes() {
+        return changes.writtenBytes();
+    }
 }

@@ -83,7 +83,7 @@ final class SpaceSchedule implements CompactionSchedule {
                 && !member.store().compacting()) {
             weights = new HistoryWeights(Math.max(0, compactRevision), retention.isZero() ? revision
                     : Math.min(revision, member.revisionBefore().applyAsLong(retention)),
-                    member.store().committer().tombstones());
+                    member.store().tombstones());
             nextWalkNs = nowNs;
         }
         if (weights == null || !member.store().view().weigh(weights)) {

@@ -34,9 +34,8 @@ class SpaceScheduleTest {
     private static final long PERCENT_BYTES = 10_080;
     private static final long QUOTA_BYTES = 100 * PERCENT_BYTES;
 
-    private final HeapEngine engine = new HeapEngine(HeapState.EMPTY);
-    private final MvccStore store =
-            MvccStore.open(engine, MvccOptions.defaults(), Headers.REVISION_ONLY);
+    private final MvccStore store = MvccStore.open(
+            new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(), Headers.REVISION_ONLY);
     private final List<Long> compactions = new ArrayList<>();
     private Supplier<List<Fill>> fills = () -> List.of(quota(QUOTA_BYTES));
     private SpaceSchedule schedule = start(Duration.ZERO, true);
@@ -61,7 +60,7 @@ class SpaceScheduleTest {
         if (countedIndex != store.appliedIndex()) {
             countedIndex = store.appliedIndex();
             countedBytes = 0;
-            engine.scan(Table.KEY, new byte[0], null, (_, row) -> {
+            store.committer().engine().scan(Table.KEY, new byte[0], null, (_, row) -> {
                 int factor = KeyValueCodec.key(row)[0] == 'j' ? shrinkFactor : 1;
                 countedBytes += (row.length + 64) / factor;
                 return true;

@@ -167,7 +167,7 @@ class SpaceModeTest {
         restartWith(PERIODIC, 100);
         assertNull(put("more", 50 * PERCENT_BYTES));
         compactAll();
-        assertTrue(store().committer().tombstones().storedBytes() > 90 * PERCENT_BYTES);
+        assertTrue(store().tombstones().storedBytes() > 90 * PERCENT_BYTES);
         rest(70);
         assertEquals(ErrorCode.NO_SPACE.text(), put("most", 60 * PERCENT_BYTES));
     }
