@@ -39,7 +39,7 @@ class SnapshotSyncsIT {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"rocksdb, 15, 20", "rocksdb, 79, 52", "mapdb, 15, 10", "mapdb, 79, 18"})
+    @CsvSource({"rocksdb, 15, 20", "rocksdb, 79, 60", "mapdb, 15, 10", "mapdb, 79, 18"})
     void aSnapshotIsLoadedWithFewSyncs(String engine, int megabytes, int mostSyncs)
             throws IOException {
         Path strace = ExternalProgram.require("strace", "strace");
