@@ -43,16 +43,21 @@ public final class PendingBatch {
     private int chunkUsed;
     private final List<RowChange> changes = new ArrayList<>(0);
     private long sizeBytes;
-    private long entryBytes;
     private volatile int publishedRows;
-    private long consistentIndex;
-    private long term;
+    private final Entries entries = new Entries();
 
     /// Creates an empty batch of changes.
     ///
     /// @param sequence number of the batch, ascending
     public PendingBatch(long sequence) {
         this.sequence = sequence;
+    }
+
+    /// The log entries whose changes the batch contains.
+    private static final class Entries {
+        long lastIndex;
+        long lastTerm;
+        long sizeBytes;
     }
 
     /// The positions of the rows. An object that is full is replaced by a larger copy.
@@ -81,12 +86,12 @@ public final class PendingBatch {
 
     /// Raft index of the newest entry whose changes are in this batch or in earlier batches.
     public long consistentIndex() {
-        return consistentIndex;
+        return entries.lastIndex;
     }
 
     /// Term of the entry at [#consistentIndex()].
     public long term() {
-        return term;
+        return entries.lastTerm;
     }
 
     /// Size of all rows and changes in bytes.
@@ -97,12 +102,12 @@ public final class PendingBatch {
     /// Size of the log entries that this batch completes. They can be far larger than their
     /// changes, as a failed transaction is.
     public long entryBytes() {
-        return entryBytes;
+        return entries.sizeBytes;
     }
 
     /// Adds to [#entryBytes()].
     public void addEntryBytes(long bytes) {
-        entryBytes += bytes;
+        entries.sizeBytes += bytes;
     }
 
     /// Heap memory that all rows and changes take. Other threads get a recent value.
@@ -132,8 +137,8 @@ public final class PendingBatch {
 
     /// Begins a log entry. Its changes follow.
     public void begin(long index, long entryTerm) {
-        consistentIndex = index;
-        term = entryTerm;
+        entries.lastIndex = index;
+        entries.lastTerm = entryTerm;
     }
 
     /// Changes a row of another table.
@@ -157,7 +162,7 @@ public final class PendingBatch {
     /// Creates the empty batch that follows this one, at the same log position.
     PendingBatch successor() {
         PendingBatch next = new PendingBatch(sequence + 1);
-        next.begin(consistentIndex, term);
+        next.begin(entries.lastIndex, entries.lastTerm);
         return next;
     }
 
@@ -246,9 +251,9 @@ public final class PendingBatch {
             }
         }
         visitor.put(Table.META, Slice.of(MetaRows.key(MetaRows.CONSISTENT_INDEX)),
-                Slice.of(MetaRows.number(consistentIndex)));
+                Slice.of(MetaRows.number(entries.lastIndex)));
         visitor.put(Table.META, Slice.of(MetaRows.key(MetaRows.TERM)),
-                Slice.of(MetaRows.number(term)));
+                Slice.of(MetaRows.number(entries.lastTerm)));
     }
 
     private static Slice key(Places at, int row) {

@@ -1,7 +1,6 @@
 package kv.member.consensus.apply;
 
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -23,11 +22,6 @@ import kv.store.schema.MetaRows;
 /// be deleted.
 public final class EngineLoop implements Loop {
 
-    private static final long SIZE_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /// An engine may release space in the background, seconds after a sync and in several steps.
-    private static final int MEASURES_UNTIL_REST = 20;
-    /// It may also do so much later, when a reader ends, and an idle member must notice that.
-    private static final long RESTING_SIZE_AGE_NS = TimeUnit.SECONDS.toNanos(10);
     /// The part of the quota that the engine's files should stay below. etcd's alert on the quota
     /// measures the files, and fires at 95 %.
     private static final double TARGET_FRACTION = 0.9;
@@ -39,10 +33,9 @@ public final class EngineLoop implements Loop {
     private final Wakeup apply;
     private final Mailbox<Runnable> tasks;
     private final EngineMeter meter;
+    private final MeasureSchedule measures = new MeasureSchedule();
     private Synced synced;
     private long syncDueNs = Long.MAX_VALUE;
-    private long sizesNs;
-    private int measuresDue;
     private long targetBytes = Long.MAX_VALUE;
     private volatile StorageEngine.Sizes sizes;
 
@@ -145,25 +138,21 @@ public final class EngineLoop implements Loop {
         if (work > 0) {
             apply.wake();
             syncIfDue(nowNs);
-            measuresDue = Math.max(measuresDue, 1);
+            measures.onWork();
         }
         if (nowNs >= syncDueNs) {
             syncByTime();
         }
-        if (nowNs >= sizesDueNs()) {
+        if (nowNs >= measures.dueNs()) {
             measure();
-            sizesNs = nowNs;
+            measures.restartAt(nowNs);
         }
         return work;
     }
 
     @Override
     public long nextDeadlineNs() {
-        return Math.min(committer.nextDeadlineNs(), Math.min(syncDueNs, sizesDueNs()));
-    }
-
-    private long sizesDueNs() {
-        return sizesNs + (measuresDue == 0 ? RESTING_SIZE_AGE_NS : SIZE_AGE_NS);
+        return Math.min(committer.nextDeadlineNs(), Math.min(syncDueNs, measures.dueNs()));
     }
 
     /// Called when the member stops. Does not wait for a compaction, because the next start resumes
@@ -192,13 +181,13 @@ public final class EngineLoop implements Loop {
     private void syncByTime() {
         syncDueNs = Long.MAX_VALUE;
         engine().sync();
-        measuresDue = MEASURES_UNTIL_REST;
+        measures.onSync();
     }
 
     private void sync() {
         syncDueNs = Long.MAX_VALUE;
         long index = committer.sync();
-        measuresDue = MEASURES_UNTIL_REST;
+        measures.onSync();
         if (index > synced.index()) {
             synced = new Synced(index, synced.atNs());
             onSync.accept(place(index), sizes.inUseBytes());
@@ -235,7 +224,6 @@ public final class EngineLoop implements Loop {
         sizes = engine().sizes();
         meter.garbage().measured(engine().garbage());
         // An engine that lacks room continues whenever it gets some.
-        measuresDue = sizes.totalBytes() < beforeBytes || garbage().missingBytes() > 0
-                ? MEASURES_UNTIL_REST : Math.max(measuresDue - 1, 0);
+        measures.onMeasure(sizes.totalBytes() < beforeBytes || garbage().missingBytes() > 0);
     }
 }

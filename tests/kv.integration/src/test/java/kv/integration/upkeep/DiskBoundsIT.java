@@ -69,7 +69,7 @@ class DiskBoundsIT {
             for (int key = 0; key < keys; key++) {
                 member.rpc().put("k" + key, noise(VALUE_BYTES));
             }
-            // Each round leaves a sixth of each old file as garbage, and three leave a third of all.
+            // Each round turns a sixth of the old files into garbage, in the end a third of all.
             for (int round = 0; round < 3; round++) {
                 for (int key = round; key < keys; key += 6) {
                     member.rpc().put("k" + key, noise(VALUE_BYTES));

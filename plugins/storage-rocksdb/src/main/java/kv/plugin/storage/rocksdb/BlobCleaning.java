@@ -2,6 +2,7 @@ package kv.plugin.storage.rocksdb;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import kv.plugin.storage.rocksdb.FileMap.Blobs;
 import kv.plugin.storage.rocksdb.FileMap.TableFile;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -14,7 +15,10 @@ import org.rocksdb.RocksDBException;
 /// RocksDB's garbage collection does the moving, but is on only during a step. Left on, it would
 /// move the oldest files in every compaction, even if they have no garbage. Its own trigger looks
 /// only at the oldest files, and it knows neither the free space nor a limit in bytes.
-record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) {
+///
+/// @param targetBytes the size that the files should stay below
+record BlobCleaning(
+        KeyFiles files, DiskRoom room, Defragmentation compactions, AtomicLong targetBytes) {
 
     /// Number of blob files that are tolerated however small they are. Each one stays open.
     static final int FEW_FILES = 128;
@@ -36,25 +40,27 @@ record BlobCleaning(KeyFiles files, DiskRoom room, Defragmentation compactions) 
     }
 
     /// Whether there is too much garbage, or there are too many small files.
-    ///
-    /// @param targetBytes the size that the files should stay below
-    boolean due(long targetBytes) throws RocksDBException {
+    boolean due() throws RocksDBException {
         Scale scale = files.scale();
         long bytes = files.blobBytes() + files.tableBytes();
         boolean tight = room.free().getAsLong() < scale.workingBytes();
-        long tolerated = Math.clamp(targetBytes - files.inUseBytes(), (long) (TIGHT_SHARE * bytes),
+        long tolerated = Math.clamp(bytesBelowTarget(), (long) (TIGHT_SHARE * bytes),
                 (long) ((tight ? TIGHT_SHARE : GARBAGE_SHARE) * bytes));
         return files.garbageBytes() > Math.max(tolerated, scale.fileBytes())
                 || files.property("num-blob-files") > FEW_FILES + bytes / scale.smallFileBytes();
     }
 
     /// By how much the garbage may grow with the present values before a cleaning is due.
-    long growthBytes(long targetBytes) throws RocksDBException {
+    long growthBytes() throws RocksDBException {
         long live = files.liveBlobBytes();
-        long tolerated = Math.clamp(targetBytes - files.inUseBytes(),
+        long tolerated = Math.clamp(bytesBelowTarget(),
                 (long) (live * TIGHT_SHARE / (1 - TIGHT_SHARE)),
                 (long) (live * GARBAGE_SHARE / (1 - GARBAGE_SHARE)));
         return Math.max(0, tolerated - files.garbageBytes());
+    }
+
+    private long bytesBelowTarget() throws RocksDBException {
+        return targetBytes.get() - files.inUseBytes();
     }
 
     /// Whether a step would only add files, because a long scan keeps the old ones.

@@ -2,6 +2,7 @@ package kv.plugin.storage.rocksdb;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -34,14 +35,13 @@ final class Upkeep {
     /// The free space that the steps of this turn have lacked.
     private long lackedBytes;
     private volatile Garbage garbage = Garbage.NONE;
-    private volatile long targetBytes = Long.MAX_VALUE;
 
     /// @param guard runs a call while the engine is open, and makes its failure that of the engine
     Upkeep(RocksReads reads, DiskRoom room, Consumer<NativeCall> guard) {
         this.reads = reads;
         this.room = room;
         files = new KeyFiles(reads.db(), reads.family(Table.KEY), room.scale());
-        cleaning = new BlobCleaning(files, room, compactions);
+        cleaning = new BlobCleaning(files, room, compactions, new AtomicLong(Long.MAX_VALUE));
         deleted = new DeletedBytes(reads, files);
         thread = new UpkeepThread(woken -> {
             Next[] next = {Next.REST};
@@ -60,7 +60,7 @@ final class Upkeep {
 
     /// Sets the size that the files should stay below. Any thread.
     void setTargetSize(long totalBytes) {
-        targetBytes = totalBytes;
+        cleaning.targetBytes().set(totalBytes);
         thread.wake();
     }
 
@@ -177,7 +177,7 @@ final class Upkeep {
     }
 
     private Next clean() throws RocksDBException {
-        if (!cleaning.due(targetBytes)) {
+        if (!cleaning.due()) {
             return Next.REST;
         }
         newest = newest == 0 ? files.map().newest() : newest;
@@ -199,7 +199,7 @@ final class Upkeep {
 
     /// Reports a disk that is too small for the usual garbage, which is long before no step fits.
     private void publish() throws RocksDBException {
-        long wanted = cleaning.growthBytes(targetBytes)
+        long wanted = cleaning.growthBytes()
                 + Math.min(files.scale().workingBytes(), files.inUseBytes());
         garbage = new Garbage(files.garbageBytes() + Math.max(0, files.heldBytes()),
                 Math.max(lackedBytes, wanted - room.free().getAsLong()));
