@@ -19,13 +19,14 @@ import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.Responses;
 
-/// Sends 67 puts a second to each of two members, and optionally 13 lease renewals. No request
+/// Sends 67 puts a second to each of two members, and optionally 4 lease renewals. No request
 /// waits for an earlier one. Used by one thread.
 final class FailoverLoad {
 
     private static final long EVERY_NS = TimeUnit.MICROSECONDS.toNanos(7_500);
-    /// Odd, so that the renewals alternate between the members as the puts do.
-    private static final int PUTS_PER_RENEWAL = 5;
+    /// Odd, so that the renewals alternate between the members as the puts do. They are rare,
+    /// because etcd opens many TLS connections to forward them, which would delay its election.
+    private static final int PUTS_PER_RENEWAL = 15;
     /// A request that has been open for so long is still held up by the failure.
     private static final long DELAYED_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Duration LIMIT = Duration.ofMinutes(1);
