@@ -15,8 +15,7 @@ import kv.raft.model.NodeIds;
 /// Each asks again every tick, because the others may notice the loss later. It stops when it has
 /// promised its vote, when a term or a leader has come, or when the usual timeout takes over.
 ///
-/// A false report costs nothing: members that still hear the leader ignore pre-votes, and the
-/// leader's next heartbeat ends the attempt.
+/// A false report does no harm; see "Elections and transfers" in `docs/consensus.md`.
 final class Succession {
 
     private static final Log LOG = Log.of(Succession.class);

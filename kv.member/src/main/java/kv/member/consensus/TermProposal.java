@@ -4,8 +4,7 @@ import java.util.List;
 import kv.raft.model.Payload;
 
 /// Commands that a follower forwards for one term. Only the leader of that term may append them,
-/// and nobody passes them on. So a sender that applies an entry of a later term without having
-/// seen them knows that they are lost, and can propose them again.
+/// and nobody passes them on. See "Lost writes are proposed again" in `docs/consensus.md`.
 ///
 /// @param to the leader of the term
 /// @param from the follower

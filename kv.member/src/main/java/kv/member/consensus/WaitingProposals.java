@@ -11,17 +11,13 @@ import kv.api.StatusCode;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalRegistry;
 
-/// Decides when proposals without a result fail. Confined to kvd-raft.
+/// Decides when proposals without a result fail, or are made again. Confined to kvd-raft. See "Lost
+/// writes are proposed again" in `docs/consensus.md`.
 ///
 /// 1. A proposal fails at its deadline.
-/// 2. When this member has applied the first entry of a new leader, a proposal that was meant for
-///    an earlier term is lost, because it was not among the entries before that one. If a client
-///    waits for it, it does not fail, but is proposed again.
-/// 3. Any other proposal to an earlier leader fails shortly after that. It was probably lost too,
-///    but it may still be on its way to the new leader, or a snapshot may contain its result. In
-///    etcd, the client waits until the deadline.
-/// 4. A proposal that its client has given up fails instead of entering the Raft core. It could
-///    otherwise overwrite what that client has written since.
+/// 2. When an entry of a later term is applied, a [repeatable][PendingProposal#repeatable()]
+///    proposal is made again. Any other one fails shortly after that.
+/// 3. A proposal that its client has given up fails instead of entering the Raft core.
 final class WaitingProposals {
 
     /// Number of ticks to wait longer, in case the old leader has passed a proposal without a term

@@ -14,14 +14,12 @@
 /// members that are behind. [RaftEvent] is the input from other packages, [RaftOutputs] the output
 /// to them; [RaftView] is for all threads.
 ///
+/// `docs/consensus.md` lists where this differs from etcd, and why that is safe.
+///
 /// A proposal waits in the `ProposalQueue` until the Raft core takes it: for a leader, a link to
 /// it, the end of a transfer or an earlier change of members. `ProposalFlow.offer` is the one way
-/// out, and drops what its client has cancelled or whose deadline has passed. So a write that
-/// was given up there never overwrites a later one; one that is already on its way to the leader
-/// may still take effect. The member's own proposals are exempt, and so is the removal of a
-/// cancelled `Lock` or `Campaign`, which has its caller's rights. As in etcd, a call that is
-/// cancelled while its key is being created leaves the key to the lease that it names. A
-/// transaction of the v2 API serves several clients, and is repeated without those that have left.
+/// out, and drops what its client has cancelled or whose deadline has passed. A write that is
+/// already on its way to the leader may still take effect.
 ///
 /// In each turn, kvd-raft coalesces the messages to a member: the entries of several batches and
 /// the commit index become one append, and many read-index requests one heartbeat. A follower
@@ -30,10 +28,9 @@
 /// and serializable reads at followers would see the delay.
 ///
 /// A follower forwards commands as a [TermProposal] if its connection to the leader allows that.
-/// Those and a leader's own commands are repeated when they are lost with the leader
-/// ([WaitingProposals]). [Succession] starts an election when the leader's process is gone, and
-/// [SlowLeaderDisk] a transfer when its disk is stalled. No lease ends early for that, because the
-/// next leader gives each its full time, whenever it is elected.
+/// [WaitingProposals] repeats a client's write that is lost with the leader. [Succession] starts an
+/// election when the leader's process is gone, and [SlowLeaderDisk] a transfer when its disk is
+/// stalled.
 ///
 /// A leader that stops first finishes the calls of its clients and then hands over (`HandOver`).
 /// Proposals that followers forward meanwhile wait in `HeldProposals`.

@@ -26,10 +26,9 @@ import kv.store.lease.Lessor;
 /// Counts the remaining time of all leases while this member leads, on `kvd-lease`: renews leases,
 /// and proposes the revocation of expired ones. Does nothing on other members.
 ///
-/// It starts when an entry of the leader's own term is applied, because then all revocations of
-/// earlier leaders are applied too. Each lease starts with at least the time that the previous
-/// leader has promised. Proposals are valid only in this term, so a leader that was replaced
-/// without noticing cannot revoke a lease.
+/// It starts when an entry of the leader's own term is applied, and gives each lease at least the
+/// time that the previous leader has promised. Its proposals are valid only in that term. See
+/// "Writes that a member makes by itself" and "Reads and leases" in `docs/consensus.md`.
 ///
 /// The loop has a thread of its own, so the time runs and renewals are answered whatever apply is
 /// doing. It learns of revocations when they enter the log ([#appended]).
