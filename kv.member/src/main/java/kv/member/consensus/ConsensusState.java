@@ -118,14 +118,14 @@ public final class ConsensusState {
 
     void observe(SoftState soft, HardState hard) {
         RaftView seen = view;
-        if (seen.term() != hard.term() || seen.leader() != soft.lead()
-                || seen.role() != soft.role()) {
+        RaftView next = new RaftView(hard.term(), soft.lead(), soft.role());
+        if (!next.equals(seen)) {
             if (soft.lead() != 0 && soft.lead() != seen.leader()) {
                 leaderChanges = leaderChanges + 1;
                 elected = true;
             }
             notAlone();
-            view = new RaftView(hard.term(), soft.lead(), soft.role());
+            view = next;
         }
         // After the view, so that no thread takes the commits of a successor for this leader's.
         commitIndex = hard.commit();

@@ -57,12 +57,10 @@ final class HeldProposals {
 
     /// Appends, keeps or drops what another member has forwarded for one term.
     void received(TermProposal proposal, RaftNode node) {
-        var commands = new Held(proposal.term(), proposal.commands());
-        if (!held.isEmpty() || mustWait(commands, node)) {
-            hold(commands, node);
-        }
+        hold(new Held(proposal.term(), proposal.commands()), node);
     }
 
+    /// Queues commands behind those that wait, and offers them at once if there are none.
     private void hold(Held commands, RaftNode node) {
         if (heldBytes < MAX_BYTES) {
             held.add(commands);

@@ -17,9 +17,6 @@ final class LeaderTransfers {
 
     /// Completes the requests whose target is the leader now, and fails those that have timed out.
     void complete(long nowNs, RaftView view, Outbox outbox) {
-        if (waiting.isEmpty()) {
-            return;
-        }
         for (Iterator<RaftEvent.MoveLeader> i = waiting.iterator(); i.hasNext();) {
             RaftEvent.MoveLeader move = i.next();
             boolean moved = view.leader() == move.target();
@@ -33,6 +30,5 @@ final class LeaderTransfers {
     /// Fails all requests, because the member is stopping.
     void failAll(Outbox outbox) {
         waiting.forEach(move -> outbox.add(move.loop(), () -> move.outcome().accept(false)));
-        waiting.clear();
     }
 }

@@ -230,20 +230,19 @@ public final class LogTail implements LogStorage {
     }
 
     private void evict(long index, long maxBytes) {
-        while (heldBytes > maxBytes && held > 0 && floor <= index) {
+        while (heldBytes > maxBytes && floor <= index) {
             dropFirst();
         }
     }
 
-    /// Removes all entries up to `to`. They may no longer be in the segments.
+    /// Removes all entries up to `to`, which is applied. They may no longer be in the segments.
     public void compact(SnapshotMeta to) {
         if (to.index() <= terms.base()) {
             return;
         }
-        while (floor <= to.index() && held > 0) {
+        while (floor <= to.index()) {
             dropFirst();
         }
-        floor = Math.max(floor, to.index() + 1);
         terms.compact(to.index());
         snapshot = to;
     }

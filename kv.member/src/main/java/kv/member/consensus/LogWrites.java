@@ -46,9 +46,6 @@ final class LogWrites {
 
     /// Adds a write, and passes it to the disk unless it can wait.
     void add(Persist write) {
-        if (write.isEmpty()) {
-            return;
-        }
         if (write.mustSync()) {
             handOn(heldCommit == null ? write : withCommit(write));
             return;

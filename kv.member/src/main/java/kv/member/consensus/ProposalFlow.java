@@ -104,10 +104,8 @@ final class ProposalFlow {
     /// Called when an entry of this term has been applied.
     void applied(long term) {
         List<PendingProposal> lost = waiting.applied(term);
-        if (!lost.isEmpty()) {
-            state.proposalsRepeated(lost.size());
-            queue.putBack(lost);
-        }
+        state.proposalsRepeated(lost.size());
+        queue.putBack(lost);
     }
 
     /// Called when a snapshot has been installed.

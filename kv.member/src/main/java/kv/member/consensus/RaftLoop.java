@@ -213,7 +213,7 @@ public final class RaftLoop implements Loop {
         if (nowNs - nextTickNs < 0) {
             return 0;
         }
-        if (state.view().leads() && nowNs - nextTickNs > timing.tickNs()) {
+        if (nowNs - nextTickNs > timing.tickNs()) {
             lateHeartbeat(nowNs - nextTickNs - timing.tickNs());
         }
         tickNode();
@@ -249,7 +249,8 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    /// Called when a heartbeat is sent more than two intervals after the previous one.
+    /// Called when a tick is more than two intervals after the previous one. Only a leader has
+    /// peers, whose heartbeats are then late.
     private void lateHeartbeat(long exceededNs) {
         Status status = node.status();
         for (Status.Peer peer : status.peers()) {
@@ -383,10 +384,9 @@ public final class RaftLoop implements Loop {
         proposals.installed();
         log.beginAnew(snapshot);
         outputs.mark(snapshot, snapshot.index());
-        Ready.Persist write = writes.finish();
-        written(write);
+        written(writes.finish());
         node.applied(snapshot.index());
-        persisted(write.sequence());
+        finishWrites();
     }
 
     /// Discards a received snapshot if the node does not accept it. The node decides that in the
@@ -407,9 +407,7 @@ public final class RaftLoop implements Loop {
         }
         long keepAfter = catchUp.keepAfter(sync, status);
         outputs.mark(at, keepAfter);
-        if (keepAfter >= log.firstIndex()) {
-            log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));
-        }
+        log.compact(new SnapshotMeta(keepAfter, log.term(keepAfter), at.confState()));
     }
 
     /// Processes the output of the node until it has none left.

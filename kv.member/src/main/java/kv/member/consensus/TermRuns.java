@@ -60,10 +60,9 @@ final class TermRuns {
 
     /// Removes the entries up to `index`. The term of `index` itself stays known.
     void compact(long index) {
-        long term = term(Math.min(index, last));
+        long term = term(index);
         termByFirstIndex.headMap(index, true).clear();
         termByFirstIndex.put(index, term);
         base = index;
-        last = Math.max(last, index);
     }
 }

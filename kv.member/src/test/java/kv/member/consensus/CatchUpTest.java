@@ -53,6 +53,7 @@ class CatchUpTest {
         two.receive(new Message.Append(2, 1, 1, new EntryId(1, 2), List.of(next), 2));
         assertEquals(1, progressOfTwo().match());
 
+        cluster.drop(packet -> packet.to() == two.id);
         two.machine.resume();
         cluster.run();
 
@@ -243,6 +244,18 @@ class CatchUpTest {
         cluster.run();
 
         assertEquals(0, two.unreleasedPackets);
+    }
+
+    @Test
+    void aMemberThatHasLostItsLogIsReportedAndGetsNoEntries() {
+        one.put("a");
+        ScriptedMember emptied = cluster.restartEmpty(two.id);
+
+        one.put("b");
+        cluster.tick(5);
+
+        assertEquals(List.of("member 2 has lost its log"), one.outputs.notes);
+        assertEquals(List.of(), emptied.applied());
     }
 
     /// Member 2 lacks entry 2, which the leader has only in its state.

@@ -2,6 +2,7 @@ package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.stream.LongStream;
 import kv.raft.model.Message;
 import org.junit.jupiter.api.Test;
 
@@ -40,5 +41,21 @@ class ElectionHistoryTest {
         elections.onMessage(new Message.TimeoutNow(2, 1, 2));
         assertEquals("SILENT 1 90", elect(4, 2));
         assertEquals(2, elections.latest().size());
+    }
+
+    @Test
+    void theTimeWithoutALeaderBeginsWithTheFirstReportOfItsExit() {
+        elect(2, 1);
+        elections.onPeerExit(1, view(2, 1), 70);
+        elections.onPeerExit(1, view(2, 1), 80);
+        elect(3, 0);
+        assertEquals("GONE 1 30", elect(3, 2));
+        assertEquals(2, elections.latest().getLast().leader());
+    }
+
+    @Test
+    void keepsOnlyTheLatestElections() {
+        LongStream.rangeClosed(1, 20).forEach(term -> elect(term, 1));
+        assertEquals(13, elections.latest().getFirst().term());
     }
 }

@@ -3,6 +3,7 @@ package kv.member.consensus;
 import static kv.member.consensus.ScriptedCluster.ELECTION_TICKS;
 import static kv.member.consensus.ScriptedCluster.TICK_NS;
 import static kv.member.consensus.ScriptedWrite.APPLIED;
+import static kv.member.consensus.ScriptedWrite.WAITING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,11 +11,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import kv.member.consensus.ElectionHistory.Cause;
 import kv.member.consensus.ElectionHistory.Election;
+import kv.member.consensus.command.CommandPayload;
+import kv.raft.model.Context;
 import kv.raft.model.EntryId;
 import kv.raft.model.Message;
 import kv.raft.model.NodeIds;
+import kv.raft.model.Proposal;
 import kv.raft.model.SoftState;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +72,7 @@ class FailoverTest {
         cluster.tick(3 * ELECTION_TICKS);
 
         assertEquals(new RaftView(1, one.id, SoftState.RoleKind.FOLLOWER), two.loop.view());
+        assertEquals(cluster.nowNs() - TURN_NS + TICK_NS, two.loop.nextDeadlineNs());
         assertEquals(asked, preVotes(), "the first heartbeat has ended the attempt");
     }
 
@@ -130,11 +136,14 @@ class FailoverTest {
 
     @Test
     void aTransferIsReportedOnceWhenItsTargetLeads() {
+        cluster.tick(1);
         requestTransfer(three, 5);
+        assertEquals(List.of(true), outcomes);
+
         cluster.tick(ELECTION_TICKS);
 
         assertEquals(List.of(true), outcomes);
-        assertEquals(Cause.TRANSFER, two.loop.elections().latest().getLast().cause());
+        assertEquals(Cause.TRANSFER, one.loop.elections().latest().getLast().cause());
     }
 
     @Test
@@ -194,6 +203,8 @@ class FailoverTest {
         cluster.tick(2 * ELECTION_TICKS);
 
         assertFalse(one.loop.view().leads());
+        cluster.tick(2 * ELECTION_TICKS);
+        assertEquals(List.of(), cluster.sent(Message.Propose.class), "it probes no more");
         one.outputs.diskStalled = false;
         cluster.tick(1);
         assertEquals(Cause.DISK, one.loop.elections().latest().getLast().cause());
@@ -259,6 +270,170 @@ class FailoverTest {
         }
         assertEquals(Optional.empty(), one.loop.state().contact().recentlyFollowed());
         assertEquals(Optional.of(two.loop.view()), two.loop.state().contact().recentlyFollowed());
+    }
+
+    @Test
+    void aStartingMemberWaitsForALeaderAndReadsNothingAlone() {
+        ScriptedMember started = cluster.restartEmpty(two.id);
+        assertFalse(started.loop.state().alone());
+
+        cluster.run();
+
+        assertEquals(0, preVotes());
+        assertEquals(cluster.nowNs() + TICK_NS, started.loop.nextDeadlineNs());
+        assertEquals(List.of(true, false),
+                List.of(one.loop.campaignsAtStart(), started.loop.campaignsAtStart()));
+    }
+
+    @Test
+    void aLeaderThatIsElectedAgainIsNoChangeOfTheLeader() {
+        cluster.isolate(two);
+        cluster.elect(three);
+        cluster.elect(one);
+        cluster.heal();
+
+        cluster.tick(1);
+
+        assertEquals(3, two.loop.view().term());
+        assertEquals(1, two.loop.state().leaderChanges());
+    }
+
+    /// The others may not know of its removal, and then need its vote.
+    @Test
+    void aRemovedMemberThatKnowsNoLeaderDoesNotStopYet() {
+        two.tell(new RaftEvent.Gone(one.id));
+        two.tell(new RaftEvent.Removed(() -> outcomes.add(true)));
+        assertEquals(List.of(), outcomes);
+
+        three.tell(new RaftEvent.Removed(() -> outcomes.add(true)));
+        cluster.tick(1);
+
+        assertEquals(List.of(true), outcomes, "one that knows its leader stops, once");
+    }
+
+    @Test
+    void aProbeOfAnEarlierStallIsNoReasonToHandOver() {
+        stallLeaderBehindTheOthers();
+        setOtherDisksStalled(true);
+        cluster.tick(ELECTION_TICKS + 1);
+        resumeAllDisks();
+
+        stallLeaderBehindTheOthers();
+        cluster.tick(ELECTION_TICKS - 1);
+
+        assertTrue(one.loop.view().leads());
+    }
+
+    @Test
+    void aTransferThatWasDueInAnEarlierStallIsNotMadeWhenAllDisksStall() {
+        stallLeaderBehindTheOthers();
+        cluster.tick(ELECTION_TICKS + 4);
+        resumeAllDisks();
+
+        stallLeaderBehindTheOthers();
+        setOtherDisksStalled(true);
+        cluster.tick(ELECTION_TICKS + 7);
+        setOtherDisksStalled(false);
+        cluster.run();
+
+        assertEquals(List.of(), cluster.sent(Message.TimeoutNow.class));
+    }
+
+    @Test
+    void aWriteThatArrivesDuringAFailingTransferOfAStalledLeaderIsAppendedAfterIt() {
+        cluster.drop(packet -> packet.is(Message.TimeoutNow.class));
+        requestTransfer(three, 1);
+        cluster.tick((int) (HeldProposals.OVERTIME_NS / TICK_NS) + 1);
+        stallLeaderBehindTheOthers();
+        cluster.tick(ELECTION_TICKS + 6);
+        ScriptedWrite write = two.put("b");
+        assertEquals(WAITING, write.outcome());
+
+        cluster.tick(ELECTION_TICKS);
+
+        assertEquals(APPLIED, write.outcome());
+    }
+
+    @Test
+    void aLeadersTimersPauseAgainAfterAFailedTransferAndTheRecoveryOfItsDisk() {
+        cluster.drop(packet -> packet.is(Message.TimeoutNow.class));
+        stallLeaderBehindTheOthers();
+        cluster.tick(ELECTION_TICKS + 6);
+        resumeAllDisks();
+        cluster.tick(ELECTION_TICKS);
+
+        cluster.isolate(one);
+        one.outputs.diskStalled = true;
+        one.put("b");
+        cluster.tick(3 * ELECTION_TICKS);
+
+        assertTrue(one.loop.view().leads());
+    }
+
+    @Test
+    void forwardedWritesThatNeedNotWaitDoNotCountAgainstTheLimitOfHeldOnes() {
+        var large = new TermProposal(one.id, two.id, 1,
+                List.of(CommandPayload.of(ScriptedMember.command("a", 3 << 20).build())));
+        IntStream.range(0, 3).forEach(_ -> one.enqueue(large));
+
+        cluster.run();
+
+        assertEquals(List.of("a", "a", "a"), one.applied());
+    }
+
+    @Test
+    void aLeaderTakesForwardedWritesAgainAfterItHasDroppedHeldOnes() {
+        cluster.isolate(three);
+        requestTransfer(three, 1);
+        one.receive(new Message.Propose(one.id, two.id, List.of(Proposal.normal(
+                CommandPayload.ofBytes(new byte[(int) HeldProposals.MAX_BYTES])))));
+        cluster.pass(HeldProposals.OVERTIME_NS + TICK_NS);
+        cluster.tick(ELECTION_TICKS);
+
+        assertEquals(APPLIED, two.put("a").outcome());
+    }
+
+    @Test
+    void aWriteForAnotherMemberIsNotHeld() {
+        cluster.isolate(three);
+        requestTransfer(three, 50);
+        one.receive(new Message.Propose(9, two.id, List.of(Proposal.normal(
+                CommandPayload.of(ScriptedMember.command("a", 0).build())))));
+
+        cluster.tick(ELECTION_TICKS + 1);
+
+        assertEquals(List.of(), one.applied());
+    }
+
+    /// Its client may have given up and written again by the time that there is a leader.
+    @Test
+    void aWriteWithoutATermIsNotHeldLongAfterATransfer() {
+        requestTransfer(three, 1);
+        cluster.pass(HeldProposals.OVERTIME_NS + TICK_NS);
+        one.tell(new RaftEvent.Gone(three.id));
+        one.loop.tell(new RaftEvent.Received(new Message.Propose(one.id, two.id, List.of(
+                Proposal.normal(CommandPayload.of(ScriptedMember.command("a", 0).build())))),
+                () -> { }));
+
+        one.receive(new Message.Heartbeat(one.id, three.id, 2, 0, Context.EMPTY));
+
+        assertEquals(List.of(), three.applied());
+    }
+
+    private void stallLeaderBehindTheOthers() {
+        one.outputs.diskStalled = true;
+        two.put("a");
+    }
+
+    private void setOtherDisksStalled(boolean stalled) {
+        two.outputs.diskStalled = stalled;
+        three.outputs.diskStalled = stalled;
+    }
+
+    private void resumeAllDisks() {
+        one.outputs.diskStalled = false;
+        setOtherDisksStalled(false);
+        cluster.tick(2);
     }
 
     private int preVotes() {

@@ -3,6 +3,7 @@ package kv.member.consensus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import kv.member.consensus.LeaderContact.Heard;
 import kv.raft.model.EntryId;
 import kv.raft.model.Message;
@@ -30,5 +31,14 @@ class LeaderContactTest {
         assertEquals(new Heard(2, 9, 1), contact.latest());
         assertEquals(new Heard(16, 9, 2), hear(16, 1, 9));
         assertEquals(new Heard(17, 9, 3), hear(17, 2, 9));
+    }
+
+    @Test
+    void aMemberThatKnowsNoLeaderHasNoContact() {
+        contact.onMessage(new Message.Append(1, 2, 1, EntryId.ZERO, List.of(), 5));
+        contact.tick(1, SILENCE, new RaftView(2, 0, RoleKind.FOLLOWER), 3);
+
+        assertEquals(new Heard(0, 0, 0), contact.latest());
+        assertEquals(Optional.empty(), contact.recentlyFollowed());
     }
 }

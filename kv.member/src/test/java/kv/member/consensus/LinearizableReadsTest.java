@@ -119,8 +119,8 @@ class LinearizableReadsTest {
         assertFalse(one.loop.state().alone());
         var single = new ScriptedCluster(1);
         RaftLoop loop = single.member(1).loop;
-        single.member(1).put("a");
         single.tick(1);
+        single.member(1).put("a");
         assertTrue(loop.state().alone());
         assertTrue(loop.state().alone(single.nowNs() + ELECTION_TICKS * TICK_NS - 1));
         assertEquals(2, loop.commitIndex());

@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kv.raft.Status;
@@ -133,5 +134,12 @@ class LogRetentionTest {
                 new LogRetention.Sizes(5_000, SEGMENT * MIB, LogRetention.MAX_BYTES), 100);
         last = 100;
         assertEquals(100, cut(101, Flow.REPLICATE, 101, 102));
+    }
+
+    @Test
+    void neverDropsEntriesAfterThoseThatTheEngineHasSynced() {
+        cut(500, Flow.REPLICATE, 500, 501);
+        base = 0;
+        assertTrue(cut(100, Flow.REPLICATE, 500, 501) <= 100);
     }
 }

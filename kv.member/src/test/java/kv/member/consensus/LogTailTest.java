@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import kv.member.consensus.command.CommandPayload;
@@ -170,5 +171,141 @@ class LogTailTest {
         assertEquals(5, log.firstIndex());
         assertEquals(2, log.term(4));
         assertEquals(LogStorage.UNKNOWN_TERM, log.term(3));
+    }
+
+    /// A list of all entries is the model. The memory wraps around and grows on the way.
+    @Test
+    void agreesWithAListThroughAppendsReplacementsEvictionsAndCuts() {
+        LogTail log = tail(1_500L * entry(1, 1).sizeBytes());
+        List<Entry> model = new ArrayList<>(List.of(entry(0, 0), entry(1, 1), entry(2, 1),
+                entry(3, 1)));
+        for (int round = 1; round <= 12; round++) {
+            int replaced = round == 1 ? 0 : 7;
+            model.subList(model.size() - replaced, model.size()).clear();
+            int from = model.size();
+            while (model.size() < from + 300) {
+                model.add(entry(model.size(), 2 * round + (model.size() > from + 295 ? 1 : 0)));
+            }
+            log.append(model.subList(from, model.size()));
+            log.applied(from - 1);
+            int base = Math.min(from - 1, 40 * round);
+            log.compact(new SnapshotMeta(base, model.get(base).term(), ConfState.EMPTY));
+
+            int floor = Math.max(base + 1, model.size() - 1_500);
+            assertEquals(new LogStorage.Loaded(model.subList(floor, model.size())),
+                    log.entries(floor, model.size(), NO_LIMIT));
+            assertEquals((model.size() - floor) * entry(1, 1).sizeBytes(), log.heldBytes());
+            model.subList(base, model.size())
+                    .forEach(entry -> assertEquals(entry.term(), log.term(entry.index())));
+        }
+    }
+
+    @Test
+    void aSnapshotReplacesAllEntriesAndWhatWasToBeLoaded() {
+        LogTail log = tail(0, entry(4, 1), entry(5, 1));
+        log.applied(4);
+        log.entries(4, 5, NO_LIMIT);
+        var snapshot = new SnapshotMeta(9, 2, ConfState.EMPTY);
+
+        log.beginAnew(snapshot);
+
+        assertNull(log.takeMissing());
+        log.loaded(List.of());
+        assertEquals(snapshot, log.snapshot());
+        assertEquals(List.of(9L, 0L), List.of(log.appliedIndex(), log.heldBytes()));
+        assertThrows(InvariantError.class, () -> log.append(List.of(entry(9, 2))));
+    }
+
+    @Test
+    void entriesBeforeTheStartAreReadFromTheSegmentsAlthoughNoneIsInMemory() {
+        LogTail log = LogTail.reachingBack(tail(NO_LIMIT), List.of(new WalPosition(1, 1)),
+                new WalPosition(3, 1), List.of());
+
+        assertInstanceOf(LogStorage.NotLoaded.class, log.entries(3, 4, NO_LIMIT));
+    }
+
+    @Test
+    void theTermsOfReplacedEntriesAreForgotten() {
+        LogTail log = tail(NO_LIMIT, entry(4, 1), entry(5, 1), entry(6, 3));
+
+        log.append(List.of(entry(5, 3)));
+
+        assertEquals(3, log.term(5));
+    }
+
+    @Test
+    void anOlderCutChangesNothing() {
+        LogTail log = tail(NO_LIMIT, entry(4, 1));
+
+        log.compact(new SnapshotMeta(2, -1, ConfState.EMPTY));
+        log.compact(new SnapshotMeta(3, 1, ConfState.ofVoters(1)));
+
+        assertEquals(new SnapshotMeta(3, 1, ConfState.EMPTY), log.snapshot());
+        assertEquals(3, log.appliedIndex());
+    }
+
+    @Test
+    void hidesWithheldEntriesAtOnceIfTheyAreApplied() {
+        LogTail log = tail(NO_LIMIT, entry(4, 1), entry(5, 1));
+        log.applied(4);
+
+        log.withhold(() -> 4);
+
+        assertEquals(5, log.firstIndex());
+    }
+
+    @Test
+    void deletedSegmentsTakeNoEntryThatIsStillInMemory() {
+        LogTail log = tail(entry(1, 1).sizeBytes(), entry(4, 1), entry(5, 1));
+        log.applied(5);
+
+        log.loaded(List.of());
+
+        assertEquals(List.of(5L), indexes(log.entries(5, 6, NO_LIMIT)));
+    }
+
+    @Test
+    void theOnlyEntryOfACutLogIsItsBase() {
+        var only = new WalPosition(3, 1);
+
+        LogTail log = LogTail.reachingBack(tail(NO_LIMIT), List.of(only), only, List.of());
+
+        assertEquals(List.of(4L, 1L), List.of(log.firstIndex(), log.term(3)));
+    }
+
+    @Test
+    void returnsOfLoadedEntriesOnlyThoseInTheRangeAndTheLimit() {
+        int size = entry(1, 1).sizeBytes();
+        LogTail log = evicted(NO_LIMIT, 11);
+        log.loaded(List.of(entry(9, 1)));
+        log.loaded(List.of(entry(5, 1), entry(6, 1), entry(7, 1), entry(8, 1)));
+
+        assertEquals(List.of(6L, 7L), indexes(log.entries(6, 8, NO_LIMIT)));
+        assertEquals(List.of(6L, 7L), indexes(log.entries(6, 9, 2L * size)));
+        assertEquals(List.of(6L), indexes(log.entries(6, 9, 1)));
+        assertInstanceOf(LogStorage.NotLoaded.class, log.entries(4, 9, NO_LIMIT));
+        assertEquals(List.of(9L), indexes(log.entries(9, 12, NO_LIMIT)));
+        assertInstanceOf(LogStorage.NotLoaded.class, log.entries(11, 12, NO_LIMIT));
+    }
+
+    @Test
+    void keepsTheLatestLoadsWithinItsLimitsButAlwaysTheLast() {
+        int size = entry(1, 1).sizeBytes();
+        assertEquals(size, heldAfterTenLoads(0));
+        assertEquals(3 * size, heldAfterTenLoads(3L * size));
+        assertEquals(8 * size, heldAfterTenLoads(NO_LIMIT));
+    }
+
+    private static long heldAfterTenLoads(long limitBytes) {
+        LogTail log = evicted(limitBytes, 13);
+        LongStream.rangeClosed(4, 13).forEach(index -> log.loaded(List.of(entry(index, 1))));
+        return log.heldBytes();
+    }
+
+    /// A log whose entries up to `last` are only in the segments.
+    private static LogTail evicted(long limitBytes, long last) {
+        LogTail log = tail(limitBytes);
+        log.appendOnDisk(List.of(new WalPosition(last, 1)));
+        return log;
     }
 }

@@ -120,6 +120,14 @@ class LogWritesTest {
         assertFalse(stalledAtATick());
     }
 
+    @Test
+    void aVoteThatCarriesAHeldCommitIndexIsStillSynced() {
+        writes.add(commit(1, 7));
+        writes.add(says(2, HardStateChange.TERM_OR_VOTE));
+        assertTrue(disk.getFirst().mustSync());
+        assertNull(writes.peekDurable());
+    }
+
     private boolean stalledAtATick() {
         writes.tick();
         return writes.stalled();

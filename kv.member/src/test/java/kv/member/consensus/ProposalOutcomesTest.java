@@ -11,6 +11,11 @@ import java.util.List;
 import kv.api.ErrorCode;
 import kv.member.consensus.ScriptedCluster.Packet;
 import kv.member.consensus.command.PendingProposal;
+import kv.raft.model.Entry;
+import kv.raft.model.EntryKind;
+import kv.raft.model.HardState;
+import kv.raft.model.Message;
+import kv.raft.model.Payload;
 import kv.raft.model.RaftConfig;
 import org.junit.jupiter.api.Test;
 
@@ -83,10 +88,11 @@ class ProposalOutcomesTest {
         var limited = new ScriptedCluster(3,
                 new RaftConfig.Limits(1 << 20, 512, 1 << 20, 1 << 20, 1));
         ScriptedMember leader = limited.member(1);
-        limited.delay(packet -> packet.to() == leader.id);
+        limited.delay(packet -> packet.is(Message.AppendResponse.class));
         leader.put("a");
 
         leader.put("b").assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
+        limited.member(2).put("forwarded");
         leader.addLearner(4);
         limited.deliverDelayed();
 
@@ -153,5 +159,49 @@ class ProposalOutcomesTest {
                 Runnable::run, ScriptedMember.command("a", 0), PendingProposal.Waiter.NONE);
 
         assertTrue(two.wakeups > before);
+    }
+
+    @Test
+    void aWriteThatHasItsResultWhileItWaitsIsNeverSent() {
+        two.outputs.unreachable.add(one.id);
+        two.putOwn("a", 0);
+        two.registry.takeAll();
+
+        two.outputs.unreachable.clear();
+        cluster.run();
+
+        assertEquals(List.of(), one.applied());
+    }
+
+    @Test
+    void aFollowersNextLargeWriteStartsAsSoonAsTheOneBeforeIsApplied() {
+        cluster.drop(Packet::isProposal);
+        two.put("a", 1 << 20);
+        two.put("b", 1 << 20);
+
+        assertTrue(two.isWokenBy(new RaftEvent.Applied(1)));
+    }
+
+    /// Such a report wakes nobody, so the loop must not go to sleep on it.
+    @Test
+    void aReportThatArrivesAtTheEndOfATurnCausesAnother() {
+        one.tell(new RaftEvent.MoveLeader(9, cluster.nowNs() + 1, Runnable::run,
+                _ -> one.loop.tell(new RaftEvent.Applied(1))));
+
+        assertTrue(one.loop.doWork(cluster.nowNs() + 1) > 0);
+    }
+
+    @Test
+    void eachChangeOfMembersWaitsForItsOwnCommitIndexToBeDurable() {
+        var outputs = new RecordedOutputs();
+        var committed = new CommittedEntries(outputs, 1);
+        for (long index = 2; index <= 3; index++) {
+            committed.add(List.of(new Entry(1, index, EntryKind.CONF_CHANGE, Payload.EMPTY)),
+                    new HardState(1, 0, index));
+        }
+
+        committed.durable(2);
+
+        assertEquals(1, outputs.applied.size());
     }
 }

@@ -10,6 +10,7 @@ import kv.api.service.CallContext;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Wakeup;
+import kv.raft.model.ConfChange;
 import org.junit.jupiter.api.Test;
 
 /// Which proposals enter the next batch.
@@ -137,5 +138,44 @@ class ProposalQueueTest {
         queue.sweep();
 
         assertEquals(flood.subList(2, 3), batch());
+    }
+
+    /// The Raft core takes one at a time, and none as a command.
+    @Test
+    void changesOfMembersOfAnySizeLeaveTheQueueAlone() {
+        CommandPayload change = CommandPayload.ofChange(
+                new byte[16 << 10], ConfChange.single(ConfChange.Kind.REMOVE, 2));
+        List<PendingProposal> changes = flood(change, 2);
+
+        assertEquals(List.of(), batch());
+        assertTrue(queue.awaitsApply());
+        assertEquals(changes.subList(0, 1), queue.takeChange());
+        assertEquals(changes.subList(1, 2), queue.takeChange());
+    }
+
+    @Test
+    void aBatchEndsAtEightMebibytes() {
+        Stream.generate(() -> put(null, LARGE)).limit(9).toList();
+
+        assertEquals(8, batch().size());
+    }
+
+    @Test
+    void aFullWindowHoldsBackTheNextProposalWhateverTheClockShows() {
+        nowNs = 1_000_000 * MS;
+        flood(LARGE, 2);
+        batch();
+
+        assertEquals(List.of(), batch());
+        assertTrue(queue.awaitsApply());
+    }
+
+    @Test
+    void clientsShareTheWindowsByBytes() {
+        flood(LARGE, 3);
+        Stream.generate(() -> put("b:1", MEDIUM)).limit(40).toList();
+        batch().forEach(PendingProposal::claim);
+
+        assertEquals(40, batch().stream().filter(one -> one.payload() == MEDIUM).count());
     }
 }

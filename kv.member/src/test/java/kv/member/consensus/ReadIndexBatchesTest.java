@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.ArrayList;
@@ -98,5 +99,29 @@ class ReadIndexBatchesTest {
         assertEquals(0, expired.size());
         batches.expire(10, expired::add);
         assertEquals(1, expired.size());
+    }
+
+    @Test
+    void aResponseToAnotherRunOrMemberConfirmsNothing() {
+        var restarted = new ReadIndexBatches(RETRY_NS, 500);
+        restarted.join(new Read(1_000));
+        restarted.ask(0, asked::add);
+
+        assertNull(restarted.answered(new ReadState(7, 1)));
+        assertNull(restarted.answered(new ReadState(7, 900)));
+        assertNotNull(restarted.answered(new ReadState(7, 501)));
+    }
+
+    @Test
+    void aReadIsDrainedOnce() {
+        List<ReadRequest> drained = new ArrayList<>();
+        batches.join(new Read(1_000));
+        ask(0);
+        batches.join(new Read(2_000));
+
+        batches.drain(drained::add);
+        batches.drain(drained::add);
+
+        assertEquals(2, drained.size());
     }
 }

@@ -158,6 +158,13 @@ class RecoveredLogTest {
         assertEquals(List.of("ADD_VOTER 1", "REMOVE 2"), forceAfter(3));
     }
 
+    @Test
+    void anEngineThatHasAppliedNothingIsAtTheStartWhateverItsTerm() {
+        storeInEngine(0, 5, ALONE);
+
+        assertEquals(WalPosition.START, RecoveredLog.appliedTo(engine));
+    }
+
     /// Forces a new cluster, and returns the changes that a restart finds after an index.
     private List<String> forceAfter(long index) {
         RecoveredLog forced =

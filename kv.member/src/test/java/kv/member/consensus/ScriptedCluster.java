@@ -65,6 +65,15 @@ final class ScriptedCluster implements Clock {
         return members.get(id);
     }
 
+    /// Replaces a member by one that has just started with an empty disk.
+    ScriptedMember restartEmpty(long id) {
+        var member = new ScriptedMember(
+                this, id, member(id).status().confState(), RaftConfig.Limits.DEFAULT);
+        members.put(id, member);
+        member.loop.onStart();
+        return member;
+    }
+
     @Override
     public long nowNs() {
         return nowNs;

@@ -119,4 +119,45 @@ class WaitingProposalsTest {
         assertEquals(List.of("1: etcdserver: request timed out",
                 "2: context deadline exceeded"), outcomes);
     }
+
+    @Test
+    void furtherEntriesDoNotPostponeTheFailureOfALostProposal() {
+        enter(1).handOver(2, false);
+
+        for (int i = 0; i < 5; i++) {
+            waiting.applied(3);
+            tick(1);
+        }
+
+        assertEquals(1, outcomes.size());
+    }
+
+    /// kvd-apply may claim a proposal while kvd-raft looks at it.
+    @Test
+    void aProposalThatApplyHasClaimedGetsNoSecondResult() {
+        claimed(1);
+        waiting.skipped(PendingProposal::run);
+
+        PendingProposal overdue = claimed(2);
+        overdue.madeBy(ClientCall.unlimited());
+        waiting.failIfGivenUp(overdue, DEADLINE, PendingProposal::run);
+
+        claimed(3);
+        waiting.tick(DEADLINE, PendingProposal::run);
+
+        claimed(4);
+        waiting.applied(3);
+        tick(5);
+
+        claimed(5);
+        assertEquals(List.of(), waiting.takeAll());
+        assertEquals(List.of(), outcomes);
+    }
+
+    private PendingProposal claimed(long id) {
+        PendingProposal proposal = enter(id);
+        proposal.handOver(2, false);
+        proposal.claim();
+        return proposal;
+    }
 }

@@ -72,6 +72,7 @@ class WalLoopTest {
 
         assertEquals(List.of("Persisted[sequence=3] at 2"), reports);
         assertEquals(List.of(1, 2L), List.of(syncs, loop.durableIndex()));
+        assertTrue(loop.writtenBytes() > 0);
         assertEquals(2, startLoop().durableIndex());
     }
 
@@ -136,11 +137,11 @@ class WalLoopTest {
         }
         loop.keepSpareSegments(1);
 
-        loop.mark(new SnapshotMeta(5, 1, VOTERS), 4);
+        loop.mark(new SnapshotMeta(5, 1, VOTERS), 5);
         loop.doWork(0);
 
         assertEquals(List.of(), wal.read(1, 2, 1));
-        assertEquals(1, wal.read(4, 5, 1).size());
+        assertEquals(1, wal.read(4, 5, 1).size(), "a spare segment");
         loop.onClose();
         assertTrue(Wal.findSnapshot(directory, new WalPosition(5, 1)).isPresent());
     }

@@ -87,9 +87,7 @@ public record V2Request(long id, String method, String path, String value) {
         in.enableAliasing(true);
         in.setRecursionLimit(maxDepth);
         try {
-            InternalRaftRequest command = InternalRaftRequest.parseFrom(in);
-            in.checkLastTagWas(0);
-            return command;
+            return InternalRaftRequest.parseFrom(in);
         } catch (InvalidProtocolBufferException e) {
             throw e;
         } catch (IOException e) {

@@ -3,13 +3,16 @@ package kv.member.consensus.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.service.ClientCall;
 import kv.member.call.audit.LeaseKeys;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +63,33 @@ class PendingProposalTest {
         proposal.run();
 
         assertEquals(List.of("etcdserver: request timed out"), results);
+    }
+
+    @Test
+    void aCallWithoutADeadlineIsNotOverdueWhenTheClockIsNegative() {
+        proposal.madeBy(ClientCall.unlimited());
+
+        assertFalse(proposal.overdue(-5));
+    }
+
+    @Test
+    void aWriteOfTheMemberItselfGetsItsResultWithoutACall() {
+        proposal.appliedIn(new ApplyTurn(0));
+        proposal.succeed("response");
+        proposal.run();
+
+        assertEquals(List.of("response"), results);
+    }
+
+    @Test
+    void theLogKeepsOnlyTheBytesOfAnAppliedCommand() throws Exception {
+        InternalRaftRequest command = InternalRaftRequest.newBuilder().setID(1).build();
+        CommandPayload payload = CommandPayload.of(command);
+        assertSame(command, payload.request());
+
+        payload.forget();
+
+        assertEquals(InternalRaftRequest.getDefaultInstance(), payload.decoded());
+        assertEquals(command, payload.request());
     }
 }

@@ -2,6 +2,7 @@ package kv.member.consensus.command;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
@@ -150,5 +152,54 @@ class V2RequestTest {
 
         assertEquals(9, CommandPayload.ofBytes(withId).request().getID());
         assertArrayEquals(withId, CommandPayload.ofBytes(withId).bytes());
+    }
+
+    @Test
+    void aQuorumReadHasNoEffect() throws Exception {
+        assertTrue(CommandPayload.parse(request(7, "QGET", "/1/key", "")).request()
+                .hasDowngradeVersionTest());
+    }
+
+    @Test
+    void onlyAPutOfExactlyThesePathsIsTranslated() throws Exception {
+        for (byte[] entry : List.of(request(7, "DELETE", "/0/version", "3.4.0"),
+                request(7, "DELETE", "/0/members/1/attributes", "{}"),
+                request(7, "PUT", "/1/members/1/attributes", "{}"),
+                request(7, "PUT", "/0/members/1/otherthing", "{}"))) {
+            assertThrows(V2Request.KeyChange.class, () -> CommandPayload.parse(entry));
+        }
+    }
+
+    @Test
+    void tellsEtcdsPublicationFromThatOfAnEarlyKvd() throws Exception {
+        byte[] ofEtcd = request(7, "PUT", "/0/members/1/attributes", "{}");
+        byte[] ofKvd = Arrays.copyOf(ofEtcd, ofEtcd.length - REST.length() / 2);
+
+        assertTrue(V2Request.accompanies(CommandPayload.parse(ofEtcd).request()));
+        assertFalse(V2Request.accompanies(CommandPayload.parse(ofKvd).request()));
+    }
+
+    @Test
+    void aCommandInBothFormatsIsReadInTheNewerOne() throws Exception {
+        InternalRaftRequest.Builder command = version("3.0.0");
+        command.getHeaderBuilder().setUsername("root");
+        V2Request.addTo(command);
+
+        assertEquals(command.build(),
+                CommandPayload.parse(command.build().toByteArray()).request());
+    }
+
+    @Test
+    void anEmptyEntryIsAnEmptyCommand() throws Exception {
+        assertEquals(InternalRaftRequest.getDefaultInstance(),
+                CommandPayload.parse(new byte[0]).request());
+    }
+
+    @Test
+    void refusesARequestWithoutAMethodAndAStrayEndOfAGroup() {
+        assertThrows(InvalidProtocolBufferException.class,
+                () -> CommandPayload.parse(request(7, "", "/1/key", "")));
+        assertThrows(InvalidProtocolBufferException.class,
+                () -> CommandPayload.parse(new byte[] {0x1c}));
     }
 }

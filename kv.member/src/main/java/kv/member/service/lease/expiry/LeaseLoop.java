@@ -190,7 +190,6 @@ public final class LeaseLoop implements Loop, LeaseListener {
     /// proposals are closed before.
     @Override
     public void onClose() {
-        stop(new KvException(ErrorCode.STOPPED));
         tasks.drain(Integer.MAX_VALUE, Runnable::run);
         stop(new KvException(ErrorCode.STOPPED));
         outbox.flush();
@@ -216,7 +215,6 @@ public final class LeaseLoop implements Loop, LeaseListener {
         late.clear();
         log.stop(reason);
         proposals.stop(reason);
-        term = 0;
     }
 
     /// Gives a lease its full time, unless it has expired. Reads the clock, because the request may

@@ -43,7 +43,7 @@ class LeaseLoopTest {
         world.commit();
         assertEquals(0, world.lessor.count());
         assertEquals(1, world.loop.expiredTotal());
-        assertEquals(List.of(5L), world.grantedSeconds);
+        assertEquals(List.of(5L), world.gate.grantedSeconds);
     }
 
     @Test

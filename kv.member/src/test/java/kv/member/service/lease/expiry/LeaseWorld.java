@@ -1,5 +1,7 @@
 package kv.member.service.lease.expiry;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +33,7 @@ final class LeaseWorld implements Clock {
 
     final Lessor lessor;
     final LeaseLoop loop;
-    final List<Long> grantedSeconds = new ArrayList<>();
+    final Gate gate = new Gate();
     final ArrayDeque<Proposed> log = new ArrayDeque<>();
     final Map<Long, Renewed> answers = new HashMap<>();
     long leads = 1;
@@ -59,18 +61,25 @@ final class LeaseWorld implements Clock {
     /// Restarts a member with the leases of an earlier run.
     LeaseWorld(Lessor lessor) {
         this.lessor = lessor;
-        loop = new LeaseLoop(lessor, new Gate(),
+        loop = new LeaseLoop(lessor, gate,
                 LeaseLoop.Timing.from(this, TimeUnit.SECONDS.toNanos(EXTENSION_S)),
-                grantedSeconds::add, Wakeup.NONE);
+                gate.grantedSeconds::add, Wakeup.NONE);
         lessor.listen(loop);
         turn();
     }
 
-    private final class Gate implements LeaderGate {
+    final class Gate implements LeaderGate {
+
+        /// Whether each proposal is refused at once.
+        boolean overloaded;
+        final List<Long> grantedSeconds = new ArrayList<>();
 
         @Override
         public long propose(long term, Executor executor, InternalRaftRequest.Builder command,
                 PendingProposal.Waiter waiter) {
+            if (overloaded) {
+                throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+            }
             long index = appliedIndex + log.size() + 1;
             command.getHeaderBuilder().setID(nowNs + index);
             InternalRaftRequest built = command.build();
@@ -141,7 +150,14 @@ final class LeaseWorld implements Clock {
 
     /// Proposes the command of a client at any member.
     void request(InternalRaftRequest.Builder command) {
-        new Gate().propose(leads, Runnable::run, command, PendingProposal.Waiter.NONE);
+        gate.propose(leads, Runnable::run, command, PendingProposal.Waiter.NONE);
+    }
+
+    void requestRevocation(long id, String user) {
+        InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder();
+        command.getHeaderBuilder().setUsername(user);
+        command.getLeaseRevokeBuilder().setID(id);
+        request(command);
     }
 
     /// Appends all proposed commands to the log.
@@ -208,20 +224,34 @@ final class LeaseWorld implements Clock {
     ///
     /// @return the result; null if it is still pending, then [#answers] will contain it
     Renewed renew(long id) {
+        enqueueRenewal(id);
+        turn();
+        return answers.get(id);
+    }
+
+    /// Requests a renewal, and runs no turn.
+    void enqueueRenewal(long id) {
         answers.remove(id);
         loop.renew(new Renewal(id, Runnable::run, new Renewal.Outcome() {
             @Override
             public void renewed(long ttlSeconds) {
-                answers.put(id, new Renewed(ttlSeconds, null));
+                answer(id, new Renewed(ttlSeconds, null));
             }
 
             @Override
             public void refused(KvException reason) {
-                answers.put(id, new Renewed(-1, reason));
+                answer(id, new Renewed(-1, reason));
             }
         }));
-        turn();
-        return answers.get(id);
+    }
+
+    private void answer(long id, Renewed result) {
+        assertNull(answers.put(id, result), "a renewal gets one result");
+    }
+
+    /// The seconds until the loop's next turn, if nothing wakes it.
+    double secondsUntilNextTurn() {
+        return (loop.nextDeadlineNs() - nowNs) / (double) TimeUnit.SECONDS.toNanos(1);
     }
 
     long remainingNs(long id) {

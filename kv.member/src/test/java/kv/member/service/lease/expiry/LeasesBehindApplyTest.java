@@ -1,6 +1,7 @@
 package kv.member.service.lease.expiry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.ArrayList;
@@ -22,13 +23,6 @@ class LeasesBehindApplyTest {
     private void requestGrant(long id, long ttlSeconds) {
         InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder();
         command.getLeaseGrantBuilder().setID(id).setTTL(ttlSeconds);
-        world.request(command);
-    }
-
-    private void requestRevocation(long id, String user) {
-        InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder();
-        command.getHeaderBuilder().setUsername(user);
-        command.getLeaseRevokeBuilder().setID(id);
         world.request(command);
     }
 
@@ -106,7 +100,7 @@ class LeasesBehindApplyTest {
     @Test
     void noRenewalPassesARevocationInTheLog() {
         world.grant(7, 5);
-        requestRevocation(7, "root");
+        world.requestRevocation(7, "root");
         world.append();
         assertNull(world.renew(7));
         world.commit();
@@ -118,7 +112,7 @@ class LeasesBehindApplyTest {
         requestGrant(7, 5);
         world.commitOnly();
         assertNull(world.renew(7));
-        requestRevocation(7, "root");
+        world.requestRevocation(7, "root");
         world.commitOnly();
         world.apply(1);
         assertNull(world.answers.get(7L));
@@ -129,7 +123,7 @@ class LeasesBehindApplyTest {
     @Test
     void aRenewalBehindARevocationAndAGrantIsForTheNewLease() {
         world.grant(7, 5);
-        requestRevocation(7, "root");
+        world.requestRevocation(7, "root");
         requestGrant(7, 60);
         world.commitOnly();
         assertNull(world.renew(7));
@@ -142,7 +136,7 @@ class LeasesBehindApplyTest {
     @Test
     void theTimerOfARevokedLeaseDoesNotHitANewOneWithItsId() {
         world.grant(7, 20);
-        requestRevocation(7, "root");
+        world.requestRevocation(7, "root");
         requestGrant(7, 60);
         world.commitOnly();
         world.after(10);
@@ -156,16 +150,16 @@ class LeasesBehindApplyTest {
     @Test
     void deniedRevocationsHoldUpNeitherARenewalNorAnExpiry() {
         world.grant(7, 5);
-        requestRevocation(7, LeaseWorld.NO_RIGHTS);
+        world.requestRevocation(7, LeaseWorld.NO_RIGHTS);
         world.commitOnly();
         assertNull(world.renew(7));
-        requestRevocation(7, LeaseWorld.NO_RIGHTS);
+        world.requestRevocation(7, LeaseWorld.NO_RIGHTS);
         world.commitOnly();
         world.apply(1);
         assertEquals(new Renewed(5, null), world.answers.get(7L));
 
         world.after(5);
-        requestRevocation(7, LeaseWorld.NO_RIGHTS);
+        world.requestRevocation(7, LeaseWorld.NO_RIGHTS);
         world.commitOnly();
         world.apply(1);
         world.commit();
@@ -175,11 +169,112 @@ class LeasesBehindApplyTest {
     @Test
     void forgetsARevocationThatALaterTermHasReplaced() {
         world.grant(7, 5);
-        requestRevocation(7, "root");
+        world.requestRevocation(7, "root");
         world.append();
         world.log.clear();
         world.leads = 3;
         world.loop.appended(List.of(new Entry(3, 1, EntryKind.NORMAL, Payload.EMPTY)));
         assertEquals(new Renewed(5, null), world.renew(7));
+    }
+
+    @Test
+    void laterEntriesDoNotHideARevocation() {
+        world.grant(7, 5);
+        world.requestRevocation(7, "root");
+        world.requestRevocation(8, "root");
+        world.append();
+        assertNull(world.renew(7));
+    }
+
+    @Test
+    void aRenewalBehindARevocationWaitsForNoLaterEntry() {
+        world.grant(7, 5);
+        world.requestRevocation(7, "root");
+        world.commitOnly();
+        assertNull(world.renew(7));
+        requestGrant(8, 5);
+        world.commitOnly();
+        world.apply(1);
+        assertEquals(GONE, world.answers.get(7L));
+    }
+
+    @Test
+    void noRenewalPassesARevocationThatIsAppendedDuringItsReset() {
+        world.grant(7, 60);
+        world.after(10);
+        world.commit();
+        world.requestRevocation(7, LeaseWorld.NO_RIGHTS);
+        world.commitOnly();
+        assertNull(world.renew(7));
+        world.apply(1);
+        world.requestRevocation(7, "root");
+        world.commit();
+        assertEquals(GONE, world.answers.get(7L));
+    }
+
+    @Test
+    void aDeniedRevocationDoesNotEndTheCheckpointsOfItsLease() {
+        world.grant(7, 60);
+        world.requestRevocation(7, LeaseWorld.NO_RIGHTS);
+        world.commit();
+        world.after(10);
+        assertEquals(1, world.checkpoints().size());
+    }
+
+    @Test
+    void expiriesThatAClientsRevocationHasMadeNeedlessLeaveRoomForOthers() {
+        int count = LeaseProposals.MAX_REVOKING;
+        for (int id = 1; id <= count; id++) {
+            world.grant(id, 5);
+            world.requestRevocation(id, "root");
+        }
+        world.grant(count + 1, 6);
+        world.commitOnly();
+        world.after(5);
+        world.apply(count);
+        world.after(1);
+        assertEquals(List.of(count + 1L), world.revoking());
+    }
+
+    @Test
+    void aRenewalThatWaitsForApplyIsRefusedOnceWhenTheLeaderIsDeposed() {
+        requestGrant(7, 5);
+        world.commitOnly();
+        assertNull(world.renew(7));
+        world.leads = 0;
+        world.turn();
+        assertEquals(LeaseLoop.NOT_PRIMARY, world.answers.get(7L).refusal().getMessage());
+        world.apply(1);
+    }
+
+    @Test
+    void aMemberThatIsNotAboutToLeadRefusesAtOnce() {
+        world.leads = 0;
+        world.elected = true;
+        assertNotNull(world.renew(7).refusal(), "nothing is committed in its term");
+
+        world.elected = false;
+        requestGrant(7, 5);
+        world.commitOnly();
+        assertNotNull(world.renew(7).refusal());
+    }
+
+    @Test
+    void aNewLeaderCountsNoTimeBeforeItHasAppliedAnEntryOfItsTerm() {
+        world.leads = 0;
+        world.elected = true;
+        world.after(1);
+        world.grant(7, 5);
+        world.loop.arrived(7);
+        world.turn();
+        assertEquals(Long.MAX_VALUE, world.remainingNs(7));
+    }
+
+    @Test
+    void aLeaseWhoseTimerHasNotStartedDoesNotShowTheTimeOfItsSlotsPreviousLease() {
+        world.grant(7, 5);
+        world.lessor.remove(world.lessor.require(7));
+        world.lessor.grant(8, 60);
+        assertEquals(Long.MAX_VALUE, world.remainingNs(8));
     }
 }
