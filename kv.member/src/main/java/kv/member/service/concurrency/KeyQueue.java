@@ -71,9 +71,9 @@ final class KeyQueue {
     }
 
     /// Creates the transaction that writes a key again, if it has not changed since it was read.
-    static TxnRequest rewrite(KeyValue read, ByteString value) {
+    static TxnRequest rewrite(KeyValue read, ByteString value, long lease) {
         return TxnRequest.newBuilder().addCompare(modifiedAt(read.getKey(), read.getModRevision()))
-                .addSuccess(put(read.getKey(), value, read.getLease())).build();
+                .addSuccess(put(read.getKey(), value, lease)).build();
     }
 
     /// Creates the transaction that deletes a key, if it has not changed since a revision.

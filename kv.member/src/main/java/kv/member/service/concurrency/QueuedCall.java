@@ -103,9 +103,12 @@ abstract class QueuedCall<R extends MessageLite> {
         }
     }
 
-    /// Writes the key again, so that the removal by an earlier call no longer matches it.
+    /// Writes the key again, so that the removal by an earlier call no longer matches it. As in
+    /// etcd, only a new value attaches the key to this call's lease.
     private void claim(Place place, KeyValue found, boolean first) {
-        services.txn(KeyQueue.rewrite(found, value(found.getValue())), response -> {
+        ByteString value = value(found.getValue());
+        long lease = value.equals(found.getValue()) ? found.getLease() : place.lease();
+        services.txn(KeyQueue.rewrite(found, value, lease), response -> {
             if (ended) {
                 return;
             }

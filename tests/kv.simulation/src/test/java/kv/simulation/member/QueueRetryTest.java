@@ -157,12 +157,21 @@ class QueueRetryTest {
 
     @Test
     void aLockKeepsTheValueAndTheLeaseOfTheKeyThatItAdopts() {
-        queue.put("k/2", "note", 2);
+        queue.put("k/2", "note", 3);
         await(Kind.LOCK);
 
         KeyValue adopted = queue.rows().getLast();
-        assertEquals(List.of(text("note"), 2L, 2L),
+        assertEquals(List.of(text("note"), 3L, 2L),
                 List.of(adopted.getValue(), adopted.getLease(), adopted.getVersion()));
+    }
+
+    /// A `Proclaim` that names no lease moves the key to one that nobody renews.
+    @Test
+    void aCampaignWithANewValueAttachesTheKeyToItsLeaseAsInEtcd() {
+        queue.put("k/2", "proclaimed", 3);
+        await(Kind.CAMPAIGN);
+
+        assertEquals(2, queue.rows().getLast().getLease());
     }
 
     @Test
