@@ -13,7 +13,7 @@
 /// [BoltStreamReader] reads the file of a [BoltStream] without random access, for the backup.
 ///
 /// Memory for users' data: 512 KiB and twice the largest row while a stream is read ([BoltStream]),
-/// one batch of 4 MiB while an engine is filled ([EngineLoader]).
+/// one batch while an engine is filled ([EngineLoader]): 4 MiB, unless the caller allows more.
 ///
 /// A file is written from one engine snapshot in two passes: the first reads lengths and lays out
 /// the pages, the second produces the pages in order. So the length is known before the first byte,

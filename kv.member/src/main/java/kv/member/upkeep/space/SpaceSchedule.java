@@ -79,8 +79,7 @@ final class SpaceSchedule implements CompactionSchedule {
     @Override
     public long dueRevision(long nowNs, long revision) {
         observe(nowNs, revision);
-        if (weights == null && !tooFull.isEmpty() && nowNs - nextWalkNs >= 0
-                && !member.store().compacting()) {
+        if (weights == null && !tooFull.isEmpty() && nowNs - nextWalkNs >= 0) {
             weights = new HistoryWeights(Math.max(0, compactRevision), retention.isZero() ? revision
                     : Math.min(revision, member.revisionBefore().applyAsLong(retention)),
                     member.store().tombstones());
@@ -138,7 +137,9 @@ final class SpaceSchedule implements CompactionSchedule {
             foreignCompactionNs = nowNs;
             compactRevision = compacted;
         }
-        tooFull = member.fills().get().stream().map(fill -> {
+        // Deletions take space until the engine syncs them, and that fall is no release.
+        List<Fill> fills = member.store().compacting() ? List.of() : member.fills().get();
+        tooFull = fills.stream().map(fill -> {
             UsageTracker limit = trackers.computeIfAbsent(fill.name(), _ ->
                     new UsageTracker(compacted > 0 ? TARGET : Double.POSITIVE_INFINITY, nowNs));
             limit.onMeasurement(fill, member.store().writtenBytes(), nowNs);

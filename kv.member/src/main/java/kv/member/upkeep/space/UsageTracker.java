@@ -19,6 +19,9 @@ final class UsageTracker {
     private double expected;
     private boolean nearWrites;
     private double atStep = Double.POSITIVE_INFINITY;
+    /// The usage at the last step plus the weight of later writes. More than that comes from the
+    /// step's own deletions, which shrink when the engine syncs them.
+    private double ceiling = Double.POSITIVE_INFINITY;
     private double highest;
     private double largestFall;
     private long fellNs;
@@ -34,13 +37,15 @@ final class UsageTracker {
     /// @param totalBytes the weight of all writes so far
     void onMeasurement(Fill measured, long totalBytes, long nowNs) {
         if (fill == null || totalBytes != writtenBytes) {
-            expected += fill == null ? 0 : fill.shareOf(Math.max(0, totalBytes - writtenBytes));
+            double added = fill == null ? 0 : fill.shareOf(Math.max(0, totalBytes - writtenBytes));
+            expected += added;
+            ceiling += added;
             writtenBytes = totalBytes;
             nearWrites = true;
             wroteNs = nowNs;
         }
         fill = measured;
-        highest = Math.max(highest, fill.share());
+        highest = Math.max(highest, Math.min(fill.share(), ceiling));
         if (highest - fill.share() > largestFall) {
             largestFall = highest - fill.share();
             fellNs = nowNs;
@@ -57,6 +62,7 @@ final class UsageTracker {
         expected = usage() - fill.shareOf(weightBytes);
         nearWrites = nowNs - wroteNs < MINUTE_NS;
         atStep = fill.share();
+        ceiling = atStep;
         highest = atStep;
         largestFall = 0;
     }

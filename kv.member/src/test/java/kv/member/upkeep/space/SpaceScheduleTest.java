@@ -356,6 +356,40 @@ class SpaceScheduleTest {
         assertEquals(1, compactions.size());
     }
 
+    /// Another member may report its usage just before it syncs the deletions.
+    @Test
+    void theCompressionOfAStepsDeletionsIsNoRelease() {
+        releases = false;
+        put("k", 75, 10);
+        rest(1);
+        garbageBytes += 3 * PERCENT_BYTES;
+        check();
+        garbageBytes -= 2 * PERCENT_BYTES;
+        rest(600);
+        assertEquals(1, compactions.size());
+    }
+
+    /// The weight of these writes could explain the rise that the deletions have caused.
+    @Test
+    void theUsageDuringACompactionIsNotMeasured() {
+        releases = false;
+        put("k", 75, 10);
+        long due = schedule.dueRevision(nowNs, store.view().revision());
+        schedule.compacted(nowNs, due);
+        put("j", 5, 5);
+        long beforeBytes = storedBytes();
+        fills = () -> List.of(new Fill("quota", new Program.Room(QUOTA_BYTES,
+                beforeBytes + (store.compacting() ? 3 : 1) * PERCENT_BYTES), true));
+        WriteTxn txn = store.begin(store.appliedIndex() + 1, 1);
+        txn.compact(due);
+        txn.end();
+        store.publish();
+        check();
+        store.finishCompactions();
+        rest(600);
+        assertEquals(List.of(), compactions);
+    }
+
     @Test
     void whileItWaitsItOnlyMakesUpForNewWrites() {
         releases = false;
