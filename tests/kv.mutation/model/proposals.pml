@@ -112,6 +112,7 @@ inline onResult() {
     :: step != CLEAN_UP && cancelled ->
         if
         :: step == ENTER && creator && !has(CANCELLED_ENTRY_STAYS) -> begin(CLEAN_UP)
+        :: step == CLAIM && !needsClaim -> begin(CLEAN_UP)
         :: else -> begin(DONE)
         fi
     :: step == ENTER && !cancelled ->

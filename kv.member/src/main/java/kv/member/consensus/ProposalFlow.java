@@ -44,12 +44,16 @@ final class ProposalFlow {
     /// Offers what may start now. Called in each turn; returns the amount of work.
     int offerAll(long nowNs) {
         int work = queue.collect(nowNs);
-        long leader = node.leader();
-        if (leader == self || leader != 0 && outputs.reaches(leader)) {
+        if (node.leader() != 0 && !isCutOffFromLeader()) {
             work += offer(queue.takeChange(), nowNs);
             work += offer(queue.takeCommands(nowNs), nowNs);
         }
         return work;
+    }
+
+    private boolean isCutOffFromLeader() {
+        long leader = node.leader();
+        return leader != 0 && leader != self && !outputs.reaches(leader);
     }
 
     /// The one way to the leader for proposals. What cannot be taken now is offered, and so
@@ -116,6 +120,9 @@ final class ProposalFlow {
     /// Fails the proposals that have timed out or are probably lost. Called for each tick.
     void tick(long nowNs) {
         waiting.tick(nowNs, this::failed);
+        if (isCutOffFromLeader()) {
+            waiting.failCleanUps(this::failed);
+        }
         queue.sweep();
     }
 

@@ -98,6 +98,19 @@ final class WaitingProposals {
         }
     }
 
+    /// Fails the clean-ups, because the leader cannot be reached. etcd loses them then, so they
+    /// must not arrive later. See "Locks and elections" in `docs/consensus.md`.
+    ///
+    /// @param refused receives each failed proposal
+    void failCleanUps(Consumer<PendingProposal> refused) {
+        registry.forEach(proposal -> {
+            if (proposal.cleansUp() && take(proposal)) {
+                proposal.refuse(new KvException(ErrorCode.TIMEOUT));
+                refused.accept(proposal);
+            }
+        });
+    }
+
     /// Fails a proposal if its client has cancelled it, or its deadline has passed.
     ///
     /// @param refused receives the proposal if it has failed now

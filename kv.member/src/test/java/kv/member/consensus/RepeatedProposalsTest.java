@@ -218,6 +218,21 @@ class RepeatedProposalsTest {
         assertAllApply(List.of("new"));
     }
 
+    @Test
+    void aCleanUpDoesNotWaitForAConnectionToTheLeaderAsOtherWritesDo() {
+        two.outputs.unreachable.add(one.id);
+        ScriptedWrite cleanUp = two.put("clean-up", 0, new CleanUp());
+        two.put("of a client");
+        two.putOwn("own", 0);
+        cluster.tick(1);
+
+        two.outputs.unreachable.clear();
+        cluster.run();
+
+        assertAllApply(List.of("of a client", "own"));
+        cleanUp.assertFailedWith(ErrorCode.TIMEOUT);
+    }
+
     /// Such as the revocation of an expired lease, which the next leader may have renewed.
     @Test
     void aWriteForOneLeadersTermIsNotSentToTheNextLeader() {

@@ -72,6 +72,11 @@ public final class PendingProposal implements Runnable {
         return call != null;
     }
 
+    /// Whether the member makes the proposal for a client that no longer waits.
+    public boolean cleansUp() {
+        return call != null && call.cleansUp();
+    }
+
     /// The address of the client; null for a command of the member itself.
     public String client() {
         return call == null ? null : call.peer();

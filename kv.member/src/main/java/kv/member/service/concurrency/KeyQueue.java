@@ -12,7 +12,6 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
-import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 
 /// The queue of a lock or an election: all keys with the name as their prefix, ordered by create
@@ -136,15 +135,12 @@ final class KeyQueue {
     }
 
     private void awaitDeletion(ByteString key, long fromRevision, Runnable deleted) {
-        WatchCreateRequest watch = WatchCreateRequest.newBuilder()
-                .setKey(key).setStartRevision(fromRevision).build();
-        watching = services.watch(watch, response -> {
-            boolean gone = response.getEventsList().stream()
-                    .anyMatch(event -> event.getType() == Event.EventType.DELETE);
-            if (gone) {
-                watching.end();
-                deleted.run();
-            }
+        WatchCreateRequest watch = WatchCreateRequest.newBuilder().setKey(key)
+                .setStartRevision(fromRevision).addFilters(WatchCreateRequest.FilterType.NOPUT)
+                .build();
+        watching = services.watch(watch, _ -> {
+            watching.end();
+            deleted.run();
         }, LocalServices.Flow.unlimited());
     }
 

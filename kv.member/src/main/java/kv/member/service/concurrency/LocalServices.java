@@ -116,7 +116,7 @@ final class LocalServices {
                 reply(granted -> opened.accept(granted.getID()))));
     }
 
-    /// Watches keys until [NestedCall#end] is called on the returned call.
+    /// Watches keys until [NestedCall#end] is called on the returned call, also after an error.
     ///
     /// @param events receives each response that contains events
     /// @param flow pauses the watch while the client cannot accept more
@@ -184,7 +184,6 @@ final class LocalServices {
                     return;
                 }
                 if (response.getCanceled()) {
-                    part.end();
                     refuse(reason(response));
                 } else if (response.getEventsCount() > 0) {
                     events.accept(response);
@@ -201,7 +200,6 @@ final class LocalServices {
         public void fail(KvException refusal) {
             call.loop().execute(() -> {
                 if (!part.cancelled()) {
-                    part.end();
                     refuse(refusal);
                 }
             });

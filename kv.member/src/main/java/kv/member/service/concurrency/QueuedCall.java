@@ -61,6 +61,7 @@ abstract class QueuedCall<R extends MessageLite> {
         services.session(lease, this::enter);
     }
 
+    /// Like every step, this writes nothing once the client has cancelled the call.
     private void enter(long lease) {
         ByteString key = queue.key(lease);
         services.txn(queue.enter(key, value(ByteString.EMPTY), lease), response -> {
@@ -68,7 +69,7 @@ abstract class QueuedCall<R extends MessageLite> {
             long firstRevision = row(response, 1).getCreateRevision();
             if (response.getSucceeded()) {
                 onCreated(new Place(key, lease, header.getRevision(), header), firstRevision);
-            } else if (!ended) {
+            } else {
                 KeyValue found = row(response, 0);
                 adopt(new Place(key, lease, found.getCreateRevision(), header), found,
                         found.getCreateRevision() == firstRevision);
@@ -95,7 +96,7 @@ abstract class QueuedCall<R extends MessageLite> {
     /// claim. That keeps etcd's revisions for a client that asks again for an uncontended lock.
     private void adopt(Place place, KeyValue found, boolean first) {
         Runnable claim = () -> claim(place, found, first);
-        if (first && value(found.getValue()).equals(found.getValue())) {
+        if (value(found.getValue()).equals(found.getValue())) {
             queue.ifFirstAtCreation(
                     place.createRevision(), () -> complete(place, place.header()), claim);
         } else {
@@ -109,17 +110,21 @@ abstract class QueuedCall<R extends MessageLite> {
         ByteString value = value(found.getValue());
         long lease = value.equals(found.getValue()) ? found.getLease() : place.lease();
         services.txn(KeyQueue.rewrite(found, value, lease), response -> {
-            if (ended) {
-                return;
-            }
-            if (!response.getSucceeded()) {
+            if (response.getSucceeded()) {
+                onClaimed(place, response.getHeader().getRevision(), first);
+            } else {
                 enter(place.lease());
-                return;
             }
-            removal = queue.removeUnlessFirst(
-                    place.key(), place.createRevision(), response.getHeader().getRevision());
-            await(place, first);
         });
+    }
+
+    private void onClaimed(Place place, long revision, boolean first) {
+        removal = queue.removeUnlessFirst(place.key(), place.createRevision(), revision);
+        if (ended) {
+            services.cleanUp(removal);
+        } else {
+            await(place, first);
+        }
     }
 
     private void await(Place place, boolean first) {

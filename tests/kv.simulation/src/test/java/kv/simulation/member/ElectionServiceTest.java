@@ -161,13 +161,14 @@ class ElectionServiceTest {
         observe();
         observer.reads = false;
         proclaim(leader, "uno");
+        proclaim(leader, "eins");
         assertEquals(List.of("one"), observer.seen);
 
         observer.reads = true;
         observer.onReady.run();
         queue.settle();
 
-        assertEquals(List.of("one", "uno"), observer.seen);
+        assertEquals(List.of("one", "uno", "eins"), observer.seen);
     }
 
     @Test
@@ -185,6 +186,7 @@ class ElectionServiceTest {
         queue.holdNext((_, request) -> request instanceof RangeRequest);
         ServedCall call = observe();
         QueueFixture.HeldRequest read = queue.takeHeld();
+        observer.onReady.run();
         call.leave();
 
         read.reply().complete(queue.read());
@@ -196,11 +198,10 @@ class ElectionServiceTest {
 
     @Test
     void anErrorEndsTheStreamOfAnObserverWithoutAnErrorAsInEtcd() {
-        ServedCall call = observe();
+        observe();
         queue.openWatches().getFirst().responses().fail(new KvException(ErrorCode.NO_LEADER));
-        queue.settle();
-        call.leave();
 
+        assertEquals(List.of(), queue.openWatches());
         assertEquals(List.of(END), observer.seen);
     }
 

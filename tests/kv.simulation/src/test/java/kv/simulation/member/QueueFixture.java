@@ -1,6 +1,7 @@
 package kv.simulation.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -64,8 +65,7 @@ final class QueueFixture {
                     return watch.watch(call, responses);
                 });
         for (long lease = 1; lease <= 3; lease++) {
-            succeed(LeaseService.class, LeaseService::leaseGrant,
-                    LeaseGrantRequest.newBuilder().setID(lease).setTTL(100_000).build());
+            grant(lease);
         }
     }
 
@@ -119,6 +119,16 @@ final class QueueFixture {
         return held.removeFirst();
     }
 
+    boolean holdsARequest() {
+        settle();
+        return !held.isEmpty();
+    }
+
+    /// All watches so far.
+    List<Watch> watches() {
+        return watches;
+    }
+
     /// The watches whose calls have not ended.
     List<Watch> openWatches() {
         settle();
@@ -128,6 +138,15 @@ final class QueueFixture {
     /// Runs the member until it has done all that it can.
     void settle() {
         for (int turn = 0; turn < TURNS; turn++) {
+            world.turn();
+        }
+    }
+
+    /// Runs the member until it has applied a write, but has not told its caller.
+    void runUntilWritten() {
+        long before = world.member().state().store().view().revision();
+        for (int turn = 0; world.member().state().store().view().revision() == before; turn++) {
+            assertTrue(turn < TURNS, "nothing is written");
             world.turn();
         }
     }
@@ -146,6 +165,11 @@ final class QueueFixture {
         ServedCall call = call(world.services().find(service).orElseThrow(), method, request);
         assertEquals("", call.refusal());
         return call.message();
+    }
+
+    void grant(long lease) {
+        succeed(LeaseService.class, LeaseService::leaseGrant,
+                LeaseGrantRequest.newBuilder().setID(lease).setTTL(100_000).build());
     }
 
     void put(String key, String value, long lease) {

@@ -103,6 +103,20 @@ class QueueRetryTest {
 
     @ParameterizedTest
     @EnumSource
+    void aRetryThatGivesUpDuringItsClaimLeavesTheQueue(Kind kind) {
+        giveUp(await(kind));
+        holdNextClaim();
+        ServedCall retry = await(kind);
+        queue.takeHeld().arrive().run();
+        queue.runUntilWritten();
+
+        retry.leave();
+
+        assertEquals(List.of("k/1"), queue.keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void theLateCleanUpOfARetryLeavesTheNextRetryInItsPlace(Kind kind) {
         giveUp(await(kind));
         HeldRequest cleanUp = giveUp(await(kind));
@@ -200,17 +214,14 @@ class QueueRetryTest {
         assertEquals(List.of("k/2"), queue.keys());
     }
 
+    /// Its retry makes no claim, so this call must never come to a clean-up.
     @ParameterizedTest
     @EnumSource
-    void aCallThatHasEndedKeepsNoWatch(Kind kind) {
-        ServedCall cancelled = await(kind);
-        assertEquals(1, queue.openWatches().size());
-        cancelled.leave();
-        assertEquals(List.of(), queue.openWatches());
-
-        await(kind);
+    void aCallWhoseKeyIsFirstFromItsCreationIsGrantedWithoutAnotherStep(Kind kind) {
         queue.delete("k/1");
-        assertEquals(List.of(), queue.openWatches());
+        queue.holdNext((_, request) -> request instanceof RangeRequest);
+
+        assertEquals("", ask(kind, 2).refusal());
     }
 
     private void failWhileWaiting(Kind kind) {

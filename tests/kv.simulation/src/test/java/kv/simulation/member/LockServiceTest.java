@@ -1,0 +1,142 @@
+package kv.simulation.member;
+
+import static kv.simulation.member.QueueFixture.NAME;
+import static kv.simulation.member.QueueFixture.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.pb.v3lockpb.LockRequest;
+import kv.api.pb.v3lockpb.UnlockRequest;
+import kv.api.service.LockService;
+import kv.member.call.CleanUpCall;
+import kv.simulation.member.QueueFixture.HeldRequest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// How a `Lock` call waits and ends. The client with lease 1 holds the lock at first.
+class LockServiceTest {
+
+    private QueueFixture queue;
+
+    @BeforeEach
+    void start() throws Exception {
+        queue = new QueueFixture();
+        assertEquals("", lock(1).refusal());
+    }
+
+    @Test
+    void anUnlockPassesTheLockOn() {
+        ServedCall second = lock(2);
+        assertFalse(second.ended());
+
+        assertEquals("", queue.call(queue.locks(), LockService::unlock,
+                UnlockRequest.newBuilder().setKey(text("k/1")).build()).refusal());
+
+        assertEquals("", second.refusal());
+    }
+
+    /// etcd's client library must find the same key.
+    @Test
+    void theKeyHasTheLeaseInSignedHexadecimal() {
+        queue.grant(-255);
+        lock(-255);
+
+        assertEquals(List.of("k/-ff", "k/1"), queue.keys());
+    }
+
+    @Test
+    void aCallWithoutALeaseGetsOneSoThatItsKeyEnds() {
+        queue.holdNext((_, request) -> request instanceof TxnRequest txn
+                && txn.getSuccess(0).getRequestPut().getLease() != 0);
+        lock(0);
+
+        assertTrue(queue.holdsARequest());
+    }
+
+    @Test
+    void aWaiterWatchesOnlyTheDeletionOfTheKeyBeforeIt() {
+        queue.put("k/2", "", 2);
+        ServedCall third = lock(3);
+        queue.put("k/2", "changed", 2);
+        queue.delete("k/2");
+
+        assertEquals(List.of(queue.watches().get(1)), queue.openWatches());
+        third.leave();
+        assertEquals(List.of(), queue.openWatches());
+    }
+
+    @Test
+    void aWatchThatHasDoneItsJobFailsNoWaiter() {
+        queue.put("k/2", "", 2);
+        ServedCall third = lock(3);
+        queue.delete("k/2");
+
+        var earlier = queue.watches().getFirst().responses();
+        earlier.next(WatchResponse.newBuilder().setCanceled(true).build());
+        earlier.fail(new KvException(ErrorCode.CANCELED));
+        queue.delete("k/1");
+
+        assertEquals("", third.refusal());
+    }
+
+    @Test
+    void aCallThatIsCancelledDuringAReadBeginsNoWatch() {
+        queue.holdNext((_, request) -> request instanceof RangeRequest);
+        ServedCall call = lock(2);
+        HeldRequest read = queue.takeHeld();
+        call.leave();
+
+        read.reply().complete(queue.read());
+
+        assertEquals(List.of(), queue.openWatches());
+    }
+
+    /// Its clean-up is under way, so it must not be granted the key.
+    @ParameterizedTest
+    @ValueSource(strings = {"found", "missing", "error"})
+    void aCallThatIsCancelledDuringItsLastReadGetsNoResponse(String result) {
+        ServedCall call = lock(2);
+        queue.holdNext((_, request) ->
+                request instanceof RangeRequest range && range.getRangeEnd().isEmpty());
+        queue.delete("k/1");
+        HeldRequest read = queue.takeHeld();
+        RangeResponse found = queue.read();
+        call.leave();
+
+        switch (result) {
+            case "found" -> read.reply().complete(found);
+            case "missing" -> read.reply().complete(RangeResponse.getDefaultInstance());
+            default -> read.reply().fail(new KvException(ErrorCode.CANCELED));
+        }
+
+        assertEquals(List.of(), queue.keys());
+        assertFalse(call.ended());
+    }
+
+    @Test
+    void aCallThatHasWrittenNothingDoesNotCleanUp() {
+        queue.holdNext((_, request) -> request instanceof TxnRequest);
+        ServedCall call = lock(1);
+        queue.takeHeld();
+        queue.holdNext((context, _) -> context instanceof CleanUpCall);
+
+        call.leave();
+
+        assertFalse(queue.holdsARequest());
+    }
+
+    private ServedCall lock(long lease) {
+        return queue.call(queue.locks(), LockService::lock,
+                LockRequest.newBuilder().setName(NAME).setLease(lease).build());
+    }
+}
