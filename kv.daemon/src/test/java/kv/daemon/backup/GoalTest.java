@@ -43,6 +43,7 @@ class GoalTest {
         before all | a S5 L6-10 | time 4 | ! does not have the time
         after all | a S5 L6-10 | time 11 | a from 5 to 10 warning
         another was still written | a S5 L6-21; b S20 L21-30 | end | ! several histories
+        an earlier one went on | a S5 L6-30; b S10 | end | ! several histories
         another had just ended | a S5 L6-20; b S20 L21-30 | end | b from 20 to 30
         the other has no snapshot | a L6-6 L7-50; b S20 L21-30 | end | b from 20 to 30
         a higher revision, with a time | a r100 S5; b t100 S5 L6-10 | time 107 | b from 5 to 10

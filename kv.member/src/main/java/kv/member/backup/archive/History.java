@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,17 +119,9 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs, Set<Pi
                 spans.stream().map(Span::to).filter(end -> end.index() == after).findFirst());
     }
 
-    /// The newest snapshot that is not after a revision.
-    public Optional<Piece> snapshotAtRevision(long revision) {
-        return newestSnapshot(snapshot -> snapshot.revision() <= revision);
-    }
-
     /// The newest snapshot that is not after a time.
     public Optional<Piece> snapshotAtTime(long timeMs) {
-        return newestSnapshot(snapshot -> snapshot.timeMs() <= timeMs);
-    }
-
-    private Optional<Piece> newestSnapshot(Predicate<Piece> wanted) {
-        return snapshots.reversed().stream().filter(wanted).findFirst();
+        return snapshots.reversed().stream().filter(snapshot -> snapshot.timeMs() <= timeMs)
+                .findFirst();
     }
 }

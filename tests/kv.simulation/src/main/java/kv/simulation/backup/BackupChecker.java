@@ -83,7 +83,8 @@ public final class BackupChecker {
     }
 
     private void restore(History history, long revision) {
-        Piece snapshot = history.snapshotAtRevision(revision).orElseThrow();
+        Piece snapshot = history.snapshots().reversed().stream()
+                .filter(one -> one.revision() <= revision).findFirst().orElseThrow();
         try {
             ReadView view = Restored.view(archive, history, snapshot, revision);
             require(view.revision() == revision,
