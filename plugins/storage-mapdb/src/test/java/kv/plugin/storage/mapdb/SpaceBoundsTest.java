@@ -39,6 +39,8 @@ class SpaceBoundsTest {
     private static final int GRAIN_BYTES = 16;
     private static final int PIECE_BYTES = 64 << 10;
     private static final int ROUNDS = 20;
+    /// What 4,000 rows move the end of MapDB's data by, and so the error of a lowest value.
+    private static final int ROUND_BYTES = 4_000 * TRACE_BYTES;
 
     @TempDir
     Path place;
@@ -63,8 +65,8 @@ class SpaceBoundsTest {
             for (int round = 0; round < 3 * 14; round++) {
                 lowest[round / 14] = Math.min(lowest[round / 14], writeAndDelete(engine, round));
             }
-            long residue = lowest[2] - lowest[1];
-            assertTrue(residue < 14 * 4_000, () -> residue + " bytes");
+            long residue = lowest[2] - lowest[0];
+            assertTrue(residue < 2 * 14 * 4_000 + ROUND_BYTES, () -> residue + " bytes");
         }
     }
 

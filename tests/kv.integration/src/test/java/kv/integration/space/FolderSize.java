@@ -1,0 +1,56 @@
+package kv.integration.space;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import kv.harness.Await;
+
+/// Measures the files of a folder again and again, while another process changes them.
+final class FolderSize implements AutoCloseable {
+
+    private static final long POLL_MS = 20;
+
+    private final Path folder;
+    private final AtomicLong highest = new AtomicLong();
+    private volatile boolean closed;
+
+    FolderSize(Path folder) {
+        this.folder = folder;
+        Thread.startVirtualThread(() -> {
+            while (!closed) {
+                bytes();
+                Await.pause(POLL_MS);
+            }
+        });
+    }
+
+    long bytes() {
+        long now = bytesOf(folder.toFile());
+        highest.accumulateAndGet(now, Math::max);
+        return now;
+    }
+
+    /// The largest size since the last call.
+    long takeHighestBytes() {
+        bytes();
+        return highest.getAndSet(0);
+    }
+
+    /// A file that has vanished counts as empty.
+    private static long bytesOf(File file) {
+        File[] children = file.listFiles();
+        if (children == null) {
+            return file.length();
+        }
+        long sum = 0;
+        for (File child : children) {
+            sum += bytesOf(child);
+        }
+        return sum;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,261 @@
+package kv.integration.space;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.DefragmentResponse;
+import kv.harness.Await;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.integration.space.MixedWrites.Kind;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member with the mode `space` and a backup gets seeded kinds of data. Its files must stay
+/// within the bounds of docs/maintenance.md and docs/backup.md, and a restore must equal the
+/// model. `kvd.seed`, `kvd.engines` and `kvd.quota.mb` choose other large rounds.
+class SpaceBoundsIT {
+
+    private static final long MB = 1 << 20;
+    private static final int CATCH_UP_ENTRIES = 20;
+    /// The manual's part for unsynced entries, and the catch-up entries.
+    private static final long LOG_BYTES = (256 + CATCH_UP_ENTRIES) * MB;
+    private static final long BACKUP_LOG_BYTES = 512 * MB;
+    private static final List<Kind> CHANGING =
+            List.of(Kind.RANDOM, Kind.JSON, Kind.LONG_KEYS, Kind.LEASED);
+
+    @TempDir
+    Path place;
+
+    @Tag("slow")
+    @Test
+    void holdForASmallStore() throws IOException {
+        new Round(1, "rocksdb", 8 * MB).run(6);
+    }
+
+    @Tag("long")
+    @TestFactory
+    Stream<DynamicTest> holdForLargerStores() {
+        Long one = Long.getLong("kvd.seed");
+        long quotaBytes = Long.getLong("kvd.quota.mb", 96) * MB;
+        String[] engines = System.getProperty("kvd.engines", "rocksdb,mapdb").split(",");
+        return (one == null ? LongStream.of(2, 3) : LongStream.of(one)).boxed().flatMap(seed ->
+                Stream.of(engines).map(engine -> DynamicTest.dynamicTest(
+                        engine + ", seed " + seed,
+                        () -> new Round(seed, engine, quotaBytes).run(30))));
+    }
+
+    @Tag("long")
+    @Test
+    void theLogStaysBoundedUnderWritesThatChangeNothing() throws IOException {
+        try (Member member = Member.kvd(place.resolve("data"))
+                .with("--snapshot-catchup-entries=" + CATCH_UP_ENTRIES).start();
+                var log = new FolderSize(member.directory().resolve("member/wal"))) {
+            var writes = new MixedWrites(new Random(1), member.rpc(), new KeyModel());
+            writeInVain(writes, LOG_BYTES + 200 * MB);
+            assertAtMost(LOG_BYTES, log.takeHighestBytes(), "the log");
+
+            member.stop();
+            member.start("--backup-url=" + place.resolve("unavailable").toUri());
+            writeInVain(writes, LOG_BYTES + BACKUP_LOG_BYTES + 100 * MB);
+            assertAtMost(LOG_BYTES + BACKUP_LOG_BYTES, log.takeHighestBytes(), "with a backup");
+        }
+    }
+
+    private static void writeInVain(MixedWrites writes, long bytes) {
+        for (long done = 0; done < bytes; done += MB) {
+            writes.writeInVain((int) MB - 1_000);
+        }
+    }
+
+    private static void assertAtMost(double boundBytes, long bytes, String what) {
+        assertTrue(bytes <= boundBytes, what + ": " + bytes + " bytes exceed " + (long) boundBytes);
+    }
+
+    /// The life of one member.
+    private final class Round {
+
+        private final Random random;
+        private final String engine;
+        private final boolean rocksdb;
+        private final long quotaBytes;
+        private final Path folder;
+        private final Path backup;
+        private final KeyModel model = new KeyModel();
+        private Member member;
+        private MixedWrites writes;
+        private long highestInUseBytes;
+
+        Round(long seed, String engine, long quotaBytes) throws IOException {
+            // The first numbers of neighbouring seeds are nearly equal.
+            random = new Random(new Random(seed).nextLong());
+            this.engine = engine;
+            rocksdb = engine.equals("rocksdb");
+            this.quotaBytes = quotaBytes;
+            folder = place.resolve(engine + seed);
+            backup = Files.createDirectories(folder.resolve("backup"));
+        }
+
+        void run(int bursts) throws IOException {
+            try (Member started = newMember("data").with("--quota-backend-bytes=" + quotaBytes,
+                            "--snapshot-catchup-entries=" + CATCH_UP_ENTRIES)
+                    .start("--auto-compaction-mode=space", "--backup-url=" + backup.toUri(),
+                            "--backup-max-lag=1s", "--backup-snapshot-interval=30s");
+                    var files = new FolderSize(started.directory().resolve("member/" + engine));
+                    var log = new FolderSize(started.directory().resolve("member/wal"))) {
+                member = started;
+                writes = new MixedWrites(random, member.rpc(), model);
+                churn(bursts);
+                assertRestores();
+                member.stop();
+                member.start();
+                fillWithKeysAndReclaim();
+                if (rocksdb) {
+                    assertAtMost(diskBytes(), files.takeHighestBytes(), "the engine's files");
+                }
+                assertShrinks(files);
+                assertAtMost(LOG_BYTES, log.takeHighestBytes(), "the log");
+            }
+        }
+
+        private Member newMember(String name) throws IOException {
+            return Member.kvd(folder.resolve(name)).with("--storage-engine=" + engine);
+        }
+
+        private long percent(int percent) {
+            return quotaBytes / 100 * percent;
+        }
+
+        /// The disk that the manual gives RocksDB.
+        private long diskBytes() {
+            return 2 * highestInUseBytes + 256 * MB;
+        }
+
+        private long inUseBytes() {
+            long bytes = member.status().getDbSizeInUse();
+            highestInUseBytes = Math.max(highestInUseBytes, bytes);
+            return bytes;
+        }
+
+        /// The live data stays below 55 % of the quota, so the mode must always make room.
+        private void churn(int bursts) throws IOException {
+            // RocksDB shrinks this JSON at least fourfold.
+            for (int i = random.nextInt(1, 4) * (rocksdb ? 4 : 1); i > 0; i--) {
+                burst(Kind.LASTING_JSON, Integer.MAX_VALUE / 2);
+            }
+            long lastingBytes = model.liveBytes();
+            for (int i = 0; i < bursts || compactRevision() <= 0; i++) {
+                assertTrue(i < 100, "the mode never compacts");
+                while (model.liveBytes() - lastingBytes > percent(20) || random.nextInt(8) == 0) {
+                    writes.delete(CHANGING.get(random.nextInt(CHANGING.size())));
+                }
+                writes.writeInVain(random.nextInt((int) Math.min(MB, percent(2))));
+                burst(CHANGING.get(random.nextInt(CHANGING.size())), 1 << random.nextInt(14));
+                long compacted = compactRevision();
+                // A step that removes kept tombstones also takes the revision after them.
+                assertTrue(compacted <= 0 || model.historyBytesFrom(compacted - 1) >= percent(10),
+                        "the compaction at " + compacted + " was within the newest tenth");
+            }
+            model.assertShownBy(member.rpc(), model.revision());
+        }
+
+        /// Lets the member measure each burst, because the manual allows faster writes to fail.
+        private void burst(Kind kind, int keys) throws IOException {
+            long beforeBytes = inUseBytes();
+            writes.write(kind, percent(8), keys);
+            Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
+            Await.until("the mode has made room", () -> inUseBytes() < percent(76));
+        }
+
+        private long compactRevision() throws IOException {
+            return (long) member.metric("etcd_debugging_mvcc_compact_revision");
+        }
+
+        private void assertRestores() throws IOException {
+            Await.until("the backup is complete",
+                    () -> member.metric("kvd_backup_revision") >= model.revision());
+            Image.BUILT.kvd().succeed("backup", "verify", backup.toUri());
+            long revision = random.nextLong(model.revision() / 2, model.revision() + 1);
+            try (Member restored = newMember("restored");
+                    var files = new FolderSize(restored.directory())) {
+                Image.BUILT.kvd().succeed("backup", "restore", backup.toUri(), restored.identity(),
+                        "--storage-engine", engine, "--to-revision", revision, "--bump-revision=0");
+                if (rocksdb) {
+                    assertAtMost(diskBytes(), files.takeHighestBytes(), "the files of a restore");
+                }
+                assertEquals(revision, restored.start().revision());
+                model.assertShownBy(restored.rpc(), revision);
+            }
+        }
+
+        /// Follows No space in docs/recovery.md, with keys that outweigh their values.
+        private void fillWithKeysAndReclaim() throws IOException {
+            Stream.of(Kind.values()).forEach(writes::delete);
+            compact();
+            defragment();
+            var refusal = assertThrows(StatusRuntimeException.class, () -> {
+                while (model.liveBytes() < 3 * quotaBytes) {
+                    long beforeBytes = inUseBytes();
+                    long bytes = Math.max(percent(4), (quotaBytes - beforeBytes) / 2);
+                    writes.write(Kind.LONG_KEYS, bytes, Integer.MAX_VALUE / 2);
+                    Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
+                }
+            });
+            assertEquals(Status.Code.RESOURCE_EXHAUSTED, refusal.getStatus().getCode());
+            Await.until("the alarm is raised", () -> member.status().getErrorsCount() > 0);
+            writes.delete(Kind.LONG_KEYS);
+            Image.BUILT.kvsh().succeed("--endpoints", member.clientUrl(), "reclaim");
+            inUseBytes();
+            writes.write(Kind.RANDOM, percent(30), 1 << 14);
+            writes.write(Kind.RANDOM, percent(10), 1 << 14);
+        }
+
+        private void assertShrinks(FolderSize files) throws IOException {
+            compact();
+            double boundBytes = 1.25 * model.liveBytes() + 32 * MB;
+            Await.until("the space in use is below " + boundBytes,
+                    () -> inUseBytes() <= boundBytes);
+            if (rocksdb) {
+                Await.until("the files of the idle member have shrunk",
+                        () -> files.bytes() <= 1.7 * inUseBytes() + 32 * MB);
+            }
+            long neededBytes = rocksdb ? 144 * MB : inUseBytes() + 64 * MB;
+            files.takeHighestBytes();
+            long beforeBytes = files.bytes();
+            defragment();
+            assertAtMost(beforeBytes + neededBytes, files.takeHighestBytes(), "during defrag");
+            assertAtMost(model.liveBytes() + 4 * MB, inUseBytes(), "in use after defrag");
+            Await.until("the files are as large as the space in use",
+                    () -> files.bytes() <= inUseBytes() + (rocksdb ? 6 : 64) * MB);
+            model.assertShownBy(member.rpc(), model.revision());
+        }
+
+        private void compact() {
+            member.rpc().unary("etcdserverpb.KV/Compact", CompactionRequest.newBuilder()
+                    .setRevision(model.revision()).setPhysical(true).build(),
+                    CompactionResponse.getDefaultInstance());
+        }
+
+        private void defragment() {
+            member.rpc().unary("etcdserverpb.Maintenance/Defragment",
+                    DefragmentRequest.getDefaultInstance(),
+                    DefragmentResponse.getDefaultInstance());
+        }
+    }
+}
