@@ -26,16 +26,21 @@ public record SpaceMode(MvccStore store, Quota quota, DataGrowth growth, MemberS
         growth.hurryAlsoWhile(() -> ownQuota().share() >= Fill.FULL);
         var syncedBytes = new AtomicLong();
         return new SpaceSchedule(retention, new SpaceSchedule.Observed(store, leads, () -> {
-            // An engine may compress writes when it syncs them, which would look like a release.
-            long unsyncedBytes = Math.abs(store.writtenBytes() - syncedBytes.get());
-            if (ownQuota().share() >= SpaceSchedule.TARGET
-                    && ownQuota().shareOf(unsyncedBytes) >= UsageTracker.NOISE / 2) {
-                syncedBytes.set(store.writtenBytes());
-                store.committer().engine().sync();
-            }
+            syncNewWrites(syncedBytes);
             engine.measure();
             return Stream.concat(quotas(), Stream.of(memory())).toList();
         }, times::revisionBefore));
+    }
+
+    /// An engine may compress writes when it syncs them. Small syncs keep that fall of the usage
+    /// from looking like a release.
+    private void syncNewWrites(AtomicLong syncedBytes) {
+        long unsyncedBytes = Math.abs(store.writtenBytes() - syncedBytes.get());
+        if (ownQuota().share() >= SpaceSchedule.TARGET
+                && ownQuota().shareOf(unsyncedBytes) >= UsageTracker.NOISE / 2) {
+            syncedBytes.set(store.writtenBytes());
+            store.committer().engine().sync();
+        }
     }
 
     /// Creates the task of kvd-engine that notes this member's alarm.

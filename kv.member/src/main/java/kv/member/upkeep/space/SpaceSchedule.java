@@ -23,10 +23,12 @@ final class SpaceSchedule implements CompactionSchedule {
     /// Below the warnings about quota and memory, which keep their meaning.
     private static final double BEGIN = 0.70;
     private static final double WARNING = 0.80;
+    /// The newest history that stays, unless a retention is set.
     private static final double KEPT = 0.10;
+    /// A step passes a span of this weight only if the usage would otherwise stay at [#BEGIN].
     private static final double HEAVY = 0.05;
     private static final double LEAST_GAIN = 0.02;
-    /// The pause after a walk, for each of its steps, which take about a millisecond.
+    /// The pause after a walk of the key index, for each millisecond that the walk has worked.
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Duration retention;
@@ -85,8 +87,11 @@ final class SpaceSchedule implements CompactionSchedule {
                     member.store().tombstones());
             nextWalkNs = nowNs;
         }
-        if (weights == null || !member.store().view().weigh(weights)) {
-            nextWalkNs += weights == null ? 0 : REST_NS;
+        if (weights == null) {
+            return 0;
+        }
+        if (!member.store().view().weigh(weights)) {
+            nextWalkNs += REST_NS;
             return 0;
         }
         long due = tooFull.stream().mapToLong(this::chooseStep).max().orElse(0);

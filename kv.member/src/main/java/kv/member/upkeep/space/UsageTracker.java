@@ -17,7 +17,9 @@ final class UsageTracker {
     private Fill fill;
     /// The usage by the weights of steps and writes. Infinite when the last step has been judged.
     private double expected;
+    /// Whether there were writes since a minute before the last step.
     private boolean nearWrites;
+    /// The measured usage at the last step. Infinite before the first.
     private double atStep = Double.POSITIVE_INFINITY;
     /// The usage at the last step plus the weight of later writes. More than that comes from the
     /// step's own deletions, which shrink when the engine syncs them.
