@@ -121,6 +121,14 @@ class LogWritesTest {
     }
 
     @Test
+    void anOlderReportTakesNothingBack() {
+        writes.add(entry(2, 8));
+        writes.durable(2);
+        writes.durable(1);
+        assertEquals(2, writes.peekDurable().sequence());
+    }
+
+    @Test
     void aVoteThatCarriesAHeldCommitIndexIsStillSynced() {
         writes.add(commit(1, 7));
         writes.add(says(2, HardStateChange.TERM_OR_VOTE));

@@ -12,6 +12,7 @@ import kv.api.ErrorCode;
 import kv.api.service.ClientCall;
 import kv.member.call.CleanUpCall;
 import kv.member.consensus.ScriptedCluster.Packet;
+import kv.member.consensus.command.PendingProposal;
 import kv.raft.model.Message;
 import org.junit.jupiter.api.Test;
 
@@ -216,6 +217,27 @@ class RepeatedProposalsTest {
         electThreeWhichWritesFirst();
 
         assertAllApply(List.of("new"));
+    }
+
+    @Test
+    void aCleanUpWaitsUntilALeaderIsKnown() {
+        two.tell(new RaftEvent.Gone(one.id));
+        ScriptedWrite cleanUp = two.put("a", 0, new CleanUp());
+
+        assertAllApply(ONCE);
+        assertEquals(APPLIED, cleanUp.outcome());
+    }
+
+    @Test
+    void aCleanUpThatApplyHasClaimedDoesNotFailWithTheConnection() {
+        cluster.isolate(two);
+        ScriptedWrite cleanUp = two.put("a", 0, new CleanUp());
+        two.registry.forEach(PendingProposal::claim);
+        two.outputs.unreachable.add(one.id);
+
+        cluster.tick(1);
+
+        assertEquals(WAITING, cleanUp.outcome());
     }
 
     @Test

@@ -116,7 +116,7 @@ final class ScriptedOutputs implements RaftOutputs {
 
     @Override
     public boolean reaches(long member) {
-        return member != id && !unreachable.contains(member);
+        return member != 0 && member != id && !unreachable.contains(member);
     }
 
     @Override
