@@ -28,6 +28,7 @@
 ///   older than five seconds, and the HashKV that etcd computes from it.
 /// - `LostDisksIT`: the manual's commands and the chart both mend that disaster, with TLS, users
 ///   and encryption.
+/// - `SpaceBoundsIT`: the files stay within the manual's bounds for drawn kinds of data.
 /// - `MemoryIT`: no request and no replay ends a full member, or takes more than nine tenths of its
 ///   memory.
 /// - `PeerPortIT`: invalid requests at the peer port are refused and counted, and change no data.

@@ -40,6 +40,11 @@ public final class CrashingHeap implements StorageProvider {
         forgetAllButLast();
     }
 
+    /// The number of commits since the last sync.
+    public int unsyncedCommits() {
+        return states.size() - 1;
+    }
+
     private void forgetAllButLast() {
         states.subList(0, states.size() - 1).clear();
     }

@@ -141,6 +141,11 @@ final class SimulatedMember {
         return disk;
     }
 
+    /// The storage engine.
+    public CrashingHeap heap() {
+        return heap;
+    }
+
     /// Creates the memory of a simulated member. A run must not depend on the heap of its JVM.
     static MemberMemory memory() {
         return new MemberMemory(new MemoryPlan(2L << 30, 1L << 30, 1));
