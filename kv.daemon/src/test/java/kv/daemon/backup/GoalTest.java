@@ -19,10 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// error.
 class GoalTest {
 
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
+    private static final String SCENARIOS = """
         # Which history has an index or a revision
         the first moment | a S5 L6-10 | index 5 | a from 5 to 10
         the last moment | a S5 L6-10 | index 10 | a from 5 to 10
@@ -111,7 +108,12 @@ class GoalTest {
         an older one is no matter | a W5 L6-10 S10 L11-20 | end | a from 10 to 20
         there is no other | a W5 L6-10 | end | ! --allow-withdrawn
         the log does not reach it | a S5 L6-9 W10 L11-20 | end | ! --allow-withdrawn
-        """)
+        """;
+
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = SCENARIOS)
     void chooses(String rule, String histories, String goal, String result) throws IOException {
         Archive archive = SketchedBackup.of(histories);
         if (result.startsWith("!")) {
