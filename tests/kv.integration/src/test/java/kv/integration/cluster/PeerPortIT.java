@@ -101,7 +101,8 @@ class PeerPortIT {
     private static byte[] noise(SplittableRandom random, int most) {
         byte[] bytes = new byte[1 + random.nextInt(most)];
         random.nextBytes(bytes);
-        bytes[0] |= (byte) 0x80;
+        // Neither text nor protobuf, which has no wire type 7. Short noise could else be a message.
+        bytes[0] |= (byte) 0x87;
         return bytes;
     }
 
