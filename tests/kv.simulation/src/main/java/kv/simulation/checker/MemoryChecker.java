@@ -20,6 +20,9 @@ public final class MemoryChecker {
     /// Members pack their keys differently, and count them only after a batch of entries. That may
     /// make a difference of one part in this many of the share.
     private static final int SLACK_SHARE = 8;
+    /// The same for a replay. An index that a start has loaded can need 60 % more than one that has
+    /// grown with the same few long keys. A round of keys that a replay adds too early needs more.
+    private static final int REPLAY_SLACK_SHARE = 6;
 
     private final World world;
     private final CommittedLog log;
@@ -61,9 +64,9 @@ public final class MemoryChecker {
         if (neededBytes > shareBytes) {
             shortAtNs.put(machine, world.timeline().elapsedNs());
         }
-        long allowedBytes = index > replay.lastIndex() ? shareBytes
-                : Math.max(originalBytes, replay.loadedBytes());
-        world.invariants().require(neededBytes <= allowedBytes + shareBytes / SLACK_SHARE,
+        long allowedBytes = index > replay.lastIndex() ? shareBytes + shareBytes / SLACK_SHARE
+                : Math.max(originalBytes, replay.loadedBytes()) + shareBytes / REPLAY_SLACK_SHARE;
+        world.invariants().require(neededBytes <= allowedBytes,
                 "memory of a replay", () -> "m" + machine + " needs " + neededBytes
                         + " bytes after entry " + index + "; the original run needed "
                         + originalBytes + ", and the share is " + shareBytes);
