@@ -43,7 +43,7 @@ class SpaceBoundsIT {
     @TempDir
     Path place;
 
-    @Tag("slow")
+    @Tag("long")
     @Test
     void holdForASmallStore() throws IOException {
         new Round(1, "rocksdb", 8 * MB).run(6);
