@@ -82,7 +82,7 @@ class LockServiceTest {
         queue.delete("k/2");
 
         var earlier = queue.watches().getFirst().responses();
-        earlier.next(WatchResponse.newBuilder().setCanceled(true).build());
+        earlier.next(WatchResponse.newBuilder().setCanceled(true).setCancelReason("late").build());
         earlier.fail(new KvException(ErrorCode.CANCELED));
         queue.delete("k/1");
 
