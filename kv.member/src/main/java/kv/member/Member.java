@@ -167,8 +167,8 @@ public final class Member {
         all.addAll(integrity.loops());
         all.add(new StepDown(() -> quarantine.contradicted() && loops.raft().view().leads(),
                 loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
-        var space = new SpaceMode(
-                state.store(), services.quota(), services.growth(), services.versions().survey());
+        var space = new SpaceMode(state.store(), services.quota(), services.growth(),
+                services.versions().survey(), loops.engine());
         if (config.compaction().enabled()) {
             all.add(newCompaction(space, thread));
         }
@@ -184,7 +184,7 @@ public final class Member {
     private Loop newCompaction(SpaceMode space, Wakeup thread) {
         BooleanSupplier leads = () -> loops.leadingTerm() != 0;
         return new AutoCompactor(CompactionSchedule.of(config.compaction(),
-                        retention -> space.schedule(retention, leads, sampler, loops.engine())),
+                        retention -> space.schedule(retention, leads, sampler)),
                 new AutoCompactor.Member(leads, () -> state.store().view().revision(),
                         new CompactionProposals(
                                 context.proposer(), loops::leadingTerm, services.gate().audit())),

@@ -2,6 +2,7 @@ package kv.member;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import kv.api.service.CallContext;
@@ -55,6 +56,9 @@ public interface RunningMember extends AutoCloseable {
 
     /// The quota that the member reports to the others.
     Program.Room quota();
+
+    /// See [Program#releasedRevision()]. To be called before [#quota()].
+    OptionalLong releasedRevision();
 
     /// The storage version, such as `3.7.0`; `3.5.0` until the cluster version is known.
     String storageVersion();

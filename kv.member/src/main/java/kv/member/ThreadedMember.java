@@ -3,6 +3,7 @@ package kv.member;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -234,6 +235,11 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public Program.Room quota() {
         return services.reportedQuota();
+    }
+
+    @Override
+    public OptionalLong releasedRevision() {
+        return loops.engine().releasedRevision();
     }
 
     @Override

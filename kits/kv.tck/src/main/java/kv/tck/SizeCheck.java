@@ -1,8 +1,11 @@
 package kv.tck;
 
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 
@@ -27,9 +30,25 @@ record SizeCheck(StorageEngine engine) {
 
         engine.commit(RecordedBatch.after(engine.lastCommit())
                 .deleteRange(Table.KEY, new byte[0], Workload.revision(Long.MAX_VALUE, 0)));
+        checkRelease(empty);
         long left = inUse(exact) - empty;
         assertTrue(left <= BYTES / (exact ? 10 : 2),
                 "the size in use still counts " + left + " bytes of deleted rows");
+    }
+
+    /// An engine that reports its releases must report that of the last commit, and not too early.
+    private void checkRelease(long emptyBytes) {
+        if (engine.releasedSequence().isEmpty()) {
+            return;
+        }
+        engine.sync();
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            while (engine.releasedSequence().orElseThrow() < engine.lastCommit().sequence()) {
+                LockSupport.parkNanos(1_000_000);
+            }
+        }, "releasedSequence() does not reach the last commit");
+        long left = engine.sizes().inUseBytes() - emptyBytes;
+        assertTrue(left <= BYTES / 2, "the size in use counts " + left + " bytes of released rows");
     }
 
     /// Commits new rows whose values cannot be compressed.

@@ -1,5 +1,6 @@
 package kv.member.storage;
 
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
@@ -80,6 +81,11 @@ final class StartingEngine implements StorageEngine {
     @Override
     public Sizes sizes() {
         return engine.sizes();
+    }
+
+    @Override
+    public OptionalLong releasedSequence() {
+        return engine.releasedSequence();
     }
 
     @Override

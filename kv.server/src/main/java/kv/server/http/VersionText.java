@@ -1,5 +1,6 @@
 package kv.server.http;
 
+import java.util.OptionalLong;
 import kv.member.RunningMember;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.version.Program;
@@ -31,11 +32,14 @@ public final class VersionText {
 
     private static String room(RunningMember member) {
         Program.Room room = member.room();
+        OptionalLong released = member.releasedRevision();
         Program.Room quota = member.quota();
         return ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
                 + ",\"" + RemoteCluster.KVD_QUOTA + "\":" + quota.limitBytes()
-                + ",\"" + RemoteCluster.KVD_QUOTA_USED + "\":" + quota.neededBytes();
+                + ",\"" + RemoteCluster.KVD_QUOTA_USED + "\":" + quota.neededBytes()
+                + (released.isEmpty() ? "" : ",\"" + RemoteCluster.KVD_RELEASED_REVISION + "\":"
+                        + released.getAsLong());
     }
 
     private static String fields(String version, RunningMember member) {

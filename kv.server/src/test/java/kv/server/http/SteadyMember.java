@@ -2,6 +2,7 @@ package kv.server.http;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -103,6 +104,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     @Override
     public Program.Room quota() {
         return new Program.Room(9_000, 3_000);
+    }
+
+    @Override
+    public OptionalLong releasedRevision() {
+        return OptionalLong.of(7);
     }
 
     @Override

@@ -28,7 +28,7 @@ class VersionTextTest {
         assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
                 .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
         assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
-                .contains(",\"kvdQuota\":9000,\"kvdQuotaUsed\":3000,"));
+                .contains(",\"kvdQuota\":9000,\"kvdQuotaUsed\":3000,\"kvdReleasedRevision\":7,"));
         assertFalse(VersionText.forPeers(SteadyMember.in("normal"), false, false)
                 .contains("kvdData"));
     }

@@ -1,5 +1,6 @@
 package kv.store.engine;
 
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -31,6 +32,7 @@ public final class EngineCommitter {
     private final CompactionHashes hashes = new CompactionHashes();
     private final ConcurrentLinkedQueue<SnapshotOrder> orders = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<CompactionPass> passes = new ConcurrentLinkedQueue<>();
+    private final ReleasedCompaction released;
     private CompactionPass pass;
     private CompactionPass.Summary finishedPass;
     private int changesSinceStep;
@@ -50,6 +52,7 @@ public final class EngineCommitter {
         this.engine = engine;
         this.batches = batches;
         this.compactionBatchRows = compactionBatchRows;
+        released = new ReleasedCompaction(engine);
     }
 
     /// The storage engine that this object changes.
@@ -140,6 +143,7 @@ public final class EngineCommitter {
         compactionTimes.deleted((int) (pass.deletedRows() - deletedBefore), startNs);
         if (finished) {
             finishedPass = pass.summary();
+            released.onFinished(finishedPass.revision());
             pass = null;
         } else if (compactionTimes.pauseNs() > 0) {
             pass.pauseUntil(compactionTimes.nowNs() + compactionTimes.pauseNs());
@@ -162,6 +166,12 @@ public final class EngineCommitter {
         CompactionPass.Summary taken = finishedPass;
         finishedPass = null;
         return taken;
+    }
+
+    /// The revision of the newest compaction whose space the engine has released, or -1; empty if
+    /// the engine cannot tell.
+    public OptionalLong releasedRevision() {
+        return released.revision();
     }
 
     /// Makes everything committed durable. Log entries up to the result are no longer needed for a

@@ -1,5 +1,7 @@
 package kv.api.spi.storage;
 
+import java.util.OptionalLong;
+
 /// An ordered byte map with ten tables.
 ///
 /// - [#commit], [#sync], [#snapshot] and [#close] are called by one thread at a time
@@ -50,6 +52,16 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// estimate must follow the rows: after a sync and a defragmentation it is between half and
     /// four times the size of values that cannot be compressed.
     Sizes sizes();
+
+    /// The sequence of the newest commit whose deletions have had their whole effect on the size in
+    /// use; negative if there is none yet. It must reach a synced commit without further calls,
+    /// once no older snapshot is open. Automatic compaction waits for it before it judges what it
+    /// has freed. Any thread; must not wait for the disk.
+    ///
+    /// @return empty if the engine cannot tell, as by default. The server then waits for a minute
+    default OptionalLong releasedSequence() {
+        return OptionalLong.empty();
+    }
 
     /// The deleted data that still takes disk space, and whether the disk has the room to free it.
     /// It may be as old as the last sync. Any thread; must not wait for the disk. The default

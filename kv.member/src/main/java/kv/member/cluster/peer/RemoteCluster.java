@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import kv.member.cluster.version.Program;
@@ -39,6 +40,8 @@ public final class RemoteCluster {
     public static final String KVD_QUOTA = "kvdQuota";
     /// See [#KVD_QUOTA].
     public static final String KVD_QUOTA_USED = "kvdQuotaUsed";
+    /// The field of that response with [Program#releasedRevision()].
+    public static final String KVD_RELEASED_REVISION = "kvdReleasedRevision";
 
     /// The field of that response with [Program#needsHashes()], which is true without it.
     public static final String KVD_NEEDS_HASHES = "kvdNeedsHashes";
@@ -83,10 +86,13 @@ public final class RemoteCluster {
             OptionalInt level = json.has(KVD)
                     ? OptionalInt.of(json.has(KVD_LEVEL) ? json.get(KVD_LEVEL).getAsInt() : 0)
                     : OptionalInt.empty();
+            OptionalLong released = json.has(KVD_RELEASED_REVISION)
+                    ? OptionalLong.of(json.get(KVD_RELEASED_REVISION).getAsLong())
+                    : OptionalLong.empty();
             return Release.parse(json.get("etcdserver").getAsString())
                     .map(release -> new Program(release, level,
                             room(json, KVD_DATA_LIMIT, KVD_DATA_NEEDED),
-                            room(json, KVD_QUOTA, KVD_QUOTA_USED),
+                            room(json, KVD_QUOTA, KVD_QUOTA_USED), released,
                             !json.has(KVD_NEEDS_HASHES)
                                     || json.get(KVD_NEEDS_HASHES).getAsBoolean()));
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException

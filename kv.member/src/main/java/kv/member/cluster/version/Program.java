@@ -3,6 +3,7 @@ package kv.member.cluster.version;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import kv.transport.peer.PeerVersion;
@@ -13,10 +14,12 @@ import kv.transport.peer.PeerVersion;
 /// @param level the level of kvd, which is 0 if it announces none; empty for etcd
 /// @param room its memory for data; empty for etcd and for releases of kvd without a limit
 /// @param quota its quota; empty for etcd and for kvd up to 0.4.0
+/// @param releasedRevision the newest compaction whose whole effect `quota` shows; empty for kvd up
+///     to 0.5.0, and if its storage engine cannot tell
 /// @param needsHashes whether it may compare etcd's hashes of compactions: it has no digests, or
 ///     `CompactHashCheck` is on
 public record Program(Release release, OptionalInt level, Optional<Room> room,
-        Optional<Room> quota, boolean needsHashes) {
+        Optional<Room> quota, OptionalLong releasedRevision, boolean needsHashes) {
 
     /// The level of this release of kvd. A release that adds a kind of entry or a rule of apply
     /// raises it, and uses the addition only when [Programs#allHave(int)] that level.
@@ -31,7 +34,7 @@ public record Program(Release release, OptionalInt level, Optional<Room> room,
 
     /// Creates a program that reports nothing else.
     public Program(Release release, OptionalInt level) {
-        this(release, level, Optional.empty(), Optional.empty(), true);
+        this(release, level, Optional.empty(), Optional.empty(), OptionalLong.empty(), true);
     }
 
     /// This release of kvd.

@@ -1,6 +1,7 @@
 package kv.member.consensus.apply;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -37,7 +38,16 @@ public final class EngineLoop implements Loop {
     private Synced synced;
     private long syncDueNs = Long.MAX_VALUE;
     private long targetBytes = Long.MAX_VALUE;
-    private volatile StorageEngine.Sizes sizes;
+    private volatile Measurement measured;
+
+    /// The engine's sizes, and the newest compaction whose whole effect they show.
+    private record Measurement(OptionalLong releasedRevision, StorageEngine.Sizes sizes) {
+
+        /// In this order, because the engine may release space between the two questions.
+        Measurement(EngineCommitter committer) {
+            this(committer.releasedRevision(), committer.engine().sizes());
+        }
+    }
 
     /// The last sync: the index of the last entry that it contains, and its time.
     private record Synced(long index, long atNs) {
@@ -75,7 +85,7 @@ public final class EngineLoop implements Loop {
         this.apply = apply;
         this.tasks = new Mailbox<>(wakeup);
         this.synced = new Synced(engine().lastCommit().consistentIndex(), 0);
-        this.sizes = engine().sizes();
+        this.measured = new Measurement(committer);
     }
 
     private StorageEngine engine() {
@@ -116,7 +126,13 @@ public final class EngineLoop implements Loop {
 
     /// The engine's size on disk, at most half a second old, or ten at rest. Any thread.
     public StorageEngine.Sizes sizes() {
-        return sizes;
+        return measured.sizes();
+    }
+
+    /// See [EngineCommitter#releasedRevision()]. [#sizes()] shows that release, if it is called
+    /// afterwards. Any thread.
+    public OptionalLong releasedRevision() {
+        return measured.releasedRevision();
     }
 
     /// The engine's garbage, as old as [#sizes()]. Any thread.
@@ -190,7 +206,7 @@ public final class EngineLoop implements Loop {
         measures.onSync();
         if (index > synced.index()) {
             synced = new Synced(index, synced.atNs());
-            onSync.accept(place(index), sizes.inUseBytes());
+            onSync.accept(place(index), sizes().inUseBytes());
         }
     }
 
@@ -215,15 +231,14 @@ public final class EngineLoop implements Loop {
         committer = other;
         engine().setTargetSize(targetBytes);
         synced = new Synced(engine().lastCommit().consistentIndex(), synced.atNs());
-        sizes = engine().sizes();
+        measured = new Measurement(committer);
     }
 
-    /// Measures the engine's size now. Called on this loop's thread.
-    public void measure() {
-        long beforeBytes = sizes.totalBytes();
-        sizes = engine().sizes();
+    private void measure() {
+        long beforeBytes = sizes().totalBytes();
+        measured = new Measurement(committer);
         meter.garbage().measured(engine().garbage());
         // An engine that lacks room continues whenever it gets some.
-        measures.onMeasure(sizes.totalBytes() < beforeBytes || garbage().missingBytes() > 0);
+        measures.onMeasure(sizes().totalBytes() < beforeBytes || garbage().missingBytes() > 0);
     }
 }

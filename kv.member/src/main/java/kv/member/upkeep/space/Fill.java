@@ -1,12 +1,14 @@
 package kv.member.upkeep.space;
 
+import java.util.OptionalLong;
 import kv.member.cluster.version.Program;
 
 /// How full a quota or a memory for data is.
 ///
 /// @param name for the log
 /// @param rows whether the rows take this room, or only the key index
-record Fill(String name, Program.Room room, boolean rows) {
+/// @param releasedRevision the newest compaction whose whole effect `room` shows; empty if unknown
+record Fill(String name, Program.Room room, boolean rows, OptionalLong releasedRevision) {
 
     /// The share from which a member has no room, because the next writes would use it up.
     static final double FULL = 0.95;

@@ -2,7 +2,7 @@ package kv.member.upkeep.space;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kv.member.cluster.peer.MemberSurvey;
@@ -18,29 +18,16 @@ import kv.store.file.FileAccess;
 import kv.store.mvcc.MvccStore;
 
 /// Connects the parts of the mode `space` to a member.
-public record SpaceMode(MvccStore store, Quota quota, DataGrowth growth, MemberSurvey survey) {
+public record SpaceMode(
+        MvccStore store, Quota quota, DataGrowth growth, MemberSurvey survey, EngineLoop engine) {
 
     /// Creates the schedule, and makes compactions hurry while this member's quota is full.
     public CompactionSchedule schedule(
-            Duration retention, BooleanSupplier leads, RevisionSampler times, EngineLoop engine) {
+            Duration retention, BooleanSupplier leads, RevisionSampler times) {
         growth.hurryAlsoWhile(() -> ownQuota().share() >= Fill.FULL);
-        var syncedBytes = new AtomicLong();
-        return new SpaceSchedule(retention, new SpaceSchedule.Observed(store, leads, () -> {
-            syncNewWrites(syncedBytes);
-            engine.measure();
-            return Stream.concat(quotas(), Stream.of(memory())).toList();
-        }, times::revisionBefore));
-    }
-
-    /// An engine may compress writes when it syncs them. Small syncs keep that fall of the usage
-    /// from looking like a release.
-    private void syncNewWrites(AtomicLong syncedBytes) {
-        long unsyncedBytes = Math.abs(store.writtenBytes() - syncedBytes.get());
-        if (ownQuota().share() >= SpaceSchedule.TARGET
-                && ownQuota().shareOf(unsyncedBytes) >= UsageTracker.NOISE / 2) {
-            syncedBytes.set(store.writtenBytes());
-            store.committer().engine().sync();
-        }
+        return new SpaceSchedule(retention, new SpaceSchedule.Observed(store, leads,
+                () -> Stream.concat(quotas(), Stream.of(memory())).toList(),
+                times::revisionBefore));
     }
 
     /// Creates the task of kvd-engine that notes this member's alarm.
@@ -55,19 +42,23 @@ public record SpaceMode(MvccStore store, Quota quota, DataGrowth growth, MemberS
     }
 
     private Fill ownQuota() {
-        return new Fill("quota of this member", quota.room(), true);
+        OptionalLong released = engine.releasedRevision();
+        return new Fill("quota of this member", quota.room(), true, released);
     }
 
     /// Leaves out a member that reports no usage, as it does while it compacts or replays its log.
     private Stream<Fill> quotas() {
         return Stream.concat(Stream.of(ownQuota()), survey.programs().known().entrySet().stream()
                 .flatMap(member -> member.getValue().quota().stream()
-                        .filter(room -> room.neededBytes() > 0).map(room -> new Fill(
-                                "quota of member %x".formatted(member.getKey()), room, true))));
+                        .filter(room -> room.neededBytes() > 0)
+                        .map(room -> new Fill("quota of member %x".formatted(member.getKey()),
+                                room, true, member.getValue().releasedRevision()))));
     }
 
+    /// A compaction has released its memory when it ends.
     private Fill memory() {
         var room = new Program.Room(growth.room().limitBytes(), growth.room().neededBytes());
-        return new Fill("memory for data", room, growth.rowsInHeap());
+        return new Fill("memory for data", room, growth.rowsInHeap(),
+                OptionalLong.of(store.view().compactRevision()));
     }
 }

@@ -17,11 +17,11 @@ import kv.store.mvcc.MvccStore;
 final class SpaceSchedule implements CompactionSchedule {
 
     static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    static final double TARGET = 0.55;
 
     private static final Log LOG = Log.of(SpaceSchedule.class);
     /// Below the warnings about quota and memory, which keep their meaning.
     private static final double BEGIN = 0.70;
+    private static final double TARGET = 0.55;
     private static final double WARNING = 0.80;
     /// The newest history that stays, unless a retention is set.
     private static final double KEPT = 0.10;
@@ -40,7 +40,6 @@ final class SpaceSchedule implements CompactionSchedule {
     private HistoryWeights lastWeights;
     private long nextWalkNs;
     private long compactRevision = -1;
-    private long foreignCompactionNs;
     private boolean warned;
 
     /// What is observed of a member.
@@ -75,7 +74,6 @@ final class SpaceSchedule implements CompactionSchedule {
     @Override
     public void start(long nowNs) {
         nextWalkNs = nowNs;
-        foreignCompactionNs = nowNs - UsageTracker.MINUTE_NS;
     }
 
     @Override
@@ -132,31 +130,28 @@ final class SpaceSchedule implements CompactionSchedule {
     public void observe(long nowNs, long revision) {
         long compacted = member.store().view().compactRevision();
         boolean leads = member.leads().getAsBoolean();
-        weights = leads && compacted == compactRevision ? weights : null;
-        if (compacted != compactRevision) {
-            // The weight of another's compaction is unknown, so the trackers begin anew. Not for a
-            // client's frequent compactions, which would hide that the history grows.
-            if (!leads || nowNs - foreignCompactionNs >= UsageTracker.MINUTE_NS) {
-                trackers.clear();
-            }
-            foreignCompactionNs = nowNs;
+        if (!leads || compacted != compactRevision) {
+            // The weight of another's compaction is unknown, so the trackers begin anew. Those that
+            // wait go on, or a client's frequent compactions would hide that the history grows.
+            trackers.values().removeIf(limit -> !leads || !limit.awaitsRelease());
             compactRevision = compacted;
+            weights = null;
         }
-        // Deletions take space until the engine syncs them, and that fall is no release.
-        List<Fill> fills = member.store().compacting() ? List.of() : member.fills().get();
+        List<Fill> fills = leads && !member.store().compacting() ? member.fills().get() : List.of();
+        long writtenBytes = member.store().writtenBytes();
         tooFull = fills.stream().map(fill -> {
-            UsageTracker limit = trackers.computeIfAbsent(fill.name(), _ ->
-                    new UsageTracker(compacted > 0 ? TARGET : Double.POSITIVE_INFINITY, nowNs));
-            limit.onMeasurement(fill, member.store().writtenBytes(), nowNs);
+            UsageTracker limit = trackers.computeIfAbsent(
+                    fill.name(), _ -> new UsageTracker(TARGET, compacted, writtenBytes, nowNs));
+            limit.onMeasurement(fill, writtenBytes, nowNs);
             return limit;
         }).filter(limit -> limit.usage() >= BEGIN).toList();
-        warned &= trackers.values().stream().anyMatch(limit -> limit.fill().share() >= BEGIN);
+        warned &= fills.isEmpty() || fills.stream().anyMatch(fill -> fill.share() >= BEGIN);
     }
 
     @Override
     public void compacted(long nowNs, long revision) {
-        trackers.values().forEach(
-                limit -> limit.onStep(lastWeights.bytesUpTo(revision, limit.fill().rows()), nowNs));
+        trackers.values().forEach(limit -> limit.onStep(
+                revision, lastWeights.bytesUpTo(revision, limit.fill().rows()), nowNs));
         compactRevision = revision;
     }
 }

@@ -2,76 +2,54 @@ package kv.member.upkeep.space;
 
 import java.util.concurrent.TimeUnit;
 
-/// Follows the usage of one limit, and judges the steps by it. Amounts are shares of that limit.
+/// The usage of one limit, less what the last compaction may still release. It is measured once the
+/// member has released that space, and until then estimated from the weights of steps and writes.
 final class UsageTracker {
 
-    /// Near writes, a smaller fall may only mean that the engine has compressed them.
-    static final double NOISE = 0.005;
-    /// An engine syncs writes, and normally releases space, within this time.
-    static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    /// The wait for a member that does not report what it has released.
+    private static final long RELEASE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /// An engine releases space in several parts, and other members report every four seconds.
-    private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(10);
-
-    private final long createdNs;
     private Fill fill;
-    /// The usage by the weights of steps and writes. Infinite when the last step has been judged.
-    private double expected;
-    /// Whether there were writes since a minute before the last step.
-    private boolean nearWrites;
-    /// The measured usage at the last step. Infinite before the first.
-    private double atStep = Double.POSITIVE_INFINITY;
-    /// The usage at the last step plus the weight of later writes. More than that comes from the
-    /// step's own deletions, which shrink when the engine syncs them.
-    private double ceiling = Double.POSITIVE_INFINITY;
-    private double highest;
-    private double largestFall;
-    private long fellNs;
-    private long wroteNs;
+    private double usage;
     private long writtenBytes;
+    /// The compaction whose release is awaited; -1 for none.
+    private long awaitedRevision;
+    private long awaitedSinceNs;
 
-    /// @param expected the usage that an earlier compaction may leave; assumed for up to a minute
-    UsageTracker(double expected, long nowNs) {
-        this.expected = expected;
-        createdNs = nowNs;
+    /// @param usage the share of the limit that the compaction at `compactRevision` may leave
+    /// @param writtenBytes the weight of all writes so far
+    UsageTracker(double usage, long compactRevision, long writtenBytes, long nowNs) {
+        this.usage = usage;
+        this.writtenBytes = writtenBytes;
+        awaitedRevision = compactRevision;
+        awaitedSinceNs = nowNs;
     }
 
-    /// @param totalBytes the weight of all writes so far
-    void onMeasurement(Fill measured, long totalBytes, long nowNs) {
-        if (fill == null || totalBytes != writtenBytes) {
-            double added = fill == null ? 0 : fill.shareOf(Math.max(0, totalBytes - writtenBytes));
-            expected += added;
-            ceiling += added;
-            writtenBytes = totalBytes;
-            nearWrites = true;
-            wroteNs = nowNs;
-        }
+    void onMeasurement(Fill measured, long newWrittenBytes, long nowNs) {
         fill = measured;
-        highest = Math.max(highest, Math.min(fill.share(), ceiling));
-        if (highest - fill.share() > largestFall) {
-            largestFall = highest - fill.share();
-            fellNs = nowNs;
+        if (fill.releasedRevision().isPresent()
+                ? fill.releasedRevision().getAsLong() >= awaitedRevision
+                : nowNs - awaitedSinceNs >= RELEASE_NS) {
+            awaitedRevision = -1;
         }
-        boolean released = largestFall > (nearWrites ? NOISE : 0)
-                && (nowNs - fellNs >= SETTLE_NS || fill.share() >= atStep);
-        // The last writes before NOSPACE may have hidden the fall. One more step shows the truth.
-        boolean hidden = nearWrites && fill.share() >= Fill.FULL && nowNs - wroteNs >= MINUTE_NS;
-        boolean outdated = Double.isInfinite(atStep) && nowNs - createdNs >= MINUTE_NS;
-        expected = released || hidden || outdated ? Double.POSITIVE_INFINITY : expected;
+        double written = fill.shareOf(Math.max(0, newWrittenBytes - writtenBytes));
+        usage = awaitsRelease() ? Math.min(fill.share(), usage + written) : fill.share();
+        writtenBytes = newWrittenBytes;
     }
 
-    void onStep(long weightBytes, long nowNs) {
-        expected = usage() - fill.shareOf(weightBytes);
-        nearWrites = nowNs - wroteNs < MINUTE_NS;
-        atStep = fill.share();
-        ceiling = atStep;
-        highest = atStep;
-        largestFall = 0;
+    void onStep(long compactRevision, long weightBytes, long nowNs) {
+        usage -= fill.shareOf(weightBytes);
+        awaitedRevision = compactRevision;
+        awaitedSinceNs = nowNs;
     }
 
-    /// The measured usage, less what the engine may still release.
+    boolean awaitsRelease() {
+        return awaitedRevision > 0;
+    }
+
+    /// As a share of the limit.
     double usage() {
-        return Math.min(fill.share(), expected);
+        return usage;
     }
 
     Fill fill() {

@@ -3,8 +3,8 @@
 /// [SpaceMode] connects the parts. Members report their quota and memory in `/version` on the peer
 /// port ([Fill]). While one is nearly used, the leader's [SpaceSchedule] compacts a step of the
 /// oldest history. It chooses the step by weight, the size without compression, so no step frees
-/// too much. A [UsageTracker] assumes that the step has freed its whole weight, until the usage has
-/// fallen and settled. Meanwhile only the weight of new writes can cause another step.
+/// too much. A [UsageTracker] assumes that the step has freed its whole weight, until the member
+/// reports that its engine has released the space. Meanwhile only new writes cause another step.
 ///
 /// Each member clears only the alarm that it has raised itself ([OwnAlarm]). A member that is
 /// silent or reports no quota holds nothing up, because it raises its own alarm if it has no room.

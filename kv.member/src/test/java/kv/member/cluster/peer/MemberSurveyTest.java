@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import kv.member.cluster.MemberPrograms;
@@ -54,6 +55,14 @@ class MemberSurveyTest {
         assertEquals(Optional.empty(), RemoteCluster.program(LEVEL_2).orElseThrow().quota());
         assertEquals(Optional.of(new Program.Room(9, 4)), RemoteCluster.program(
                 LEVEL_2.replace("}", ",\"kvdQuota\":9,\"kvdQuotaUsed\":4}")).orElseThrow().quota());
+    }
+
+    @Test
+    void readsTheReleasedRevisionOfMembersThatReportOne() {
+        assertEquals(OptionalLong.empty(),
+                RemoteCluster.program(LEVEL_2).orElseThrow().releasedRevision());
+        assertEquals(OptionalLong.of(7), RemoteCluster.program(LEVEL_2.replace(
+                "}", ",\"kvdReleasedRevision\":7}")).orElseThrow().releasedRevision());
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
 import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
@@ -54,7 +55,7 @@ class DataRoomTest {
     private void report(Optional<Program.Room> reported) {
         Program program =
                 new Program(Release.parse("3.7.1").orElseThrow(), OptionalInt.of(1), reported,
-                        Optional.empty(), true);
+                        Optional.empty(), OptionalLong.empty(), true);
         room.update(MEMBERS, new Programs(Map.of(2L, program), true));
     }
 

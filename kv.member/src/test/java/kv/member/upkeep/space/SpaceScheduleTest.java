@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ class SpaceScheduleTest {
     /// Space that the engine has not released yet.
     private long garbageBytes;
     private boolean releases = true;
+    private long releasedRevision = -1;
     private long countedIndex;
     private long countedBytes;
 
@@ -70,7 +72,19 @@ class SpaceScheduleTest {
     }
 
     private Fill quota(long limitBytes) {
-        return new Fill("quota", new Program.Room(limitBytes, storedBytes() + garbageBytes), true);
+        return new Fill("quota", new Program.Room(limitBytes, storedBytes() + garbageBytes), true,
+                OptionalLong.of(releasedRevision));
+    }
+
+    /// A limit whose usage shows each compaction at once.
+    private Fill prompt(String name, long limitBytes, long neededBytes, boolean rows) {
+        return new Fill(name, new Program.Room(limitBytes, neededBytes), rows,
+                OptionalLong.of(store.view().compactRevision()));
+    }
+
+    private void release() {
+        garbageBytes = 0;
+        releasedRevision = store.view().compactRevision();
     }
 
     private void apply(Consumer<WriteTxn> entry) {
@@ -115,7 +129,10 @@ class SpaceScheduleTest {
     private void compact(long revision) {
         long beforeBytes = storedBytes();
         apply(txn -> txn.compact(revision));
-        garbageBytes += releases ? 0 : beforeBytes - storedBytes();
+        garbageBytes += beforeBytes - storedBytes();
+        if (releases) {
+            release();
+        }
     }
 
     private void check() {
@@ -200,10 +217,12 @@ class SpaceScheduleTest {
         assertTrue(percent() > 65, () -> percent() + " %");
     }
 
-    @Test
-    void stepsGoOnUntilOldHistoryThatCompressesHasMadeRoomForNewValues() {
+    @ParameterizedTest
+    @ValueSource(ints = {6, 40, 200})
+    void stepsGoOnUntilOldHistoryThatCompressesHasMadeRoomForNewValues(int factor) {
+        shrinkFactor = factor;
         put("j", 360, 1);
-        assertTrue(write("k", 150, 1) < 80);
+        assertTrue(write("k", 150, 1) < 90);
         assertTrue(percent() > 53, () -> percent() + " %");
     }
 
@@ -326,67 +345,57 @@ class SpaceScheduleTest {
     @Test
     void theReleaseOfOneMemberSaysNothingAboutAnother() {
         releases = false;
-        fills = () -> List.of(quota(QUOTA_BYTES), new Fill("fuller",
-                new Program.Room(QUOTA_BYTES - PERCENT_BYTES, storedBytes()), true));
+        fills = () -> List.of(quota(QUOTA_BYTES),
+                prompt("fuller", QUOTA_BYTES - PERCENT_BYTES, storedBytes(), true));
         put("k", 75, 10);
         rest(600);
         assertEquals(1, compactions.size());
     }
 
     @Test
-    void aStepIsJudgedOnlyWhenTheUsageHasStoppedFalling() {
+    void aFallOfTheUsageIsNoRelease() {
         releases = false;
         put("k", 90, 10);
         rest(1);
-        while (garbageBytes > 0) {
-            rest(8);
-            garbageBytes = Math.max(0, garbageBytes - 2 * PERCENT_BYTES);
-        }
-        rest(120);
-        assertEquals(1, compactions.size());
-    }
-
-    @Test
-    void theCompressionOfNewWritesIsNoRelease() {
-        releases = false;
-        put("k", 75, 10);
-        rest(1);
-        garbageBytes -= PERCENT_BYTES / 4;
+        garbageBytes -= 10 * PERCENT_BYTES;
         rest(600);
         assertEquals(1, compactions.size());
     }
 
-    /// Another member may report its usage just before it syncs the deletions.
     @Test
-    void theCompressionOfAStepsDeletionsIsNoRelease() {
+    void aStepThatHasFreedTooLittleIsFollowedByAnotherAfterItsRelease() {
         releases = false;
-        put("k", 75, 10);
-        rest(1);
-        garbageBytes += 3 * PERCENT_BYTES;
-        check();
-        garbageBytes -= 2 * PERCENT_BYTES;
+        put("j", 60, 1);
+        put("k", 70, 10);
         rest(600);
         assertEquals(1, compactions.size());
+        release();
+        rest(1);
+        assertEquals(2, compactions.size());
     }
 
-    /// The weight of these writes could explain the rise that the deletions have caused.
+    /// The release of kvd 0.5.0, and that of some storage plugins, is not reported.
     @Test
-    void theUsageDuringACompactionIsNotMeasured() {
+    void aMemberThatDoesNotReportItsReleaseGetsAMinute() {
         releases = false;
+        fills = () -> List.of(
+                new Fill("quota", quota(QUOTA_BYTES).room(), true, OptionalLong.empty()));
         put("k", 75, 10);
-        long due = schedule.dueRevision(nowNs, store.view().revision());
-        schedule.compacted(nowNs, due);
-        put("j", 5, 5);
-        long beforeBytes = storedBytes();
-        fills = () -> List.of(new Fill("quota", new Program.Room(QUOTA_BYTES,
-                beforeBytes + (store.compacting() ? 3 : 1) * PERCENT_BYTES), true));
+        rest(55);
+        assertEquals(1, compactions.size());
+        rest(10);
+        assertEquals(2, compactions.size());
+    }
+
+    @Test
+    void noStepIsTakenDuringACompaction() {
+        put("k", 95, 10);
         WriteTxn txn = store.begin(store.appliedIndex() + 1, 1);
-        txn.compact(due);
+        txn.compact(5);
         txn.end();
         store.publish();
-        check();
-        store.finishCompactions();
-        rest(600);
+        fills = () -> List.of(prompt("memory", QUOTA_BYTES, storedBytes(), true));
+        rest(5);
         assertEquals(List.of(), compactions);
     }
 
@@ -400,25 +409,14 @@ class SpaceScheduleTest {
     }
 
     @Test
-    void aFullMemberThatReleasesNothingCausesOneMoreStep() {
-        releases = false;
-        write("k", 97, 1);
-        assertEquals(2, compactions.size());
-        rest(900);
-        assertEquals(3, compactions.size());
-    }
-
-    @Test
-    void aNewLeaderAndARestartedOneWaitAMinuteForTheEngine() {
+    void aNewLeaderAndARestartedOneWaitForTheRelease() {
         releases = false;
         write("k", 75, 10);
         schedule = follower;
-        rest(20);
+        rest(120);
         schedule = start(Duration.ZERO, true);
-        rest(55);
+        rest(120);
         assertEquals(1, compactions.size());
-        rest(600);
-        assertEquals(2, compactions.size());
     }
 
     @Test
@@ -427,16 +425,19 @@ class SpaceScheduleTest {
         write("k", 68, 10);
         compact(30);
         write("k", 5, 10);
-        rest(30);
+        rest(120);
         assertEquals(List.of(), compactions);
     }
 
     @Test
     void smallCompactionsOfAClientDoNotHideTheGrowth() {
+        releases = false;
         write("k", 10, 10);
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < 100; i++) {
+            // Each compaction follows the release of the last one at once.
+            release();
             compact(Math.max(store.view().compactRevision(), 0) + 1);
-            assertTrue(write("k", 3, 10) < 75, () -> percent() + " %");
+            assertTrue(write("k", 2, 10) < 75, () -> percent() + " %");
         }
     }
 
@@ -444,7 +445,7 @@ class SpaceScheduleTest {
     void theMemoryCountsVersionsAndNotTheirValues() {
         put("k", 100, 1);
         put("k", 900, 1, 10);
-        fills = () -> List.of(new Fill("memory", new Program.Room(24_000, 19_200), false));
+        fills = () -> List.of(prompt("memory", 24_000, 19_200, false));
         check();
         assertEquals(1_000.0 * 25 / 100, compactions.getFirst(), 5);
     }
@@ -452,16 +453,15 @@ class SpaceScheduleTest {
     @Test
     void historyStaysIfSomethingElseFillsTheMemory() {
         put("k", 100, 1, 10);
-        fills = () -> List.of(new Fill("memory", new Program.Room(1 << 20, 900 << 10), false));
+        fills = () -> List.of(prompt("memory", 1 << 20, 900 << 10, false));
         rest(120);
         assertEquals(List.of(), compactions);
     }
 
     @Test
     void aLimitThatCannotBeHelpedDoesNotHoldUpAnother() {
-        fills = () -> List.of(new Fill("memory", new Program.Room(1 << 20, 1 << 20), false),
-                new Fill("no limit", new Program.Room(-1, storedBytes()), true),
-                quota(QUOTA_BYTES));
+        fills = () -> List.of(prompt("memory", 1 << 20, 1 << 20, false),
+                prompt("no limit", -1, storedBytes(), true), quota(QUOTA_BYTES));
         assertTrue(write("k", 100, 1) < 72);
     }
 }

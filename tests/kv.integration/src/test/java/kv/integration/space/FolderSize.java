@@ -2,6 +2,7 @@ package kv.integration.space;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import kv.harness.Await;
 
@@ -11,11 +12,14 @@ final class FolderSize implements AutoCloseable {
     private static final long POLL_MS = 20;
 
     private final Path folder;
+    private final Set<String> ignored;
     private final AtomicLong highest = new AtomicLong();
     private volatile boolean closed;
 
-    FolderSize(Path folder) {
+    /// @param ignored the names of files and folders that do not count
+    FolderSize(Path folder, String... ignored) {
         this.folder = folder;
+        this.ignored = Set.of(ignored);
         Thread.startVirtualThread(() -> {
             while (!closed) {
                 bytes();
@@ -37,8 +41,8 @@ final class FolderSize implements AutoCloseable {
     }
 
     /// A file that has vanished counts as empty.
-    private static long bytesOf(File file) {
-        File[] children = file.listFiles();
+    private long bytesOf(File file) {
+        File[] children = file.listFiles((_, name) -> !ignored.contains(name));
         if (children == null) {
             return file.length();
         }

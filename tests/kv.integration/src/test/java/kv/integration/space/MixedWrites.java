@@ -34,7 +34,7 @@ final class MixedWrites {
     private static final long ENDED_LEASE = 1;
 
     /// Each kind has a folder of its own.
-    enum Kind { RANDOM, JSON, LONG_KEYS, LEASED, LASTING_JSON }
+    enum Kind { RANDOM, JSON, LONG_KEYS, LEASED, LASTING_JSON, ZEROS }
 
     private final Random random;
     private final Rpc server;
@@ -66,6 +66,7 @@ final class MixedWrites {
     void write(Kind kind, long bytes, int keys) {
         int valueBytes = switch (kind) {
             case RANDOM, JSON, LASTING_JSON -> 500 << random.nextInt(7);
+            case ZEROS -> 32_000;
             case LONG_KEYS -> 3;
             case LEASED -> 200;
         };
@@ -73,7 +74,11 @@ final class MixedWrites {
         long rowBytes = valueBytes + keyBytes + 100;
         int perWrite = Math.clamp(Math.min(MEGABYTE, bytes / 4) / rowBytes, 1, MAX_OPERATIONS);
         long owner = kind == Kind.LEASED ? lease() : 0;
-        ByteString pool = kind == Kind.JSON || kind == Kind.LASTING_JSON ? json : noise;
+        ByteString pool = switch (kind) {
+            case JSON, LASTING_JSON -> json;
+            case ZEROS -> ByteString.copyFrom(new byte[2 * valueBytes]);
+            case RANDOM, LONG_KEYS, LEASED -> noise;
+        };
         for (long done = 0; done < bytes; done += perWrite * rowBytes) {
             int first = random.nextInt(keys);
             put(perWrite, i -> PutRequest.newBuilder().setLease(owner)

@@ -131,6 +131,20 @@ class SpaceBoundsIT {
                 }
                 assertShrinks(files);
                 assertAtMost(LOG_BYTES, log.takeHighestBytes(), "the log");
+                assertSnapshotFits();
+            }
+        }
+
+        /// A new member needs the sender's space in use, beside the files that do not count.
+        private void assertSnapshotFits() throws IOException {
+            try (Member receiver = newMember("receiver");
+                    var files = new FolderSize(receiver.directory().resolve("member"), "wal")) {
+                receiver.start("--replica", "--join", member.clientUrl());
+                Await.until("the snapshot is installed",
+                        () -> receiver.log().contains("applied snapshot"));
+                assertAtMost(inUseBytes() + (rocksdb ? 6 : 64) * MB, files.takeHighestBytes(),
+                        "the files of a member that receives a snapshot");
+                model.assertShownBy(receiver.rpc(), model.revision());
             }
         }
 
@@ -155,6 +169,10 @@ class SpaceBoundsIT {
 
         /// The live data stays below 55 % of the quota, so the mode must always make room.
         private void churn(int bursts) throws IOException {
+            // RocksDB shrinks this oldest history a hundredfold, so the first steps free nothing.
+            for (int i = 0; i < 8; i++) {
+                burst(Kind.ZEROS, 1);
+            }
             // RocksDB shrinks this JSON at least fourfold.
             for (int i = random.nextInt(1, 4) * (rocksdb ? 4 : 1); i > 0; i--) {
                 burst(Kind.LASTING_JSON, Integer.MAX_VALUE / 2);

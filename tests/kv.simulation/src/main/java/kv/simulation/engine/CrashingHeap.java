@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -115,6 +116,11 @@ public final class CrashingHeap implements StorageProvider {
         @Override
         public Sizes sizes() {
             return engine.sizes();
+        }
+
+        @Override
+        public OptionalLong releasedSequence() {
+            return engine.releasedSequence();
         }
 
         @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kv.api.ErrorCode;
@@ -181,20 +182,14 @@ class SpaceModeTest {
     }
 
     @Test
-    void writesAreSyncedEarlyOnlyNearTheQuota() {
-        rest(70);
-        assertTrue(secondsUntilSync("first", 40) > 40);
-        assertTrue(secondsUntilSync("second", 20) < 20);
-    }
-
-    private long secondsUntilSync(String key, int percent) {
-        await(() -> world.heap().unsyncedCommits() == 0);
-        long startNs = world.nowNs();
-        long expectedBytes = store().sizeBytes() + (long) percent * PERCENT_BYTES;
-        assertNull(put(key, percent * PERCENT_BYTES));
-        await(() -> store().sizeBytes() >= expectedBytes);
-        await(() -> world.heap().unsyncedCommits() == 0);
-        return TimeUnit.NANOSECONDS.toSeconds(world.nowNs() - startNs);
+    void aMemberReportsTheReleaseOfItsLastCompactionAlsoAfterARestart() throws Exception {
+        assertNull(put("k", 1));
+        assertNull(put("k", 1));
+        assertEquals(OptionalLong.of(-1), store().committer().releasedRevision());
+        compactAll();
+        assertEquals(OptionalLong.of(3), store().committer().releasedRevision());
+        restartWith(SPACE, 100);
+        assertEquals(OptionalLong.of(3), store().committer().releasedRevision());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package kv.plugin.storage.heap;
 
+import java.util.OptionalLong;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageSnapshot;
@@ -67,6 +68,11 @@ public final class HeapEngine implements StorageEngine {
     public Sizes sizes() {
         long bytes = opened().sizeBytes();
         return new Sizes(bytes, bytes);
+    }
+
+    @Override
+    public OptionalLong releasedSequence() {
+        return OptionalLong.of(lastCommit().sequence());
     }
 
     @Override

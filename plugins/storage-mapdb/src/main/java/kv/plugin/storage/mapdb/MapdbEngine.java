@@ -1,6 +1,7 @@
 package kv.plugin.storage.mapdb;
 
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -114,6 +115,11 @@ final class MapdbEngine implements StorageEngine {
     public Sizes sizes() {
         enter().unlock();
         return store.sizes();
+    }
+
+    @Override
+    public OptionalLong releasedSequence() {
+        return OptionalLong.of(lastCommit().sequence());
     }
 
     /// A free record is reused only for a value of its size, and only a defragmentation frees the

@@ -34,6 +34,15 @@ final class DeletedBytes implements WriteBatch.Visitor {
     private long limitBytes;
     private int largestBytes;
     private long dueSince = Long.MAX_VALUE;
+    private volatile Sync lastSync = new Sync(-1, 0);
+    private volatile long releasedSequence = -1;
+
+    /// A sync of the engine.
+    ///
+    /// @param commitSequence the last commit that it has flushed
+    /// @param writeSequence RocksDB's number of that commit's last write
+    record Sync(long commitSequence, long writeSequence) {
+    }
 
     /// Flushed deletions for which a merge is due.
     ///
@@ -58,7 +67,7 @@ final class DeletedBytes implements WriteBatch.Visitor {
     }
 
     /// Called after the start and after a sync.
-    void synced() throws RocksDBException {
+    void synced(long commitSequence) throws RocksDBException {
         // The weighing has stopped at the limit, which may be higher by now.
         flushed.addAndGet(unflushed < limitBytes ? unflushed : UNKNOWN);
         unflushed = files.layered() ? 0 : UNKNOWN;
@@ -66,6 +75,22 @@ final class DeletedBytes implements WriteBatch.Visitor {
         // If the large values together hardly matter, a far smaller sample is enough.
         largestBytes = files.liveBlobBytes() > limitBytes / 4
                 ? LARGE_ROW_BYTES : RocksSettings.BLOB_BYTES;
+        lastSync = new Sync(commitSequence, files.db().getLatestSequenceNumber());
+    }
+
+    Sync lastSync() {
+        return lastSync;
+    }
+
+    /// Called when no merge is running or due for the deletions up to this sync, and no snapshot
+    /// keeps their rows.
+    void onReleased(Sync sync) {
+        releasedSequence = sync.commitSequence();
+    }
+
+    /// See [kv.api.spi.storage.StorageEngine#releasedSequence()]. Any thread.
+    long releasedSequence() {
+        return releasedSequence;
     }
 
     /// The flushed deletions if a merge is due, otherwise null.

@@ -1,6 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -53,7 +54,7 @@ final class RocksEngine implements StorageEngine {
         point = stored == null ? CommitPoint.NONE : BatchBytes.decode(stored);
         perform(reads.files()::requireWhole);
         if (!settings.readOnly()) {
-            perform(upkeep::start);
+            perform(() -> upkeep.start(point));
         }
     }
 
@@ -89,7 +90,7 @@ final class RocksEngine implements StorageEngine {
         perform(() -> {
             flush();
             if (!settings.readOnly()) {
-                upkeep.synced();
+                upkeep.synced(point);
             }
         });
         return point;
@@ -165,6 +166,11 @@ final class RocksEngine implements StorageEngine {
             }
         });
         return new Sizes(total, Math.min(inUse[0], total));
+    }
+
+    @Override
+    public OptionalLong releasedSequence() {
+        return OptionalLong.of(upkeep.releasedSequence());
     }
 
     @Override

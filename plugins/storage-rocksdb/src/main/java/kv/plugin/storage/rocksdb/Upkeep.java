@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine.Garbage;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
@@ -58,6 +59,10 @@ final class Upkeep {
         return garbage;
     }
 
+    long releasedSequence() {
+        return deleted.releasedSequence();
+    }
+
     /// Sets the size that the files should stay below. Any thread.
     void setTargetSize(long totalBytes) {
         cleaning.targetBytes().set(totalBytes);
@@ -65,9 +70,9 @@ final class Upkeep {
     }
 
     /// Takes up the work that the last run has left, for which an idle member brings no sync.
-    void start() throws RocksDBException {
+    void start(CommitPoint point) throws RocksDBException {
         files.dropKeptRows();
-        synced();
+        synced(point);
     }
 
     /// Called by the engine's thread before a commit.
@@ -76,8 +81,8 @@ final class Upkeep {
     }
 
     /// Called by the engine's thread after a sync.
-    void synced() throws RocksDBException {
-        deleted.synced();
+    void synced(CommitPoint point) throws RocksDBException {
+        deleted.synced(point.sequence());
         thread.wake();
     }
 
@@ -109,6 +114,8 @@ final class Upkeep {
     private Next turn(boolean woken) throws RocksDBException {
         newest = woken ? 0 : newest;
         lackedBytes = 0;
+        DeletedBytes.Sync sync = deleted.lastSync();
+        boolean held = files.hasSnapshotBefore(sync.writeSequence());
         awaitFlushed();
         dropReleasedRows();
         // Asked first, because a compaction that ends during the turn may leave garbage.
@@ -116,10 +123,13 @@ final class Upkeep {
         if (room.missingFor(files.scale().fileBytes()) == 0) {
             SmallFiles.merge(files);
         }
-        boolean merged = mergeDeletions();
+        boolean settled = mergeDeletions() && !unsettled && !released.get();
+        if (settled && !held) {
+            deleted.onReleased(sync);
+        }
         Next next = clean();
         publish();
-        boolean waits = unsettled || released.get() || !merged || garbage.missingBytes() > 0;
+        boolean waits = !settled || garbage.missingBytes() > 0;
         return next == Next.REST && waits ? Next.LATER : next;
     }
 

@@ -2,6 +2,7 @@ package kv.plugin.storage.rocksdb;
 
 import static kv.plugin.storage.rocksdb.WatchedDisk.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -179,6 +180,43 @@ class UpkeepTest {
             }
             await(() -> engine.sizes().inUseBytes() < before - 28 * LARGE, this::state);
         }
+    }
+
+    @Test
+    void aReleaseIsReportedOnlyWhenTheSizeShowsIt() {
+        fillTwoLevels();
+        for (int round = 0; round < 2; round++) {
+            int residue = 40 * round;
+            long before = engine.sizes().inUseBytes();
+            try (StorageSnapshot _ = round == 0 ? null : engine.snapshot()) {
+                delete(IntStream.range(0, 12_000).filter(row -> row % 80 == residue));
+            }
+            await(this::released, this::state);
+            assertTrue(engine.sizes().inUseBytes() < before - 140 * LARGE, this::state);
+        }
+    }
+
+    @Test
+    void onlyAnOlderSnapshotHoldsUpTheReportOfARelease() {
+        put(0, 200, _ -> LARGE);
+        StorageSnapshot older = engine.snapshot();
+        delete(IntStream.range(0, 190));
+        try (StorageSnapshot _ = engine.snapshot()) {
+            // Each of these waits for a turn of the upkeep, which follows the merge.
+            for (int files : new int[] {0, 1_000, 0, 1_000}) {
+                disk.leaveFree(files);
+                engine.sync();
+                await(() -> engine.garbage().missingBytes() > 0 == (files == 0), this::state);
+            }
+            assertFalse(released());
+            older.close();
+            await(this::released, this::state);
+            assertTrue(engine.sizes().inUseBytes() < 500_000, this::state);
+        }
+    }
+
+    private boolean released() {
+        return engine.releasedSequence().orElseThrow() == engine.lastCommit().sequence();
     }
 
     @Test
