@@ -34,6 +34,12 @@ record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<St
         return faults;
     }
 
+    /// Whether the row fails only in ways that other clusters on the same processors can cause.
+    boolean mayLackProcessors() {
+        return !faults().isEmpty() && errors.isEmpty()
+                && kvd.filter(cost -> cost.lostLeases() + cost.exits() == 0).isPresent();
+    }
+
     private List<String> worse() {
         return kvd.isPresent() && etcd.isPresent()
                 ? EtcdComparison.worse(condition, kvd.get().writes(), etcd.get().writes())

@@ -1,6 +1,7 @@
 package kv.integration.sick;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -48,6 +49,19 @@ class RowTest {
     }
 
     @Test
+    void aFailedRowIsMeasuredAgainUnlessALeaseOrAMemberIsLost() {
+        Cost sound = cost(0, 300, 0);
+        Cost slow = cost(0, 900, 0);
+        String name = "Syncs of 0.3 s at a follower";
+        assertTrue(row(name, slow, sound).mayLackProcessors());
+        assertFalse(row(name, sound, sound).mayLackProcessors());
+        assertFalse(row(name, new Cost(slow.writes(), slow.elections(), 1, 0, 0), sound)
+                .mayLackProcessors());
+        assertFalse(row(name, new Cost(slow.writes(), slow.elections(), 0, 0, 1), sound)
+                .mayLackProcessors());
+    }
+
+    @Test
     void theManualListsExactlyTheLargerAllowances() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("kvd.root"), "docs/testing.md"));
         String section = page.split("### Sick parts")[1].split("\n#")[0];
@@ -60,9 +74,13 @@ class RowTest {
     }
 
     private static List<String> faults(String name, Cost kvd, Cost etcd) {
+        return row(name, kvd, etcd).faults();
+    }
+
+    private static Row row(String name, Cost kvd, Cost etcd) {
         Condition condition = SickPartsIT.conditions().stream()
                 .filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-        return new Row(condition, Optional.of(kvd), Optional.of(etcd), List.of()).faults();
+        return new Row(condition, Optional.of(kvd), Optional.of(etcd), List.of());
     }
 
     private static Cost cost(int failed, int pauseMs, int elections) {

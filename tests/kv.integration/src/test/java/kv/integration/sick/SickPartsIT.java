@@ -105,23 +105,35 @@ class SickPartsIT {
         assertFalse(conditions.isEmpty(), "-Dkvd.sick.conditions selects no condition");
         Command.of("rm", "-rf", RESULTS).succeed();
 
-        Map<Condition, Map<Program, Future<Cost>>> trials = new LinkedHashMap<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool(CLUSTERS)) {
-            for (Condition condition : conditions) {
-                Map<Program, Future<Cost>> costs = new LinkedHashMap<>();
-                programs.forEach(each ->
-                        costs.put(each, threads.submit(() -> run(condition, each))));
-                trials.put(condition, costs);
+        List<Row> rows = new ArrayList<>();
+        for (Row row : measure(conditions, programs, RESULTS)) {
+            if (row.mayLackProcessors()) {
+                System.out.print("This row is measured again, alone: " + row.markdown());
+                rows.addAll(measure(List.of(row.condition()), programs, RESULTS.resolve("alone")));
+            } else {
+                rows.add(row);
             }
         }
-
-        List<Row> rows = conditions.stream().map(each -> row(each, trials.get(each))).toList();
         String table = rows.stream().map(Row::markdown)
                 .collect(Collectors.joining("", Row.HEAD, ""));
         System.out.println(table);
         Files.writeString(RESULTS.resolve("table.md"), table);
         assertEquals("", rows.stream().filter(row -> !row.faults().isEmpty()).map(Row::markdown)
                 .collect(Collectors.joining()), "the logs are in " + RESULTS);
+    }
+
+    private static List<Row> measure(
+            List<Condition> conditions, List<Program> programs, Path results) {
+        Map<Condition, Map<Program, Future<Cost>>> trials = new LinkedHashMap<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(CLUSTERS)) {
+            for (Condition condition : conditions) {
+                Map<Program, Future<Cost>> costs = new LinkedHashMap<>();
+                programs.forEach(each ->
+                        costs.put(each, threads.submit(() -> run(condition, each, results))));
+                trials.put(condition, costs);
+            }
+        }
+        return conditions.stream().map(each -> row(each, trials.get(each))).toList();
     }
 
     private static List<Program> programs() throws IOException {
@@ -135,8 +147,8 @@ class SickPartsIT {
         return programs;
     }
 
-    private static Cost run(Condition condition, Program program) throws IOException {
-        Path folder = Files.createDirectories(RESULTS.resolve(
+    private static Cost run(Condition condition, Program program, Path results) throws IOException {
+        Path folder = Files.createDirectories(results.resolve(
                 condition.name().replaceAll("[^\\w.]+", "-")).resolve(name(program)));
         try (var trial = new Trial(condition, program, FLAGS, folder)) {
             Cost cost = trial.run();
