@@ -34,6 +34,8 @@ class ServicesDifferentialIT {
     private static final int EPISODES = Integer.getInteger("kvd.episodes", 2);
     private static final int MEMBERS = Integer.getInteger("kvd.members", 1);
     private static final int CALLS = Integer.getInteger("kvd.calls", 1000);
+    /// A difference may come from an earlier call, whose response has no revision.
+    private static final int SHOWN = 5;
     /// Fields that are not compared: ids, and the size and the log positions of a member.
     private static final JsonObject MASKS = JsonParser.parseString("""
             {"volatile": ["header.cluster_id", "header.member_id", "header.raft_term", "TTL~5",
@@ -61,6 +63,7 @@ class ServicesDifferentialIT {
     private static Optional<String> play(RandomCalls calls, Side theirs, Side ours)
             throws IOException, InterruptedException {
         Differences differences = Differences.of("random", MASKS, new Saved());
+        List<String> earlier = new ArrayList<>();
         for (int n = 0; n < CALLS; n++) {
             JsonObject step = calls.next();
             JsonObject expected = theirs.run(n, step);
@@ -70,8 +73,10 @@ class ServicesDifferentialIT {
             expected.entrySet().forEach(part -> recorded.add(part.getKey(), part.getValue()));
             Optional<String> difference = differences.find(recorded, got);
             if (difference.isPresent()) {
-                return difference.map(text -> text + "\ncall: " + step);
+                return difference.map(text -> text + "\ncall: " + step + "\nthe calls before it:\n"
+                        + String.join("\n", earlier.reversed().stream().limit(SHOWN).toList()));
             }
+            earlier.add(recorded.toString());
             calls.answered(step, expected);
         }
         return Optional.empty();

@@ -53,6 +53,7 @@ public final class RandomCalls {
     private RandomRequests.Asked asked;
     /// Number of calls until authentication is turned on again; 0 while it is on.
     private int off;
+    private int compactions;
 
     /// @param several whether the calls go to several members. Then there are no calls whose
     ///        response depends on what a member has already applied.
@@ -113,6 +114,8 @@ public final class RandomCalls {
             first.add(login(step.get("caller").getAsString()));
         } else if (step.toString().contains("auth/disable") && !text.contains("etcdserver:")) {
             off = CALLS_WITHOUT_USERS;
+        } else if (step.toString().contains("kv/compaction") && !text.contains("etcdserver:")) {
+            compactions++;
         }
         if (asked != null && observed.has("resp")) {
             JsonElement header = observed.getAsJsonObject("resp").get("header");
@@ -244,17 +247,18 @@ public final class RandomCalls {
     }
 
     /// A lock or an election. Each name is always used with the same lease, so no call waits for
-    /// another session.
+    /// another session. The names change with each compaction, after which kvd writes a key again
+    /// that etcd leaves as it is; see docs/differences.md.
     private JsonObject session() {
         int session = random.nextInt(SESSIONS);
-        String name = bytes("k/" + (char) ('a' + session) + "-session");
+        String queue = "k/" + (char) ('a' + session) + "-session" + compactions;
+        String name = bytes(queue);
         String lease = Integer.toString(1000 + session);
         return switch (random.nextInt(4)) {
             case 0 -> step("v3lockpb.Lock/Lock", "lock/lock",
                     object("name", name, "lease", lease));
             case 1 -> step("v3lockpb.Lock/Unlock", "lock/unlock", object("key",
-                    bytes("k/" + (char) ('a' + session) + "-session/"
-                            + Integer.toHexString(1000 + session))));
+                    bytes(queue + "/" + Integer.toHexString(1000 + session))));
             case 2 -> step("v3electionpb.Election/Campaign", "election/campaign",
                     object("name", name, "lease", lease, "value", bytes("me")));
             default -> step("v3electionpb.Election/Leader", "election/leader",
