@@ -234,6 +234,12 @@ public final class EngineLoop implements Loop {
         measured = new Measurement(committer);
     }
 
+    /// Syncs the engine, and measures its size again. Called on this loop's thread.
+    public void syncAndMeasure() {
+        sync();
+        measure();
+    }
+
     private void measure() {
         long beforeBytes = sizes().totalBytes();
         measured = new Measurement(committer);

@@ -1,5 +1,6 @@
 package kv.member.upkeep.space;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import kv.member.cluster.version.Program;
 
@@ -12,6 +13,12 @@ record Fill(String name, Program.Room room, boolean rows, OptionalLong releasedR
 
     /// The share from which a member has no room, because the next writes would use it up.
     static final double FULL = 0.95;
+
+    /// Empty if the member reports no usage, as it does while it compacts or replays its log.
+    static Optional<Fill> ofQuota(long memberId, Program report) {
+        return report.quota().filter(room -> room.neededBytes() > 0).map(room -> new Fill(
+                "quota of member %x".formatted(memberId), room, true, report.releasedRevision()));
+    }
 
     double share() {
         return shareOf(room.neededBytes());

@@ -2,6 +2,7 @@ package kv.member.upkeep.space;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -21,13 +22,24 @@ import kv.store.mvcc.MvccStore;
 public record SpaceMode(
         MvccStore store, Quota quota, DataGrowth growth, MemberSurvey survey, EngineLoop engine) {
 
+    private static final double MAX_UNSYNCED = 0.02;
+
     /// Creates the schedule, and makes compactions hurry while this member's quota is full.
     public CompactionSchedule schedule(
             Duration retention, BooleanSupplier leads, RevisionSampler times) {
         growth.hurryAlsoWhile(() -> ownQuota().share() >= Fill.FULL);
-        return new SpaceSchedule(retention, new SpaceSchedule.Observed(store, leads,
-                () -> Stream.concat(quotas(), Stream.of(memory())).toList(),
-                times::revisionBefore));
+        return new SpaceSchedule(retention,
+                new SpaceSchedule.Observed(store, leads, this::measure, times::revisionBefore));
+    }
+
+    /// RocksDB compresses new values only at a sync. Until then they would overstate the usage.
+    private List<Fill> measure() {
+        Fill own = ownQuota();
+        if (own.share() >= SpaceSchedule.TARGET
+                && own.shareOf(store.committer().unsyncedBytes()) >= MAX_UNSYNCED) {
+            engine.syncAndMeasure();
+        }
+        return Stream.concat(quotas(), Stream.of(memory())).toList();
     }
 
     /// Creates the task of kvd-engine that notes this member's alarm.
@@ -46,13 +58,9 @@ public record SpaceMode(
         return new Fill("quota of this member", quota.room(), true, released);
     }
 
-    /// Leaves out a member that reports no usage, as it does while it compacts or replays its log.
     private Stream<Fill> quotas() {
         return Stream.concat(Stream.of(ownQuota()), survey.programs().known().entrySet().stream()
-                .flatMap(member -> member.getValue().quota().stream()
-                        .filter(room -> room.neededBytes() > 0)
-                        .map(room -> new Fill("quota of member %x".formatted(member.getKey()),
-                                room, true, member.getValue().releasedRevision()))));
+                .flatMap(member -> Fill.ofQuota(member.getKey(), member.getValue()).stream()));
     }
 
     /// A compaction has released its memory when it ends.

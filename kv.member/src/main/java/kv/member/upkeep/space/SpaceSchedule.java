@@ -17,11 +17,11 @@ import kv.store.mvcc.MvccStore;
 final class SpaceSchedule implements CompactionSchedule {
 
     static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    static final double TARGET = 0.55;
 
     private static final Log LOG = Log.of(SpaceSchedule.class);
     /// Below the warnings about quota and memory, which keep their meaning.
     private static final double BEGIN = 0.70;
-    private static final double TARGET = 0.55;
     private static final double WARNING = 0.80;
     /// The newest history that stays, unless a retention is set.
     private static final double KEPT = 0.10;
@@ -112,11 +112,13 @@ final class SpaceSchedule implements CompactionSchedule {
                             + (retention.isZero() ? "" : "shorten --auto-compaction-retention, ")
                             + "or give the members more of this room");
         }
+        // An estimate may be too high, so it costs a heavy revision only if writes would fail.
+        double heavyFrom = limit.awaitsRelease() && fill.share() < Fill.FULL ? Fill.FULL : BEGIN;
         long revision = 0;
         double step = 0;
         for (int span = 0; span < HistoryWeights.SPANS && step < removable; span++) {
             double weight = fill.shareOf(weights.bytesIn(span, fill.rows()));
-            if (limit.usage() - step < (weight < HEAVY ? TARGET : BEGIN)) {
+            if (limit.usage() - step < (weight < HEAVY ? TARGET : heavyFrom)) {
                 break;
             }
             step += weight;
@@ -131,13 +133,15 @@ final class SpaceSchedule implements CompactionSchedule {
         long compacted = member.store().view().compactRevision();
         boolean leads = member.leads().getAsBoolean();
         if (!leads || compacted != compactRevision) {
-            // The weight of another's compaction is unknown, so the trackers begin anew. Those that
-            // wait go on, or a client's frequent compactions would hide that the history grows.
+            // The weight of another's compaction is unknown, so only trackers that wait go on.
             trackers.values().removeIf(limit -> !leads || !limit.awaitsRelease());
+            trackers.values().forEach(limit -> limit.onOtherCompaction(compacted));
             compactRevision = compacted;
             weights = null;
         }
-        List<Fill> fills = leads && !member.store().compacting() ? member.fills().get() : List.of();
+        List<Fill> fills = member.store().compacting() ? List.of() : member.fills().get();
+        trackers.values().stream().filter(limit -> fills.stream().map(Fill::name)
+                .noneMatch(limit.fill().name()::equals)).forEach(limit -> limit.onNoReport(nowNs));
         long writtenBytes = member.store().writtenBytes();
         tooFull = fills.stream().map(fill -> {
             UsageTracker limit = trackers.computeIfAbsent(

@@ -15,8 +15,9 @@ final class UsageTracker {
     /// The compaction whose release is awaited; -1 for none.
     private long awaitedRevision;
     private long awaitedSinceNs;
+    private boolean waitExtended;
 
-    /// @param usage the share of the limit that the compaction at `compactRevision` may leave
+    /// @param usage assumed until the compaction at `compactRevision` is released
     /// @param writtenBytes the weight of all writes so far
     UsageTracker(double usage, long compactRevision, long writtenBytes, long nowNs) {
         this.usage = usage;
@@ -40,6 +41,18 @@ final class UsageTracker {
     void onStep(long compactRevision, long weightBytes, long nowNs) {
         usage -= fill.shareOf(weightBytes);
         awaitedRevision = compactRevision;
+        awaitedSinceNs = nowNs;
+        waitExtended = false;
+    }
+
+    /// The wait is extended only once, or a client's frequent compactions would make it endless.
+    void onOtherCompaction(long compactRevision) {
+        awaitedRevision = waitExtended ? awaitedRevision : compactRevision;
+        waitExtended = true;
+    }
+
+    /// A member that reports nothing may still be compacting, so its minute has not begun.
+    void onNoReport(long nowNs) {
         awaitedSinceNs = nowNs;
     }
 

@@ -7,9 +7,12 @@ import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
@@ -47,13 +50,15 @@ class SpaceScheduleTest {
     /// Space that the engine has not released yet.
     private long garbageBytes;
     private boolean releases = true;
+    private boolean leads = true;
     private long releasedRevision = -1;
     private long countedIndex;
     private long countedBytes;
 
     private SpaceSchedule start(Duration retention, boolean first) {
         var made = new SpaceSchedule(retention, new SpaceSchedule.Observed(
-                store, () -> first || schedule == follower, () -> fills.get(), _ -> oldEnough));
+                store, () -> first ? leads : schedule == follower, () -> fills.get(),
+                _ -> oldEnough));
         made.start(nowNs);
         return made;
     }
@@ -138,7 +143,7 @@ class SpaceScheduleTest {
     private void check() {
         nowNs += schedule.intervalNs();
         long revision = store.view().revision();
-        long due = schedule.dueRevision(nowNs, revision);
+        long due = leads ? schedule.dueRevision(nowNs, revision) : 0;
         if (due != 0) {
             compactions.add(due);
             compact(due);
@@ -269,6 +274,19 @@ class SpaceScheduleTest {
     }
 
     @Test
+    void aHeavyRevisionIsPassedOnAnEstimateOnlyIfWritesWouldFail() {
+        releases = false;
+        put("k", 49, 39);
+        put("f", 19, 19);
+        long deletion = delete("f");
+        write("k", 3, 39);
+        write("j", 20, 1);
+        assertTrue(compactions.getLast() < deletion);
+        write("k", 22, 39);
+        assertTrue(compactions.getLast() >= deletion);
+    }
+
+    @Test
     void nothingIsCompactedIfThatMakesNoRoomAndTheLogSaysSoOnce() {
         put("k", 130, 90);
         List<String> messages = new ArrayList<>();
@@ -385,6 +403,58 @@ class SpaceScheduleTest {
         assertEquals(1, compactions.size());
         rest(10);
         assertEquals(2, compactions.size());
+    }
+
+    @Test
+    void thatMinuteBeginsWhenTheMemberHasEndedItsCompaction() {
+        releases = false;
+        Supplier<List<Fill>> reporting = () -> List.of(
+                new Fill("quota", quota(QUOTA_BYTES).room(), true, OptionalLong.empty()));
+        fills = reporting;
+        put("k", 75, 10);
+        rest(1);
+        fills = List::of;
+        rest(90);
+        fills = reporting;
+        rest(55);
+        assertEquals(1, compactions.size());
+    }
+
+    @Test
+    void aReportHasTheReleaseOfItsMemberAndCountsOnlyWithAUsage() {
+        LongFunction<Optional<Fill>> report = usedBytes -> Fill.ofQuota(2, new Program(null,
+                OptionalInt.of(1), Optional.empty(), Optional.of(new Program.Room(9, usedBytes)),
+                OptionalLong.of(7), false));
+        assertEquals(OptionalLong.of(7), report.apply(4).orElseThrow().releasedRevision());
+        assertEquals(Optional.empty(), report.apply(0));
+    }
+
+    @Test
+    void aClientsCompactionDuringAWaitIsAwaitedToo() {
+        releases = false;
+        put("k", 85, 10);
+        rest(1);
+        compact(compactions.getFirst() + 25);
+        rest(1);
+        releasedRevision = compactions.getFirst();
+        garbageBytes = 45 * PERCENT_BYTES;
+        rest(120);
+        assertEquals(1, compactions.size());
+    }
+
+    /// The writes since its own last step are no measure of what the other leader has left.
+    @Test
+    void aLeaderThatReturnsForgetsItsEstimates() {
+        releases = false;
+        write("k", 71, 10);
+        leads = false;
+        rest(1);
+        put("k", 20, 10);
+        compact(compactions.getFirst() + 20);
+        rest(1);
+        leads = true;
+        rest(120);
+        assertEquals(1, compactions.size());
     }
 
     @Test

@@ -182,6 +182,23 @@ class SpaceModeTest {
     }
 
     @Test
+    void writesAreSyncedEarlyOnlyNearTheQuota() {
+        rest(70);
+        assertTrue(secondsUntilSync("first", 40) > 40);
+        assertTrue(secondsUntilSync("second", 20) < 20);
+    }
+
+    private long secondsUntilSync(String key, int percent) {
+        await(() -> world.heap().unsyncedCommits() == 0);
+        long startNs = world.nowNs();
+        long expectedBytes = store().sizeBytes() + (long) percent * PERCENT_BYTES;
+        assertNull(put(key, percent * PERCENT_BYTES));
+        await(() -> store().sizeBytes() >= expectedBytes);
+        await(() -> world.heap().unsyncedCommits() == 0);
+        return TimeUnit.NANOSECONDS.toSeconds(world.nowNs() - startNs);
+    }
+
+    @Test
     void aMemberReportsTheReleaseOfItsLastCompactionAlsoAfterARestart() throws Exception {
         assertNull(put("k", 1));
         assertNull(put("k", 1));

@@ -21,12 +21,16 @@ final class DeletedBytes implements WriteBatch.Visitor {
     /// A merge is due when this part of the size in use is deleted. So it writes at most this many
     /// bytes for each deleted one, which is less than RocksDB's own merges of full levels do.
     private static final int PARTS = 8;
+    /// The same for a store that has reached two thirds of its target size. A small compaction must
+    /// then free its space, or the mode `space` would remove more history.
+    private static final int PARTS_NEAR_TARGET = 40;
     /// So many of the largest rows are expected in the sample when a merge is due.
     private static final int HITS = 32;
     private static final int LARGE_ROW_BYTES = 1 << 20;
 
     private final RocksReads reads;
     private final KeyFiles files;
+    private final AtomicLong targetBytes;
     private final SplittableRandom random = new SplittableRandom(1);
     private final AtomicLong flushed = new AtomicLong();
     private ReadOptions uncached;
@@ -51,7 +55,8 @@ final class DeletedBytes implements WriteBatch.Visitor {
     record Due(long bytes, long sequence) {
     }
 
-    DeletedBytes(RocksReads reads, KeyFiles files) {
+    DeletedBytes(RocksReads reads, KeyFiles files, AtomicLong targetBytes) {
+        this.targetBytes = targetBytes;
         this.reads = reads;
         this.files = files;
     }
@@ -110,7 +115,9 @@ final class DeletedBytes implements WriteBatch.Visitor {
     }
 
     private long limitBytes() throws RocksDBException {
-        return files.inUseBytes() / PARTS + files.scale().fileBytes();
+        long inUseBytes = files.inUseBytes();
+        return inUseBytes / (inUseBytes < targetBytes.get() / 3 * 2 ? PARTS : PARTS_NEAR_TARGET)
+                + files.scale().fileBytes();
     }
 
     @Override

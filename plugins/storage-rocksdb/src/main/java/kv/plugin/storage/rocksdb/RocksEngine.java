@@ -147,7 +147,7 @@ final class RocksEngine implements StorageEngine {
 
     private void closed(RocksSnapshot snapshot) {
         if (snapshots.remove(snapshot) && !settings.readOnly()) {
-            upkeep.released();
+            upkeep.onSnapshotClosed();
         }
     }
 

@@ -29,8 +29,8 @@ final class Upkeep {
     private final UpkeepThread thread;
     /// Held during a defragmentation or a turn.
     private final Lock working = new ReentrantLock(true);
-    /// Whether a snapshot was released, for which a running flush or merge may still keep rows.
-    private final AtomicBoolean released = new AtomicBoolean();
+    /// Whether a snapshot was closed, for which a running flush or merge may still keep rows.
+    private final AtomicBoolean snapshotClosed = new AtomicBoolean();
     /// The last blob file that the present cleaning takes; 0 before it has begun.
     private long newest;
     /// The free space that the steps of this turn have lacked.
@@ -43,7 +43,7 @@ final class Upkeep {
         this.room = room;
         files = new KeyFiles(reads.db(), reads.family(Table.KEY), room.scale());
         cleaning = new BlobCleaning(files, room, compactions, new AtomicLong(Long.MAX_VALUE));
-        deleted = new DeletedBytes(reads, files);
+        deleted = new DeletedBytes(reads, files, cleaning.targetBytes());
         thread = new UpkeepThread(woken -> {
             Next[] next = {Next.REST};
             guard.accept(() -> alone(() -> next[0] = turn(woken)));
@@ -86,9 +86,9 @@ final class Upkeep {
         thread.wake();
     }
 
-    /// Called when a snapshot was released, whose deleted rows can go now. Any thread.
-    void released() {
-        released.set(true);
+    /// Called when a snapshot was closed, whose deleted rows can go now. Any thread.
+    void onSnapshotClosed() {
+        snapshotClosed.set(true);
         thread.wake();
     }
 
@@ -123,7 +123,7 @@ final class Upkeep {
         if (room.missingFor(files.scale().fileBytes()) == 0) {
             SmallFiles.merge(files);
         }
-        boolean settled = mergeDeletions() && !unsettled && !released.get();
+        boolean settled = mergeDeletions() && !unsettled && !snapshotClosed.get();
         if (settled && !held) {
             deleted.onReleased(sync);
         }
@@ -141,12 +141,12 @@ final class Upkeep {
     }
 
     private void dropReleasedRows() throws RocksDBException {
-        if (!released.getAndSet(false)) {
+        if (!snapshotClosed.getAndSet(false)) {
             return;
         }
         // In this order, because a flush ends with a merge that is pending.
         if (files.property("num-running-flushes") > 0 || files.unsettled()) {
-            released.set(true);
+            snapshotClosed.set(true);
         } else {
             files.dropKeptRows();
         }

@@ -197,6 +197,20 @@ class UpkeepTest {
     }
 
     @Test
+    void nearTheTargetSizeASmallDeletionIsFreedToo() {
+        fillTwoLevels();
+        engine.setTargetSize(25_000_000);
+        // The first merge takes the deletions before the start, which were not weighed.
+        delete(IntStream.of(1));
+        await(this::released, this::state);
+        engine.sync();
+        long before = engine.sizes().inUseBytes();
+        delete(IntStream.range(0, 12_000).filter(row -> row % 240 == 0));
+        await(this::released, this::state);
+        assertTrue(engine.sizes().inUseBytes() < before - 45 * LARGE, this::state);
+    }
+
+    @Test
     void onlyAnOlderSnapshotHoldsUpTheReportOfARelease() {
         put(0, 200, _ -> LARGE);
         StorageSnapshot older = engine.snapshot();
