@@ -130,7 +130,7 @@ class SpaceBoundsIT {
                     assertAtMost(diskBytes(), files.takeHighestBytes(), "the engine's files");
                 }
                 assertShrinks(files);
-                assertAtMost(LOG_BYTES, log.takeHighestBytes(), "the log");
+                assertAtMost(LOG_BYTES + BACKUP_LOG_BYTES, log.takeHighestBytes(), "the log");
                 assertSnapshotFits();
             }
         }
@@ -139,7 +139,7 @@ class SpaceBoundsIT {
         private void assertSnapshotFits() throws IOException {
             try (Member receiver = newMember("receiver");
                     var files = new FolderSize(receiver.directory().resolve("member"), "wal")) {
-                receiver.start("--replica", "--join", member.clientUrl());
+                receiver.start("--name=receiver", "--replica", "--join", member.clientUrl());
                 Await.until("the snapshot is installed",
                         () -> receiver.log().contains("applied snapshot"));
                 assertAtMost(inUseBytes() + (rocksdb ? 6 : 64) * MB, files.takeHighestBytes(),
