@@ -32,9 +32,8 @@ public final class EngineCommitter {
     private final CompactionHashes hashes = new CompactionHashes();
     private final ConcurrentLinkedQueue<SnapshotOrder> orders = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<CompactionPass> passes = new ConcurrentLinkedQueue<>();
-    private final ReleasedCompaction released;
+    private final LastCompaction lastCompaction;
     private CompactionPass pass;
-    private CompactionPass.Summary finishedPass;
     private int changesSinceStep;
     private long unsyncedBytes;
     private volatile long syncedIndex;
@@ -52,7 +51,7 @@ public final class EngineCommitter {
         this.engine = engine;
         this.batches = batches;
         this.compactionBatchRows = compactionBatchRows;
-        released = new ReleasedCompaction(engine);
+        lastCompaction = new LastCompaction(engine);
     }
 
     /// The storage engine that this object changes.
@@ -142,8 +141,7 @@ public final class EngineCommitter {
         boolean finished = pass.turn(engine, compactionBatchRows, hashes);
         compactionTimes.deleted((int) (pass.deletedRows() - deletedBefore), startNs);
         if (finished) {
-            finishedPass = pass.summary();
-            released.onFinished(finishedPass.revision());
+            lastCompaction.onFinished(pass.summary());
             pass = null;
         } else if (compactionTimes.pauseNs() > 0) {
             pass.pauseUntil(compactionTimes.nowNs() + compactionTimes.pauseNs());
@@ -163,15 +161,13 @@ public final class EngineCommitter {
 
     /// Returns and clears the compaction that has just finished, or null.
     public CompactionPass.Summary takeFinished() {
-        CompactionPass.Summary taken = finishedPass;
-        finishedPass = null;
-        return taken;
+        return lastCompaction.takeSummary();
     }
 
     /// The revision of the newest compaction whose space the engine has released, or -1; empty if
     /// the engine cannot tell.
     public OptionalLong releasedRevision() {
-        return released.revision();
+        return lastCompaction.releasedRevision();
     }
 
     /// Makes everything committed durable. Log entries up to the result are no longer needed for a

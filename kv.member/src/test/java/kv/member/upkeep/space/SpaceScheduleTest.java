@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -42,8 +44,7 @@ class SpaceScheduleTest {
             new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(), Headers.REVISION_ONLY);
     private final List<Long> compactions = new ArrayList<>();
     private Supplier<List<Fill>> fills = () -> List.of(quota(QUOTA_BYTES));
-    private SpaceSchedule schedule = start(Duration.ZERO, true);
-    private final SpaceSchedule follower = start(Duration.ZERO, false);
+    private SpaceSchedule schedule = start(Duration.ZERO);
     private long nowNs;
     private long oldEnough;
     private int shrinkFactor = 6;
@@ -52,28 +53,25 @@ class SpaceScheduleTest {
     private boolean releases = true;
     private boolean leads = true;
     private long releasedRevision = -1;
-    private long countedIndex;
-    private long countedBytes;
+    private final Map<Long, Long> storedBytesByIndex = new HashMap<>();
 
-    private SpaceSchedule start(Duration retention, boolean first) {
+    private SpaceSchedule start(Duration retention) {
         var made = new SpaceSchedule(retention, new SpaceSchedule.Observed(
-                store, () -> first ? leads : schedule == follower, () -> fills.get(),
-                _ -> oldEnough));
+                store, () -> leads, () -> fills.get(), _ -> oldEnough));
         made.start(nowNs);
         return made;
     }
 
     private long storedBytes() {
-        if (countedIndex != store.appliedIndex()) {
-            countedIndex = store.appliedIndex();
-            countedBytes = 0;
+        return storedBytesByIndex.computeIfAbsent(store.appliedIndex(), _ -> {
+            long[] bytes = {0};
             store.committer().engine().scan(Table.KEY, new byte[0], null, (_, row) -> {
                 int factor = KeyValueCodec.key(row)[0] == 'j' ? shrinkFactor : 1;
-                countedBytes += (row.length + 64) / factor;
+                bytes[0] += (row.length + 64) / factor;
                 return true;
             });
-        }
-        return countedBytes;
+            return bytes[0];
+        });
     }
 
     private Fill quota(long limitBytes) {
@@ -150,7 +148,6 @@ class SpaceScheduleTest {
             schedule.compacted(nowNs, due);
         }
         schedule.observe(nowNs, revision);
-        follower.observe(nowNs, revision);
     }
 
     private void rest(int seconds) {
@@ -324,7 +321,7 @@ class SpaceScheduleTest {
 
     @Test
     void nothingYoungerThanTheRetentionIsCompacted() {
-        schedule = start(Duration.ofHours(1), true);
+        schedule = start(Duration.ofHours(1));
         write("k", 100, 1);
         oldEnough = 4;
         rest(120);
@@ -336,7 +333,7 @@ class SpaceScheduleTest {
 
     @Test
     void aRetentionReplacesTheTenth() {
-        schedule = start(Duration.ofSeconds(1), true);
+        schedule = start(Duration.ofSeconds(1));
         put("k", 100, 90);
         oldEnough = store.view().revision();
         rest(1);
@@ -479,12 +476,10 @@ class SpaceScheduleTest {
     }
 
     @Test
-    void aNewLeaderAndARestartedOneWaitForTheRelease() {
+    void aNewLeaderWaitsForTheRelease() {
         releases = false;
         write("k", 75, 10);
-        schedule = follower;
-        rest(120);
-        schedule = start(Duration.ZERO, true);
+        schedule = start(Duration.ZERO);
         rest(120);
         assertEquals(1, compactions.size());
     }
